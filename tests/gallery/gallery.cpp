@@ -231,33 +231,38 @@ QList<Moment> moments() {
             {ServerLogs, life, 6000}};
 }
 
-/// Every workspace and panel on every screen, in both themes and languages.
-QList<Shot> shotsOfPanels() {
-    struct Screen {
-        QSize size;
-        int scale;
-    };
+/// The picture on every screen, in both themes and languages. Each look adds its words to the name.
+QList<Shot> inEveryLook(const Shot& shot) {
     QList<Shot> out;
-    for (const auto& [size, scale] : {Screen{{1280, 720}, 1}, {{1440, 900}, 1}, {{1920, 1080}, 1}, {{1280, 720}, 2}}) {
+    for (const auto& [size, scale] :
+         {std::pair(QSize(1280, 720), 1), {{1440, 900}, 1}, {{1920, 1080}, 1}, {{1280, 720}, 2}}) {
         for (const QString& theme : {u"light"_s, u"dark"_s}) {
             for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
-                const QString screen =
-                    u"%1x%2-%3-%4"_s.arg(size.width() * scale).arg(size.height() * scale).arg(theme, language);
-                out.append({u"start-"_s + screen, u"first_light"_s, 172, startPage, theme, language, size, scale});
-                for (const auto& [name, what] : {std::pair(u"cut"_s, Compared::Cut),
-                                                 {u"healed"_s, Compared::Healed},
-                                                 {u"apart"_s, Compared::Apart}})
-                    out.append({u"compare-%1-%2"_s.arg(name, screen), u"first_light"_s, 172, comparison(what), theme,
-                                language, size, scale});
-                for (const Moment& each : moments()) {
-                    const QString panelName = each.panel.isEmpty() ? u"alone"_s : each.panel;
-                    const QString name = u"explore-%1-%2"_s.arg(each.name.isEmpty() ? panelName : each.name, screen);
-                    const Arrange arrange = each.panel.isEmpty() ? wholeWindow : panel(each.panel, each.before);
-                    out.append({name, each.scenario, each.millis, arrange, theme, language, size, scale,
-                                each.panel == ServerLogs});
-                }
+                Shot& each = out.emplace_back(shot);
+                each.name +=
+                    u"-%1x%2-%3-%4"_s.arg(size.width() * scale).arg(size.height() * scale).arg(theme, language);
+                each.theme = theme;
+                each.language = language;
+                each.size = size;
+                each.scale = scale;
             }
         }
+    }
+    return out;
+}
+
+/// The workspaces Start and Compare, and Explore with each panel.
+QList<Shot> shotsOfPanels() {
+    QList<Shot> out = inEveryLook({u"start"_s, u"first_light"_s, 172, startPage});
+    for (const auto& [name, what] :
+         {std::pair(u"cut"_s, Compared::Cut), {u"healed"_s, Compared::Healed}, {u"apart"_s, Compared::Apart}})
+        out += inEveryLook({u"compare-"_s + name, u"first_light"_s, 172, comparison(what)});
+    for (const Moment& each : moments()) {
+        const QString panelName = each.panel.isEmpty() ? u"alone"_s : each.panel;
+        Shot shot{u"explore-"_s + (each.name.isEmpty() ? panelName : each.name), each.scenario, each.millis,
+                  each.panel.isEmpty() ? wholeWindow : panel(each.panel, each.before)};
+        shot.servers = each.panel == ServerLogs;
+        out += inEveryLook(shot);
     }
     return out;
 }
@@ -358,56 +363,17 @@ QWidget* lessonList(StillWindow& scene) {
 /// The workspace Learn: a task that waits, a wrong guess that is judged, and the list.
 QList<Shot> shotsOfLessons() {
     using Stage = LessonPlace::Stage;
+    const auto lesson = [](const QString& name, const QString& scenario, LessonPlace place,
+                           const Arrange& arrange = wholeWindow) {
+        Shot shot{u"lesson-"_s + name, scenario, 0, arrange};
+        shot.lesson = place;
+        return inEveryLook(shot);
+    };
     const QString partition = u"minority_partition"_s;
-    QList<Shot> out;
-    for (const QSize size : {QSize(1280, 720), QSize(1440, 900)}) {
-        for (const QString& theme : {u"light"_s, u"dark"_s}) {
-            for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
-                const QString screen = u"%1x%2-%3-%4"_s.arg(size.width()).arg(size.height()).arg(theme, language);
-                out.append({u"lesson-task-"_s + screen,
-                            partition,
-                            0,
-                            wholeWindow,
-                            theme,
-                            language,
-                            size,
-                            1,
-                            false,
-                            {2, Stage::Task}});
-                out.append({u"lesson-judged-"_s + screen,
-                            partition,
-                            0,
-                            wholeWindow,
-                            theme,
-                            language,
-                            size,
-                            1,
-                            false,
-                            {2, Stage::Explained}});
-                out.append({u"lesson-store-"_s + screen,
-                            u"both_sides_write"_s,
-                            0,
-                            wholeWindow,
-                            theme,
-                            language,
-                            size,
-                            1,
-                            false,
-                            {1, Stage::Explained}});
-                out.append({u"lesson-list-"_s + screen,
-                            partition,
-                            0,
-                            lessonList,
-                            theme,
-                            language,
-                            size,
-                            1,
-                            false,
-                            {1, Stage::Asked}});
-            }
-        }
-    }
-    return out;
+    return lesson(u"task"_s, partition, {2, Stage::Task}) + lesson(u"judged"_s, partition, {2, Stage::Explained}) +
+           lesson(u"store"_s, u"both_sides_write"_s, {1, Stage::Explained}) +
+           lesson(u"lock"_s, u"lock_held_twice"_s, {1, Stage::Explained}) +
+           lesson(u"list"_s, partition, {1, Stage::Asked}, lessonList);
 }
 
 /// The workspace Recipes: each recipe in the middle of its story.
@@ -417,11 +383,8 @@ QList<Shot> shotsOfRecipes() {
                                                  {u"registry"_s, u"registry_forgets_slowly"_s, 6000},
                                                  {u"config"_s, u"values_nobody_saw"_s, 4000},
                                                  {u"names"_s, u"names_run_over"_s, 2500},
-                                                 {u"election"_s, u"leader_of_programs"_s, 4000}}) {
-        out.append({u"recipes-"_s + name, scenario, millis, recipe(name)});
-        out.append({u"recipes-%1-dark"_s.arg(name), scenario, millis, recipe(name), u"dark"_s, u"en"_s, {1280, 720}});
-        out.append({u"recipes-%1-chinese"_s.arg(name), scenario, millis, recipe(name), u"light"_s, u"zh_CN"_s});
-    }
+                                                 {u"election"_s, u"leader_of_programs"_s, 4000}})
+        out += inEveryLook({u"recipes-"_s + name, scenario, millis, recipe(name)});
     return out;
 }
 
@@ -464,11 +427,8 @@ QList<Shot> shotsOfDebug() {
     constexpr int OnItsWay = 7600;
     QList<Shot> out;
     for (const auto& [name, scenario] : {std::pair(u"debug"_s, services), {u"debug-empty"_s, nobody}}) {
-        out.append({name, scenario, OnItsWay, debugging});
-        out.append({name + u"-dark"_s, scenario, OnItsWay, debugging, u"dark"_s, u"en"_s, {1280, 720}});
-        out.append({name + u"-chinese"_s, scenario, OnItsWay, debugging, u"light"_s, u"zh_CN"_s, {1280, 720}});
+        out += inEveryLook({name, scenario, OnItsWay, debugging});
         out.append({name + u"-least"_s, scenario, OnItsWay, debugging, u"light"_s, u"en"_s, {1024, 640}});
-        out.append({name + u"-large"_s, scenario, OnItsWay, debugging, u"dark"_s, u"zh_CN"_s, {1280, 720}, 2});
     }
     return out;
 }
@@ -498,26 +458,6 @@ QList<Shot> shots() {
                {u"start-least"_s, life, 172, startPage, u"dark"_s, u"en"_s, {1024, 640}},
                {u"start-search"_s, life, 172, startSearch},
                {u"start-films"_s, life, 172, startFilms, u"light"_s, u"en"_s, {1280, 720}},
-               {u"lesson-lock"_s,
-                u"lock_held_twice"_s,
-                0,
-                wholeWindow,
-                u"light"_s,
-                u"en"_s,
-                {1280, 720},
-                1,
-                false,
-                {1, LessonPlace::Stage::Explained}},
-               {u"lesson-lock-dark"_s,
-                u"herd"_s,
-                0,
-                wholeWindow,
-                u"dark"_s,
-                u"zh_CN"_s,
-                {1440, 900},
-                1,
-                false,
-                {1, LessonPlace::Stage::Task}},
                {u"explore-least"_s, partition, 3000, panel(u"faults"_s), u"light"_s, u"en"_s, {1024, 640}},
                {u"explore-two-panels"_s, partition, 2600, twoPanels},
            };
