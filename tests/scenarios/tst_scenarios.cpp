@@ -143,6 +143,20 @@ private slots:
         }
     }
 
+    /// A pupil who always takes the first answer, or the second, is wrong four times in ten at least.
+    void rightAnswersStandInEveryPlace() {
+        std::array<int, 4> rightAt{};
+        int pages = 0;
+        for (const QFileInfo& file : QDir(Source + "/resources/scenarios").entryInfoList({"*.scenario"})) {
+            for (const LessonPage& page : scenario::lessonPages(read(file.filePath()))) {
+                const auto right = std::ranges::find_if(page.choices, &Choice::isRight);
+                ++rightAt.at(static_cast<std::size_t>(right - page.choices.begin()));
+                ++pages;
+            }
+        }
+        QVERIFY(std::ranges::max(rightAt) * 10 <= pages * 6);
+    }
+
     void everyGoldenTranscriptHasItsScenario() {
         for (const QString& name : QDir(Source + "/tests/golden").entryList({"*.transcript"}, QDir::Files)) {
             const QString base = QFileInfo(name).completeBaseName() + ".scenario";
