@@ -42,7 +42,24 @@ Result<OwnLines> readOwnLines(const QString& text) {
     if (saysTick) out.limits.tick = read->tick;
     if (read->initLimit != 0) out.limits.initLimit = read->initLimit;
     if (read->syncLimit != 0) out.limits.syncLimit = read->syncLimit;
+    if (read->finalizeWait) out.limits.finalizeWait = *read->finalizeWait;
     return out;
+}
+
+QStringList productionTimes() {
+    return {u"tickTime=2000"_s, u"initLimit=10"_s, u"syncLimit=5"_s, u"finalizeWait=500"_s};
+}
+
+bool hasProductionTimes(const QString& text) {
+    const QStringList lines = text.split(u'\n');
+    return std::ranges::all_of(productionTimes(), [&](const QString& line) { return lines.contains(line); });
+}
+
+QString withProductionTimes(const QString& text, bool wanted) {
+    const QStringList times = productionTimes();
+    QStringList lines = text.isEmpty() ? QStringList() : text.split(u'\n');
+    lines.removeIf([&](const QString& line) { return times.contains(line); });
+    return (wanted ? times + lines : lines).join(u'\n');
 }
 
 }  // namespace qs::app

@@ -18,4 +18,12 @@ struct OwnLines {
 /// chooses, such as the servers, their ports and their data folders.
 Result<OwnLines> readOwnLines(const QString& text);
 
+/// The lines for times as in production: those of Apache's zoo_sample.cfg, with sessions of 4 to 40 s, and a pause
+/// after the death of a leader as long as that of Apache's servers (zookeeper-protocol.md 4).
+QStringList productionTimes();
+/// Whether the text has all of these lines.
+bool hasProductionTimes(const QString& text);
+/// The text with these lines or without them. They stand first, so that the user's own lines override them.
+QString withProductionTimes(const QString& text, bool wanted);
+
 }  // namespace qs::app

@@ -147,6 +147,7 @@ Result<ServerSet> together(const QString& folder, const std::vector<Read>& all) 
     out.limits.tick = any.tick;
     if (any.initLimit != 0) out.limits.initLimit = any.initLimit;
     if (any.syncLimit != 0) out.limits.syncLimit = any.syncLimit;
+    if (any.finalizeWait) out.limits.finalizeWait = *any.finalizeWait;
     for (const Read& each : all) {
         for (const Read& before : all) {
             if (&before == &each) break;

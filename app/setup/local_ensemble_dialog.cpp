@@ -28,7 +28,7 @@ namespace {
 
 constexpr int FolderColumns = 44;
 constexpr int SlowMs = 300;  ///< if reading the folder takes longer, the dialog says so
-constexpr int LinesShown = 3;
+constexpr int LinesShown = 5;
 
 QSpinBox* number(QWidget& parent, const QString& name, int least, int most, int value) {
     auto* box = new QSpinBox(&parent);
@@ -52,6 +52,7 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
                          begin.observers)),
       m_port(number(*this, u"localPort"_s, 1, LastPort, begin.clientPort)),
       m_lines(new QPlainTextEdit(begin.ownLines, this)),
+      m_production(new QCheckBox(tr("T&imes as in production"), this)),
       m_keep(new QCheckBox(tr("&Keep running when this window closes"), this)),
       m_says(new QLabel(this)) {
     setWindowTitle(tr("Server processes"));
@@ -66,6 +67,11 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
     m_lines->setTabChangesFocus(true);
     m_lines->setFixedHeight(LinesShown * QFontMetrics(m_lines->font()).lineSpacing() + 2 * m_lines->frameWidth() +
                             static_cast<int>(2 * m_lines->document()->documentMargin()));
+    m_production->setObjectName(u"localProduction"_s);
+    m_production->setChecked(hasProductionTimes(begin.ownLines));
+    m_production->setToolTip(
+        tr("Sessions last 4 to 40 s, and after the death of the leader nobody writes for more than half a second, as "
+           "with Apache's servers. Quicker servers can hide the faults of your program."));
     m_keep->setObjectName(u"localKeep"_s);
     m_keep->setChecked(keepRunning);
     m_keep->setToolTip(
@@ -91,6 +97,7 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
     form->addRow(tr("&Observers"), m_observers);
     form->addRow(tr("First client &port"), m_port);
     form->addRow(tr("More of &zoo.cfg"), m_lines);
+    form->addRow({}, m_production);
     form->addRow({}, m_keep);
     for (QWidget* field : {static_cast<QWidget*>(m_voters), static_cast<QWidget*>(m_observers),
                            static_cast<QWidget*>(m_port), static_cast<QWidget*>(m_lines)})
@@ -106,6 +113,10 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
     connect(browse, &QPushButton::clicked, this, &LocalEnsembleDialog::browse);
     connect(m_folder, &QLineEdit::textChanged, this, &LocalEnsembleDialog::onFolder);
     connect(m_lines, &QPlainTextEdit::textChanged, this, &LocalEnsembleDialog::refresh);
+    connect(m_lines, &QPlainTextEdit::textChanged, m_production,
+            [this] { m_production->setChecked(hasProductionTimes(m_lines->toPlainText())); });
+    connect(m_production, &QCheckBox::clicked, m_lines,
+            [this](bool on) { m_lines->setPlainText(withProductionTimes(m_lines->toPlainText(), on)); });
     connect(m_keep, &QCheckBox::toggled, this, &LocalEnsembleDialog::refresh);
     for (QSpinBox* box : {m_voters, m_observers, m_port})
         connect(box, &QSpinBox::valueChanged, this, &LocalEnsembleDialog::refresh);
@@ -145,7 +156,7 @@ void LocalEnsembleDialog::onLooked(const FolderFacts& facts) {
     if (m_port->isEnabled()) m_ownPort = m_port->value();
     for (QSpinBox* box : {m_voters, m_observers})
         box->setEnabled(!held && !set);
-    for (QWidget* field : {static_cast<QWidget*>(m_port), static_cast<QWidget*>(m_lines)})
+    for (QWidget* field : std::initializer_list<QWidget*>{m_port, m_lines, m_production})
         field->setEnabled(!set && !kept);
     if (m_keep->isEnabled()) m_wantsToKeep = m_keep->isChecked();
     m_keep->setChecked(kept || m_wantsToKeep);

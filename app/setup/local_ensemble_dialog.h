@@ -67,6 +67,7 @@ private:
     QSpinBox* m_observers;
     QSpinBox* m_port;
     QPlainTextEdit* m_lines;
+    QCheckBox* m_production;  ///< ticked while m_lines has the lines of productionTimes()
     QCheckBox* m_keep;
     QLabel* m_says;
     QPushButton* m_start;

@@ -1,5 +1,7 @@
 #include "app/shell/local_options.h"
 
+#include "app/ensemble/own_lines.h"
+
 namespace qs::app {
 
 Result<std::optional<LocalEnsembleOptions>> localOptions(const Options& options, quint16 clientPort) {
@@ -14,6 +16,7 @@ Result<std::optional<LocalEnsembleOptions>> localOptions(const Options& options,
         }
         if (*held && !options.clientPort && (*held)->clientPort != 0) out.clientPort = (*held)->clientPort;
         if (*held && options.ownLines.isEmpty()) out.ownLines = (*held)->ownLines;
+        if (options.productionTimes) out.ownLines = withProductionTimes(out.ownLines, true);
         return Out(LocalEnsembleOptions{out, replicaProgram(), options.keepRunning, options.listen});
     }
     if (options.configs.isEmpty()) return Out();

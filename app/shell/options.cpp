@@ -40,6 +40,9 @@ void addOptions(QCommandLineParser& parser) {
         {u"configs"_s, u"With --world local: start the servers whose zoo.cfg files lie below DIR, as they are."_s,
          u"DIR"_s},
         {u"set"_s, u"With --data-dir: one more line of zoo.cfg; may be repeated."_s, u"KEY=VALUE"_s},
+        {u"production-times"_s,
+         u"With --data-dir: times as in production. A tick lasts 2 s, a session 4 to 40 s, and after the death of the "
+         u"leader nobody writes for more than half a second."_s},
         {u"keep-running"_s,
          u"With --world local: the servers go on without this window, or without input. Started again with the same "
          "folder, this program takes them up."_s},
@@ -108,6 +111,9 @@ void readWorld(Reader& reader, const QString& world, Options& options) {
     options.keepRunning = reader.parser.isSet(u"keep-running"_s);
     if (options.keepRunning && world != u"local") reader.refuse(u"--keep-running goes with --world local"_s);
     if (!options.ownLines.isEmpty() && options.dataDir.isEmpty()) reader.refuse(u"--set goes with --data-dir"_s);
+    options.productionTimes = reader.parser.isSet(u"production-times"_s);
+    if (options.productionTimes && options.dataDir.isEmpty())
+        reader.refuse(u"--production-times goes with --world local --data-dir DIR"_s);
     if (!options.configs.isEmpty()) {
         if (world != u"local") reader.refuse(u"--configs goes with --world local"_s);
         for (const QString& name : {u"data-dir"_s, u"replicas"_s, u"observers"_s, u"client-port"_s, u"listen"_s})

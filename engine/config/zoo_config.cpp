@@ -227,6 +227,8 @@ private:
             m_out.initLimit = static_cast<int>(number(p, 0, 100'000));
         } else if (key == "syncLimit") {
             m_out.syncLimit = static_cast<int>(number(p, 0, 100'000));
+        } else if (key == "finalizeWait") {
+            m_out.finalizeWait = VirtualTime::ofMs(number(p, 0, 60'000));
         } else if (key == "minSessionTimeout") {
             m_out.minSessionTimeoutMs = sessionTimeout(p);
         } else if (key == "maxSessionTimeout") {

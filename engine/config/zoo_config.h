@@ -32,6 +32,10 @@ struct ZooConfig {
     VirtualTime tick = VirtualTime::ofMs(3000);
     int initLimit = 0;  ///< limit for discovery and synchronisation, in ticks; 0: not set, an error in an ensemble
     int syncLimit = 0;  ///< longest silence of a leader or learner, in ticks; 0: not set, an error in an ensemble
+    /// Time for which an election with a quorum waits for the votes of the other servers, even of those that refuse
+    /// connections, as Apache's does. nullopt: 200 ms, and no time for those. The key finalizeWait is this server's
+    /// own.
+    std::optional<VirtualTime> finalizeWait;
     std::string dataDir;
     std::string dataLogDir;  ///< directory of the transaction logs; empty: dataDir
     /// The address for clients: clientPortAddress and clientPort, or that in the line of a server without an ensemble;

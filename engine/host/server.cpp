@@ -131,7 +131,8 @@ Server::Server(asio::io_context& loop, const config::ZooConfig& config, const no
     };
     votes.lost = [this](std::uint64_t vote, trace::DropReason why) { m_recorder->voteLost(vote, why); };
     votes.unreachable = [this](NodeId peer) {
-        if (Clock::now() - m_begin >= PeersMayStart) feed(zab::Input{zab::Unreachable{peer}});
+        const bool isAwaited = m_config.finalizeWait || Clock::now() - m_begin < PeersMayStart;
+        if (!isAwaited) feed(zab::Input{zab::Unreachable{peer}});
     };
     m_election =
         std::make_unique<ElectionLinks>(m_electionPort, m_config, m_speaker, m_members, m_faults, std::move(votes));

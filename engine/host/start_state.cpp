@@ -22,6 +22,7 @@ node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, 
         out.zab.membership = Membership::ofSize(1, 0);
         out.zab.finalizeWait = VirtualTime{};
     } else {
+        if (config.finalizeWait) out.zab.finalizeWait = *config.finalizeWait;
         const zab::EnsemblePtr kept = keptEnsemble(config);
         out.zab.ensemble = kept ? kept : std::make_shared<const zab::Ensemble>(config.ensemble);
         out.zab.membership = out.zab.ensemble->membership;

@@ -5922,6 +5922,14 @@ The last two entries in the menu of Cut move them.</source>
         <source>Of server 1; the others follow.</source>
         <translation>服务器 1 的端口，其他依次往后。</translation>
     </message>
+    <message>
+        <source>T&amp;imes as in production</source>
+        <translation>与生产环境相同的时间(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Sessions last 4 to 40 s, and after the death of the leader nobody writes for more than half a second, as with Apache&apos;s servers. Quicker servers can hide the faults of your program.</source>
+        <translation>会话持续 4 到 40 秒，领导者死掉后有半秒多无法写入，与 Apache 的服务器一样。更快的服务器可能掩盖你的程序的毛病。</translation>
+    </message>
 </context>
 <context>
     <name>LockScene</name>

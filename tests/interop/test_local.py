@@ -24,6 +24,19 @@ class Local(unittest.TestCase):
     def ensemble(self, replicas=3, observers=0, arguments=()):
         return Headless(replicas, observers, ["--data-dir", self.folder, *arguments], world="local")
 
+    def test_times_as_in_production(self):
+        """The pause has a lower bound alone, which no load of the machine can break."""
+        with self.ensemble(arguments=["--production-times"]) as local:
+            local.serving()
+            for line in "tickTime=2000", "minSessionTimeout=4000", "maxSessionTimeout=40000", "syncLimit=5":
+                self.assertIn(line, local.word(1, "conf").splitlines())
+            time.sleep(3)  # a server that has just started waits for the others in any case
+            dead = local.leader()
+            begin = time.monotonic()
+            local.ok("kill %d" % dead)
+            require(lambda: local.leader() != dead, "another server leads")
+            self.assertGreater(time.monotonic() - begin, 0.5)
+
     def test_work_survives_what_is_done_to_the_servers(self):
         with self.ensemble(observers=1) as local:
             self.assertEqual(local.first_line, "serving " + local.servers)

@@ -1,5 +1,6 @@
 // Tests the dialog that starts an ensemble of server processes: the options that its fields give, and the fields that
 // an existing folder determines.
+#include <QCheckBox>
 #include <QDir>
 #include <QFile>
 #include <QLabel>
@@ -45,6 +46,20 @@ private slots:
         QCOMPARE(chosen.clientPort, quint16{3000});
         QCOMPARE(chosen.folder, m_home->filePath(u"new"_s));
         QCOMPARE(chosen.ownLines, u"snapCount=50"_s);
+    }
+
+    void timesAsInProductionAreLinesThatTheUserSees() {
+        auto* lines = find<QPlainTextEdit>(u"localLines"_s);
+        auto* box = find<QCheckBox>(u"localProduction"_s);
+        QTest::keyClicks(lines, u"snapCount=50"_s);
+        box->click();
+        QCOMPARE(lines->toPlainText(), u"tickTime=2000\ninitLimit=10\nsyncLimit=5\nfinalizeWait=500\nsnapCount=50"_s);
+        QVERIFY(!find<QLabel>(u"localSays"_s)->text().contains(u"own lines"_s));
+        box->click();
+        QCOMPARE(lines->toPlainText(), u"snapCount=50"_s);
+        box->click();
+        QTest::keyClicks(lines, u"#"_s);
+        QVERIFY(!box->isChecked());
     }
 
     /// The members of an existing ensemble cannot be changed, so their fields are disabled.
