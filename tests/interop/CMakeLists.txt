@@ -2,13 +2,18 @@
 # and a C program on the C client, and zkCli and a Java program on the Java client. The server process runs alone, in an
 # ensemble, and together with Apache ZooKeeper. Everything foreign comes from packages of the distribution; most tests
 # are skipped where it is missing.
+find_package(Qt6 6.4 REQUIRED COMPONENTS Charts)
 add_executable(lock_words lock_words.cpp)
 target_link_libraries(lock_words PRIVATE qs_app_models)
 set_target_properties(lock_words PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 add_executable(look_into look_into.cpp)
 target_link_libraries(look_into PRIVATE qs_app_attach)
 set_target_properties(look_into PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-foreach(case harness headless attach kazoo programs ci orders lock recipes code faults bad_bytes cli_mt c_client java_client oracle local kills keep_running replica
+qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES qs_app_attach Qt6::Widgets Qt6::Charts)
+# This window lies beside quorumscope-replica, where it looks for its servers.
+add_executable(press_in_debug press_in_debug.cpp)
+target_link_libraries(press_in_debug PRIVATE qs_app_shell Qt6::Widgets Qt6::Test)
+foreach(case harness headless attach kazoo programs witnesses ci orders lock recipes code faults bad_bytes cli_mt c_client java_client oracle local kills keep_running replica
              clients lost_writes replay reconfig mixed moved disks settings words long_transactions turns kazoo_suite)
   set(program quorumscope)
   if(case MATCHES "replica|orders|clients|lost_writes|replay|reconfig|mixed|moved|disks|settings|words|transactions|turns|suite")

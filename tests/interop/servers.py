@@ -47,6 +47,7 @@ class Servers:
         self.kinds = dict(zip(self.ids, kinds))
         self.observers = observers
         self.settings = settings
+        self.own_settings = {}  # further lines of zoo.cfg, by server
         # Maps each server to the members in its first zoo.cfg, which lists the client addresses, too. A restart keeps
         # that file, so that a reconfiguration lasts. None: fixed members, and zoo.cfg is written at each start.
         self.members = members
@@ -78,7 +79,8 @@ class Servers:
         if self.members and os.path.exists(path):
             return path
         lines = ["tickTime=500", "initLimit=10", "syncLimit=4", "dataDir=" + self.data(server),
-                 "4lw.commands.whitelist=*", "admin.enableServer=false", "extendedTypesEnabled=true", self.settings]
+                 "4lw.commands.whitelist=*", "admin.enableServer=false", "extendedTypesEnabled=true", self.settings,
+                 *self.own_settings.get(server, [])]
         if self.members:
             lines += [self.line(each) for each in self.members[server]]
         else:

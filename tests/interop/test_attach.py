@@ -1,4 +1,4 @@
-"""Looks into an Apache ZooKeeper that speaks TLS, with certificates of its own. openssl makes them."""
+"""Looks into Apache ZooKeeper servers that speak TLS, with certificates of their own. openssl makes them."""
 
 import os
 import shutil
@@ -7,8 +7,11 @@ import sys
 import tempfile
 import unittest
 
-from harness import main, skip
+from harness import free_block, main, skip
+from kazoo_clients import client, stop
 from servers import APACHE_IS_HERE, Servers
+
+from kazoo.security import make_digest_acl
 
 if not APACHE_IS_HERE:
     skip("Apache ZooKeeper is missing: apt-get install zookeeper")
@@ -20,6 +23,8 @@ NETTY = "JAVA_TOOL_OPTIONS=-Dzookeeper.serverCnxnFactory=org.apache.zookeeper.se
 
 
 class Tls(unittest.TestCase):
+    secure = {}  # addresses for TLS, by the name of the certificate
+
     @classmethod
     def setUpClass(cls):
         cls.folder = tempfile.mkdtemp(prefix="tls-")
@@ -38,16 +43,19 @@ class Tls(unittest.TestCase):
                 for part in name + ".key", name + ".pem":
                     with open(cls.file(part), "rb") as file:
                         both.write(file.read())
-        cls.servers = {name: cls.serve(name) for name in ("server", "wrong")}
+        cls.servers = {"server": cls.serve("server", "aaa"), "wrong": cls.serve("wrong", "a")}
 
     @classmethod
-    def serve(cls, certificate):
-        """A server with that certificate, which wants one of its clients."""
-        servers = Servers("a", within=["env", NETTY])
-        servers.settings = "\n".join([
-            "secureClientPort=%d" % (servers.port(1) + 1), "secureClientPortAddress=127.0.0.1",
-            "ssl.keyStore.location=" + cls.file(certificate + "-both.pem"),
-            "ssl.trustStore.location=" + cls.file("ca.pem"), "ssl.clientAuth=need"])
+    def serve(cls, certificate, kinds):
+        """Servers with that certificate, which want one of their clients. A third one answers no word but srvr."""
+        servers = Servers(kinds, within=["env", NETTY], settings="\n".join([
+            "secureClientPortAddress=127.0.0.1", "ssl.keyStore.location=" + cls.file(certificate + "-both.pem"),
+            "ssl.trustStore.location=" + cls.file("ca.pem"), "ssl.clientAuth=need"]))
+        first = free_block(len(kinds), servers.base + 3 * len(kinds))
+        cls.secure[certificate] = ["127.0.0.1:%d" % (first + each) for each in range(len(kinds))]
+        for each in servers.ids:
+            servers.own_settings[each] = ["secureClientPort=%d" % (first + each - 1)]
+        servers.own_settings.get(3, []).append("4lw.commands.whitelist=srvr")
         servers.__enter__()
         cls.addClassCleanup(servers.__exit__, None)
         servers.start()
@@ -62,11 +70,11 @@ class Tls(unittest.TestCase):
     def openssl(cls, *arguments):
         subprocess.run(["openssl", *arguments], cwd=cls.folder, check=True, capture_output=True)
 
-    def look(self, server, *files, port=1):
+    def look(self, server, *files, secure=True):
         """Exit status and output of the look."""
-        done = subprocess.run(
-            [LOOK, "127.0.0.1:%d" % (self.servers[server].port(1) + port), "/zookeeper", *map(self.file, files)],
-            capture_output=True, text=True, timeout=60)
+        address = self.secure[server][0] if secure else self.servers[server].hosts(1)
+        done = subprocess.run([LOOK, address, "/zookeeper", *map(self.file, files)], capture_output=True, text=True,
+                              timeout=60)
         return done.returncode, done.stdout
 
     def test_a_znode_is_read(self):
@@ -74,16 +82,41 @@ class Tls(unittest.TestCase):
         self.assertEqual(status, 0, said)
         self.assertIn("Connected to", said)
 
+    def test_the_window_at_three_servers(self):
+        """See look_at_apache.cpp."""
+        zk = client(self.servers["server"].hosts(1))
+        self.addCleanup(stop, zk)
+        for path in "/many", "/config", "/echo":
+            zk.create(path)
+        for first in range(0, 100000, 2000):
+            together = zk.transaction()
+            for each in range(first, first + 2000):
+                together.create("/many/service-%06d" % each, b"%d" % each)
+            together.commit()
+        zk.create("/secret", b"hidden", acl=[make_digest_acl("bob", "secret", all=True)])
+        zk.create("/mine", ephemeral=True)
+
+        @zk.DataWatch("/config")
+        def echo(data, _):
+            if data:
+                zk.set("/echo", data)
+                zk.create("/" + data.decode())
+
+        done = subprocess.run([os.path.join(os.path.dirname(LOOK), "look_at_apache")], capture_output=True, text=True,
+                              env=dict(os.environ, QS_SERVERS=",".join(self.secure["server"]), QS_FOLDER=self.folder))
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        self.assertEqual(zk.get("/secret")[0], b"hidden")
+
     def test_what_is_wrong_is_named(self):
         own = ["client.pem", "client.key"]
-        for server, files, port, words in (
-                ("server", ["other.pem", *own], 1, "certificate"),  # nobody whom the client trusts has signed it
-                ("server", ["ca.pem"], 1, "certificate"),  # the server wants one
-                ("wrong", ["ca.pem", *own], 1, "host name"),
-                ("server", ["ca.pem", *own], 0, "does not speak TLS"),
-                ("server", [], 1, "TLS")):
-            with self.subTest(words=words, files=files, port=port):
-                status, said = self.look(server, *files, port=port)
+        for server, files, secure, words in (
+                ("server", ["other.pem", *own], True, "certificate"),  # nobody whom the client trusts has signed it
+                ("server", ["ca.pem"], True, "certificate"),  # the server wants one
+                ("wrong", ["ca.pem", *own], True, "host name"),
+                ("server", ["ca.pem", *own], False, "does not speak TLS"),
+                ("server", [], True, "TLS")):
+            with self.subTest(words=words, files=files, secure=secure):
+                status, said = self.look(server, *files, secure=secure)
                 self.assertEqual(status, 1, said)
                 self.assertIn(words, said)
 

@@ -8,16 +8,12 @@ import subprocess
 import tempfile
 import unittest
 
+from curator import java, javac
 from harness import PROGRAM, free_block, main, run, skip
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-JARS = ":".join("/usr/share/java/%s.jar" % name for name in (
-    "curator-client", "curator-framework", "curator-recipes", "guava", "slf4j-simple", "zookeeper", "zookeeper-jute",
-    "junit4", "hamcrest-core"))
 FORGETS = ("client.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath(PATH, ADDRESS)")
 
-if shutil.which("javac") is None or not all(os.path.exists(jar) for jar in JARS.split(":")):
-    skip("javac, Curator or JUnit is missing: apt-get install default-jdk-headless libcurator-recipes-java junit4")
 if subprocess.run(["/usr/bin/python3", "-c", "import pytest, kazoo"], capture_output=True, check=False).returncode != 0:
     skip("pytest or kazoo is missing: apt-get install python3-pytest python3-kazoo")
 
@@ -65,10 +61,8 @@ class Examples(unittest.TestCase):
 
     def test_curator_and_junit(self):
         self.files["again.scenario"] = self.files["again.scenario"].replace("python3", "java")
-        path = JARS + ":" + self.folder
-        junit = ["java", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error", "-cp", path,
-                 "org.junit.runner.JUnitCore", "ServiceTest"]
-        build = ["javac", "-cp", JARS, "-d", self.folder, "Service.java", "ServiceTest.java"]
+        junit = java(self.folder, "org.junit.runner.JUnitCore", "ServiceTest")
+        build = javac(self.folder, "Service.java", "ServiceTest.java")
         for forgets in (False, True):
             if forgets:
                 self.change("Service.java", "new PersistentNode(client, CreateMode.EPHEMERAL, false, PATH, ADDRESS).start()", FORGETS)

@@ -8,20 +8,17 @@ import subprocess
 import tempfile
 import unittest
 
+from curator import java, javac
 from harness import PROGRAM, Headless, main, require, skip
 from kazoo_clients import client, stop
 
 CODE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../resources/code")
 LOCK_WORDS = os.path.join(os.path.dirname(PROGRAM), "..", "tests", "lock_words")
-JARS = ":".join("/usr/share/java/%s.jar" % name for name in (
-    "curator-client", "curator-framework", "curator-recipes", "guava", "slf4j-simple", "zookeeper", "zookeeper-jute"))
 # What the program of each recipe says, by any client library.
 SAYS = {"lock": "the lock is mine, token 0x", "election": "I lead", "registry": "billing", "config": "blue",
         "names": "my name is "}
 CONNECT = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183"
 
-if shutil.which("javac") is None or not all(os.path.exists(jar) for jar in JARS.split(":")):
-    skip("javac or Curator is missing: apt-get install default-jdk-headless libcurator-recipes-java")
 if not os.path.exists("/usr/include/zookeeper/zookeeper.h") or shutil.which("gcc") is None:
     skip("the C client is missing: apt-get install gcc libzookeeper-mt-dev")
 
@@ -47,9 +44,8 @@ class Code(unittest.TestCase):
 
     def java(self, recipe):
         name = recipe.capitalize()
-        subprocess.run(["javac", "-cp", JARS, "-d", self.folder, self.program(name + ".java")], check=True)
-        return ["java", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
-                "-cp", JARS + ":" + self.folder, name]
+        subprocess.run(javac(self.folder, self.program(name + ".java")), check=True)
+        return java(self.folder, name)
 
     def c(self, recipe):
         out = os.path.join(self.folder, recipe)

@@ -5,8 +5,6 @@
 #include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QTabWidget>
-#include <QTableView>
 #include <QTest>
 #include <QTreeView>
 
@@ -19,6 +17,7 @@
 #include "app/znodes/acl_dialog.h"
 #include "app/znodes/delete_dialog.h"
 #include "app/znodes/znode_editor.h"
+#include "tests/support/attach_driver.h"
 #include "tests/support/own_settings.h"
 
 namespace tst_attach_window {
@@ -29,8 +28,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int PatienceMs = 30'000;
-
 LabEnsembleOptions labOptions() {
     LabEnsembleOptions out;
     out.clientPort = 21'700;
@@ -38,17 +35,9 @@ LabEnsembleOptions labOptions() {
     return out;
 }
 
-/// The texts in the first column below a row.
-QStringList namesBelow(const QAbstractItemModel& model, const QModelIndex& parent) {
-    QStringList out;
-    for (int row = 0; row < model.rowCount(parent); ++row)
-        out << model.index(row, 0, parent).data().toString();
-    return out;
-}
-
 }  // namespace
 
-class TstAttachWindow : public QObject {
+class TstAttachWindow : public QObject, test::AttachDriver {
     Q_OBJECT
 
 private slots:
@@ -67,9 +56,7 @@ private slots:
         QStringList places;
         for (const Endpoint& each : std::as_const(m_endpoints))
             places << u"127.0.0.1:%1"_s.arg(each.port);
-        m_window = new AttachWindow(Connection{places.join(u',')});
-        m_window->show();
-        m_tree = m_window->findChild<QTreeView*>(u"attachTree"_s);
+        open(Connection{places.join(u',')});
         QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"secret"_s), PatienceMs);
     }
     void cleanup() {
@@ -171,7 +158,7 @@ private slots:
         EnsembleHandle late(std::make_unique<LabEnsemble>(options));
         connect(&late.ensemble(), &Ensemble::batchReady, &window, [&late] { late.ensemble().acknowledge(); });
         late.start();
-        QTRY_VERIFY_WITH_TIMEOUT(namesBelow(tree, tree.index(0, 0)).contains(u"zookeeper"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(test::textsOf(tree, tree.index(0, 0)).contains(u"zookeeper"_s), PatienceMs);
     }
 
     void aDeletionTakesWhatIsBelowAndNamesTheNumber() {
@@ -219,11 +206,7 @@ private slots:
         auto* words = m_window->findChild<QLabel*>(u"attachUnread"_s);
         QTRY_VERIFY_WITH_TIMEOUT(words->text().startsWith(u"/closed"_s), PatienceMs);
         auto* who = m_window->findChild<QAction*>(u"attachWho"_s);
-        who->trigger();
-        m_window->findChild<QLineEdit*>(u"signInUser"_s)->setText(u"bob"_s);
-        auto* password = m_window->findChild<QLineEdit*>(u"signInPassword"_s);
-        password->setText(u"secret"_s);
-        QTest::keyClick(password, Qt::Key_Return);
+        signIn(u"bob"_s, u"secret"_s);
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/closed"), PatienceMs);
         QVERIFY(who->text().contains(u"bob"_s));
         QTest::qWait(0);  // deletes the dialog
@@ -236,15 +219,8 @@ private slots:
 
     void aSessionShowsWhatItOwns() {
         tell("client ada: create -e /app/mine \"\"");
-        auto* pages = m_window->findChild<QTabWidget*>(u"attachPages"_s);
-        pages->setCurrentIndex(2);
-        const QAbstractItemModel& sessions = *m_window->findChild<QTableView*>(u"attachSessions"_s)->model();
-        const auto ownsOne = [&sessions] {
-            for (int row = 0; row < sessions.rowCount(); ++row)
-                if (sessions.index(row, SessionTable::Owns).data().toString() == u"1"_s) return true;
-            return false;
-        };
-        QTRY_VERIFY_WITH_TIMEOUT(ownsOne(), PatienceMs);
+        showSessions();
+        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Owns).contains(u"1"_s), PatienceMs);
     }
 
     void anUnreadableZnodeSaysWhy() {
@@ -255,29 +231,10 @@ private slots:
 
 private:
     void tell(const char* text) { m_lab->execute(command::parse(text).value(), trace::CommandSource::User); }
-    void allow() { m_window->findChild<QAction*>(u"attachAllow"_s)->trigger(); }
-    void type(const QString& path) {
-        auto* field = m_window->findChild<QLineEdit*>(u"attachPath"_s);
-        field->setText(path);
-        QTest::keyClick(field, Qt::Key_Return);
-    }
-    QModelIndex rowOf(const std::string& path) const {
-        return static_cast<const RemoteTree*>(m_tree->model())->indexOf(path);
-    }
-    QStringList below(const std::string& path) const { return namesBelow(*m_tree->model(), rowOf(path)); }
-    ZnodeEditor& editor() const { return *m_window->findChild<ZnodeEditor*>(); }
-    QString said() const { return m_window->findChild<QLabel*>(u"attachSaid"_s)->text(); }
-    void choose(const std::string& path) {
-        if (!rowOf(path).isValid()) return;
-        m_tree->setCurrentIndex(rowOf(path));
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), path, PatienceMs);
-    }
 
     test::OwnSettings m_settings;
     std::unique_ptr<EnsembleHandle> m_lab;
     QList<Endpoint> m_endpoints;
-    AttachWindow* m_window = nullptr;
-    QTreeView* m_tree = nullptr;
 };
 
 QTEST_MAIN(TstAttachWindow)

@@ -1,0 +1,25 @@
+"""Builds and starts Java programs on Curator, as the distribution ships it."""
+
+import os
+import shutil
+import subprocess
+
+from harness import skip
+
+JARS = ":".join("/usr/share/java/%s.jar" % name for name in (
+    "curator-client", "curator-framework", "curator-recipes", "guava", "slf4j-simple", "zookeeper", "zookeeper-jute",
+    "junit4", "hamcrest-core"))
+
+if shutil.which("javac") is None or not all(os.path.exists(jar) for jar in JARS.split(":")):
+    skip("javac, Curator or JUnit is missing: apt-get install default-jdk-headless libcurator-recipes-java junit4")
+
+
+def javac(folder, *sources):
+    """The command that compiles the sources into the folder."""
+    return ["javac", "-cp", JARS, "-d", folder, *sources]
+
+
+def java(folder, *arguments):
+    """The command that runs a class, which may lie in the folder."""
+    return ["java", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
+            "-cp", JARS + ":" + folder, *arguments]

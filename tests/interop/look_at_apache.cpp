@@ -1,0 +1,107 @@
+// Tests the window of `quorumscope --connect` at the three Apache servers that test_attach.py has started and filled.
+// QS_SERVERS: their ports for TLS; QS_FOLDER: the folder of the certificates. Server 3 answers no word but srvr.
+#include <QChartView>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QXYSeries>
+
+#include "app/attach/server_table.h"
+#include "app/attach/session_table.h"
+#include "app/attach/tls_files.h"
+#include "app/znodes/acl_dialog.h"
+#include "tests/support/attach_driver.h"
+#include "tests/support/own_settings.h"
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class LookAtApache : public QObject, test::AttachDriver {
+    Q_OBJECT
+private slots:
+    void init() {
+        const QString folder = qEnvironmentVariable("QS_FOLDER");
+        const LoadedTls loaded =
+            loadTls({true, folder + u"/ca.pem"_s, folder + u"/client.pem"_s, folder + u"/client.key"_s}, {});
+        QCOMPARE(loaded.problem, QString());
+        open(Connection{qEnvironmentVariable("QS_SERVERS")}, loaded.tls);
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"many"_s), PatienceMs);
+    }
+    void cleanup() { delete m_window; }
+
+    void eachServerTellsItsRoleAndFigures() {
+        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTable::Role).count(u"follower"_s), 2, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTable::Role).count(u"leader"_s), 1, PatienceMs);
+        for (const QString& znodes : columnOf("attachServers", ServerTable::Znodes))
+            QVERIFY2(QLocale().toInt(znodes) > Many, qPrintable(znodes));
+        for (const auto column : {ServerTable::Zxid, ServerTable::Latency, ServerTable::Connections})
+            QVERIFY(!columnOf("attachServers", column).contains(QString()));
+    }
+
+    void theChartsGrow() {
+        part<QTabWidget>("attachPages")->setCurrentIndex(1);
+        const auto curves = [this] {
+            int out = 0;
+            for (const QChartView* view : m_window->findChildren<QChartView*>())
+                for (const QAbstractSeries* series : view->chart()->series())
+                    if (const auto* line = qobject_cast<const QXYSeries*>(series))
+                        out += line->count() > 1 && line->at(1).y() > Many;
+            return out;
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(curves(), 3, PatienceMs);
+    }
+
+    /// Their names are more than 1 MB, which the Java client refuses.
+    void aHundredThousandChildrenAreListed() {
+        type(u"/many/service-099999"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/many/service-099999"), PatienceMs);
+        QCOMPARE(below("/many").size(), Many);
+        QCOMPARE(text()->toPlainText(), u"99999"_s);
+    }
+
+    /// The script answers a value of /config with the same one in /echo, and with a znode of that name.
+    void textIsSavedOnceAllowedAndWatchesBringTheAnswer() {
+        choose("/config");
+        QTest::keyClicks(text(), u"early"_s);
+        QVERIFY(!editor().canSave());
+        allow();
+        QTest::keyClicks(text(), u"blue"_s);
+        editor().save();
+        choose("/echo");
+        QTRY_COMPARE_WITH_TIMEOUT(text()->toPlainText(), u"blue"_s, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"blue"_s), PatienceMs);
+        QVERIFY(editor().unsavedNow().empty());
+    }
+
+    void anAclOpensToItsUserWhoChangesIt() {
+        m_tree->setCurrentIndex(rowOf("/secret"));
+        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachUnread")->text().startsWith(u"/secret"_s), PatienceMs);
+        signIn(u"bob"_s, u"secret"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(text()->toPlainText(), u"hidden"_s, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachAcl")->text().startsWith(u"digest:bob:"_s), PatienceMs);
+        allow();
+        part<QAction>("attachChangeAcl")->trigger();
+        for (QPushButton* preset : m_window->findChild<AclDialog*>()->findChildren<QPushButton*>())
+            if (preset->toolTip() == u"world:anyone:r"_s) preset->click();
+        part<QPushButton>("aclSave")->click();
+        QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("attachAcl")->text(), u"world:anyone:r"_s, PatienceMs);
+    }
+
+    void sessionsShowWhatTheyOwnAndASilentServerItsLine() {
+        showSessions();
+        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Owns).contains(u"1"_s), PatienceMs);
+        const QString words = part<QLabel>("sessionSilent")->text();
+        QVERIFY2(words.contains(u"4lw.commands.whitelist="_s), qPrintable(words));
+        QVERIFY2(words.contains(qEnvironmentVariable("QS_SERVERS").section(u',', 2)), qPrintable(words));
+    }
+
+private:
+    static constexpr int Many = 100'000;
+    QPlainTextEdit* text() const { return part<QPlainTextEdit>("znodeData"); }
+
+    test::OwnSettings m_settings;
+};
+
+QTEST_MAIN(LookAtApache)
+
+#include "look_at_apache.moc"

@@ -1,0 +1,57 @@
+// The window of quorumscope, with its arguments, on the tab Debug. Each line of standard input has the words of a
+// button there, which is clicked as soon as it is offered. The end of the input closes the window.
+#include <QAbstractButton>
+#include <QApplication>
+#include <QFile>
+#include <QSocketNotifier>
+#include <QTest>
+
+#include "app/frame/window_frame.h"
+#include "app/shell/live_window.h"
+#include "app/shell/main_window.h"
+#include "tests/support/own_settings.h"
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int PatienceMs = 60'000;
+
+MainWindow& mainWindow() {
+    for (QWidget* each : QApplication::topLevelWidgets())
+        if (auto* window = each->findChild<MainWindow*>()) return *window;
+    qFatal("no window is open");
+}
+
+QAbstractButton* offered(const QString& words) {
+    for (auto* each : mainWindow().findChild<QWidget*>(u"debugPage"_s)->findChildren<QAbstractButton*>())
+        if (each->isEnabled() && each->text() == words) return each;
+    return nullptr;
+}
+
+void press(const QString& words) {
+    mainWindow().frame().open(u"debug"_s);
+    if (!QTest::qWaitFor([&] { return offered(words) != nullptr; }, PatienceMs))
+        qFatal("no button says: %s", qPrintable(words));
+    QTest::mouseClick(offered(words), Qt::LeftButton);
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+    const QApplication application(argc, argv);
+    const test::OwnSettings settings;
+    QFile input;
+    if (!input.open(0, QIODevice::ReadOnly | QIODevice::Unbuffered)) return 2;
+    QSocketNotifier typed(0, QSocketNotifier::Read);
+    QObject::connect(&typed, &QSocketNotifier::activated, &typed, [&] {
+        typed.setEnabled(false);
+        const QString words = QString::fromUtf8(input.readLine()).trimmed();
+        if (words.isEmpty()) return QCoreApplication::exit();
+        press(words);
+        typed.setEnabled(true);
+    });
+    return runWindow(std::get<Options>(parseArguments(QCoreApplication::arguments())));
+}

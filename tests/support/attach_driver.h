@@ -1,0 +1,72 @@
+// Works an AttachWindow as its user does, and reads what it shows.
+#pragma once
+
+#include <QAction>
+#include <QLabel>
+#include <QLineEdit>
+#include <QTabWidget>
+#include <QTableView>
+#include <QTest>
+#include <QTreeView>
+
+#include "app/attach/attach_window.h"
+#include "app/attach/remote_tree.h"
+#include "app/znodes/znode_editor.h"
+
+namespace qs::test {
+
+/// The texts in a column of the rows below `parent`.
+inline QStringList textsOf(const QAbstractItemModel& model, const QModelIndex& parent = {}, int column = 0) {
+    QStringList out;
+    for (int row = 0; row < model.rowCount(parent); ++row)
+        out << model.index(row, column, parent).data().toString();
+    return out;
+}
+
+/// A base of test classes. The test opens and deletes m_window.
+class AttachDriver {
+protected:
+    static constexpr int PatienceMs = 30'000;
+
+    void open(const app::Connection& connection, const std::optional<app::Tls>& tls = {}) {
+        m_window = new app::AttachWindow(connection, tls);
+        m_window->show();
+        m_tree = part<QTreeView>("attachTree");
+    }
+    template <class Part>
+    Part* part(const char* name) const {
+        return m_window->findChild<Part*>(QLatin1String(name));
+    }
+    void allow() { part<QAction>("attachAllow")->trigger(); }
+    void type(const QString& path) {
+        part<QLineEdit>("attachPath")->setText(path);
+        QTest::keyClick(part<QLineEdit>("attachPath"), Qt::Key_Return);
+    }
+    void signIn(const QString& user, const QString& password) {
+        part<QAction>("attachWho")->trigger();
+        part<QLineEdit>("signInUser")->setText(user);
+        part<QLineEdit>("signInPassword")->setText(password);
+        QTest::keyClick(part<QLineEdit>("signInPassword"), Qt::Key_Return);
+    }
+    void choose(const std::string& path) {
+        if (!rowOf(path).isValid()) return;
+        m_tree->setCurrentIndex(rowOf(path));
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), path, PatienceMs);
+    }
+    void showSessions() { part<QTabWidget>("attachPages")->setCurrentIndex(2); }
+
+    QModelIndex rowOf(const std::string& path) const {
+        return static_cast<const app::RemoteTree*>(m_tree->model())->indexOf(path);
+    }
+    QStringList below(const std::string& path) const { return textsOf(*m_tree->model(), rowOf(path)); }
+    QStringList columnOf(const char* table, int column) const {
+        return textsOf(*part<QTableView>(table)->model(), {}, column);
+    }
+    app::ZnodeEditor& editor() const { return *m_window->findChild<app::ZnodeEditor*>(); }
+    QString said() const { return part<QLabel>("attachSaid")->text(); }
+
+    app::AttachWindow* m_window = nullptr;
+    QTreeView* m_tree = nullptr;
+};
+
+}  // namespace qs::test
