@@ -22,7 +22,6 @@ namespace {
 
 constexpr double PanStep = 0.2;
 constexpr double StripHeight = 6;
-constexpr int LeastWords = 8;  ///< signs for which a stretch must have room; a narrower one has no words
 
 QFont smallFont(const QFont& base) {
     return resized(base, 0.85);
@@ -129,9 +128,8 @@ void PlotView::paintFaults(QPainter& p, const QRectF& plot) const {
                        QPointF(std::max(xOf(fault.end), xOf(fault.begin) + 1), plot.top()));
         }
         const QRectF room = where.intersected(plot).adjusted(3, 2, -3, 0);
-        if (room.width() < LeastWords * p.fontMetrics().averageCharWidth()) continue;
-        const QString words =
-            p.fontMetrics().elidedText(faultWords(stretch.faults), Qt::ElideRight, static_cast<int>(room.width()));
+        const QString words = faultWords(stretch.faults);
+        if (room.width() < p.fontMetrics().horizontalAdvance(words)) continue;
         p.setPen(m_theme.muted);
         p.drawText(room, Qt::AlignTop | Qt::AlignLeft, words);
     }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/facts/calm.h"
+#include "app/facts/supplied_scenarios.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
@@ -323,13 +324,15 @@ void LabEnsemble::collect() {
 }
 
 /// Tells that the scenario ended early: as a line of the log, and not as the last sentence of the story. A lesson says
-/// so beside its question.
+/// so beside its question; the author of one that is not supplied needs the line, too.
 void LabEnsemble::tellEnd() {
     const Error failure = m_run->failure().value_or(Error());
     std::erase_if(m_batch.sayings, [&](const trace::Saying& saying) { return saying.words.text == failure.message(); });
     if (m_run->isTakenOver()) return emit takenOver();
     const LessonPlace::Stage stage = m_run->place().stage;
-    if (stage != LessonPlace::Stage::Failed && stage != LessonPlace::Stage::Over) emit logged(failure.message());
+    if (stage == LessonPlace::Stage::Over) return;
+    const bool isSupplied = QFileInfo(QString::fromStdString(m_options.scenario->file)).path() == suppliedScenarios();
+    if (stage != LessonPlace::Stage::Failed || !isSupplied) emit logged(failure.message());
 }
 
 void LabEnsemble::publish() {

@@ -13,8 +13,6 @@ void LessonFacts::setPlace(const LessonPlace& place) {
     if (place.page != m_place.page) m_guess = -1;
     m_place = place;
     m_leaves = false;
-    const bool right = m_guess >= 0 && page()->choices.at(static_cast<std::size_t>(m_guess)).isRight();
-    if (place.stage == Stage::Explained && right) ++m_right;
     emit changed();
 }
 

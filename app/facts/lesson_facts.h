@@ -28,8 +28,6 @@ public:
     const LessonPage* page() const;
     /// Index of the choice that the pupil made on this page; -1: none yet.
     int guess() const { return m_guess; }
-    /// Number of explained pages on which the pupil guessed right.
-    int guessedRight() const { return m_right; }
 
     void setPlace(const LessonPlace& place);
     /// Does nothing once the answer can be seen. A guess lets a lesson with a task go on to this task.
@@ -50,7 +48,6 @@ private:
     LessonPlace m_place;
     int m_guess = -1;
     bool m_leaves = false;  ///< goOnAsked() was emitted, and the place is still the same
-    int m_right = 0;
 };
 
 }  // namespace qs::app

@@ -59,15 +59,17 @@ protected:
         }
         const QColor ink = isChecked() ? theme.text : isEnabled() ? theme.muted : theme.edge;
         const QFont font = typeFont(Type::Small);
-        const int words = m_words ? QFontMetrics(font).height() : 0;
-        const int side = scaled(IconSide);
-        const int gap = m_words ? std::clamp((height() - side - words) / 3, 0, scaled(5)) : 0;
+        const int line = QFontMetrics(font).height();
+        const bool hasWords = m_words && height() >= scaled(IconSide) + line;
+        const int words = hasWords ? line : 0;
+        const int side = std::min(scaled(IconSide), height() - 2);
+        const int gap = hasWords ? std::clamp((height() - side - words) / 3, 0, scaled(5)) : 0;
         const int top = (height() - side - gap - words) / 2;
         const QRectF icon((width() - side) / 2.0, top, side, side);
         paintIcon(p, m_icon, icon, ink);
         p.setFont(font);
         p.setPen(ink);
-        if (m_words) p.drawText(QRect(0, top + side + gap, width(), words), Qt::AlignCenter, text());
+        if (hasWords) p.drawText(QRect(0, top + side + gap, width(), words), Qt::AlignCenter, text());
         if (m_badge > 0) paintBadge(p, icon.topRight() + QPointF(scaled(3), scaled(3)), theme);
         if (!hasFocus()) return;
         p.setPen(QPen(theme.accent, 2));

@@ -26,7 +26,7 @@ public:
     void setOpen(const QStringList& names);
     /// Asks every panel for its badge.
     void refreshBadges();
-    /// `words`: the buttons show their titles; otherwise only their icons.
+    /// `words`: the buttons show their titles, if they are high enough; otherwise only their icons.
     void setWords(bool words);
     int wantedWidth() const;
 

@@ -5,6 +5,7 @@
 #include <QLabel>
 #include <QPainter>
 #include <QRegularExpression>
+#include <QShortcut>
 #include <QToolButton>
 #include <algorithm>
 
@@ -55,6 +56,7 @@ LessonColumn::LessonColumn(LessonFacts& lesson, QWidget* parent) : QWidget(paren
     makeHead(*column);
     makeBody(*column);
     makeFoot(*column);
+    new QShortcut(Qt::Key_PageDown, this, [this] { (m_doIt->isVisible() ? m_doIt : m_next)->click(); });
     connect(&m_lesson, &LessonFacts::changed, this, &LessonColumn::refresh);
     refresh();
 }
@@ -173,8 +175,10 @@ int LessonColumn::pageBehind() const {
 void LessonColumn::refresh() {
     const LessonPlace& place = m_lesson.place();
     const bool hadKeyboard = isAncestorOf(QApplication::focusWidget());
+    // Qt would hand the keyboard on to Back as soon as the choices are disabled.
+    if (hadKeyboard && place.stage == Stage::Playing) setFocus(Qt::OtherFocusReason);
     if (place.page != m_filled) fillPage();
-    if (place.stage == Stage::Explained) keepPagesDone(m_lesson.lesson().file, static_cast<int>(place.page));
+    if (place.stage == Stage::Explained) keepProgress();
     refreshChoices();
     refreshWords();
     refreshButtons();
@@ -182,15 +186,33 @@ void LessonColumn::refresh() {
     if (hadKeyboard) keepKeyboard();
 }
 
-/// Gives the keyboard to what leads on, if the button that had it is disabled or gone.
+void LessonColumn::keepProgress() {
+    const auto page = static_cast<int>(m_lesson.place().page);
+    const int guess = m_lesson.guess();
+    keepPagesDone(m_lesson.lesson().file, page);
+    keepGuess(m_lesson.lesson().file, page,
+              guess >= 0 && m_lesson.page()->choices.at(static_cast<std::size_t>(guess)).isRight());
+}
+
+void LessonColumn::setTime(Time time) {
+    if (std::exchange(m_time, time) == time) return;
+    refreshWords();
+    makeRoom();
+}
+
+/// Gives the keyboard to what leads on, if the button that had it is disabled or gone. While nothing leads on, the
+/// column itself keeps it: on Back, a second Enter would undo the step.
 void LessonColumn::keepKeyboard() {
     const QWidget* focused = QApplication::focusWidget();
-    if (isAncestorOf(focused) && focused->isEnabled() && m_next->isEnabled() == m_next->hasFocus()) return;
+    const bool isUsable = focused != this && isAncestorOf(focused) && focused->isEnabled();
+    if (isUsable && m_next->isEnabled() == m_next->hasFocus()) return;
     const bool mayChoose = !m_choices.isEmpty() && m_choices.first()->isEnabled() && m_lesson.guess() < 0;
+    const bool hasFailed = m_lesson.place().stage == Stage::Failed;
     QWidget* next = m_next->isEnabled()   ? static_cast<QWidget*>(m_next)
                     : mayChoose           ? m_choices.first()
                     : m_doIt->isVisible() ? static_cast<QWidget*>(m_doIt)
-                                          : m_back;
+                    : hasFailed           ? static_cast<QWidget*>(m_back)
+                                          : this;
     next->setFocus(Qt::OtherFocusReason);
 }
 
@@ -210,6 +232,7 @@ void LessonColumn::fillPage() {
         auto* button = new ChoiceButton(inWindowLanguage(each.words));
         const auto index = static_cast<int>(m_choices.size());
         button->setObjectName(u"lessonChoice%1"_s.arg(index + 1));
+        new QShortcut(Qt::Key_1 + index, button, [button] { button->click(); });
         connect(button, &ChoiceButton::clicked, this, [this, index] { m_lesson.choose(index); });
         m_answers->addWidget(button);
         m_choices.append(button);
@@ -249,14 +272,18 @@ void LessonColumn::refreshWords() {
                                             : TaskCard::State::Done);
     QString verdict;
     QString words;
-    if (stage == Stage::Asked) {
-        words = tr("Time waits for you.");
+    if (m_time == Time::Past && (stage == Stage::Task || stage == Stage::Playing)) {
+        verdict = tr("You are looking at the past. Press Return, below, to go on.");
+    } else if (m_time == Time::Paused && stage == Stage::Playing) {
+        verdict = tr("Time stands still. Press Continue, below, to see the answer.");
+    } else if (stage == Stage::Asked) {
+        words = m_lesson.mayGoOn() ? tr("Press Next to see what happens.") : tr("Time waits for you.");
     } else if (stage == Stage::Playing) {
         words = tr("Watch the picture: the run shows the answer.");
     } else if (stage == Stage::Explained) {
         const auto guess = static_cast<std::size_t>(std::max(0, m_lesson.guess()));
         const Choice& chosen = page->choices.at(guess);
-        verdict = chosen.isRight() ? tr("You guessed right.") : tr("It went another way.");
+        verdict = chosen.isRight() ? tr("You guessed right.") : tr("Not quite.");
         if (!chosen.isRight()) words = inWindowLanguage(chosen.because) + u"\n\n"_s;
         words += inWindowLanguage(page->explanation);
     } else if (stage == Stage::Failed) {
@@ -265,7 +292,9 @@ void LessonColumn::refreshWords() {
     } else if (stage == Stage::Over) {
         m_question->setWords(tr("That was the lesson."));
         m_situation->hide();
-        verdict = tr("You guessed %1 of %2 right.").arg(m_lesson.guessedRight()).arg(m_lesson.lesson().pages.size());
+        verdict = tr("You guessed %1 of %2 right.")
+                      .arg(guessedRight(m_lesson.lesson().file))
+                      .arg(m_lesson.lesson().pages.size());
         words = tr("The run goes on, and is yours: a right click on a node breaks it. The tab Explore has more tools.");
     }
     m_verdict->setWords(verdict);

@@ -27,6 +27,9 @@ public:
     explicit LessonColumn(LessonFacts& lesson, QWidget* parent = nullptr);
 
     const QList<ChoiceButton*>& choices() const { return m_choices; }
+    /// The time that the window shows. The column says what leads on from a pause or the past.
+    enum class Time { Running, Paused, Past };
+    void setTime(Time time);
 
 signals:
     /// The lesson is to be played again up to the begin of this page.
@@ -47,6 +50,7 @@ private:
     void refreshWords();
     void refreshButtons();
     void makeRoom();
+    void keepProgress();
     void keepKeyboard();
     /// The page that Back leads to; 0: there is none.
     int pageBehind() const;
@@ -54,6 +58,7 @@ private:
 
     LessonFacts& m_lesson;
     std::size_t m_filled = 0;  ///< the page whose choices are shown; 0: none yet
+    Time m_time = Time::Running;
     QToolButton* m_name = nullptr;
     QLabel* m_step = nullptr;
     StepBar* m_bar = nullptr;

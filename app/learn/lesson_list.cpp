@@ -28,7 +28,7 @@ QStandardItem* itemFor(const LessonList::Entry& lesson) {
                   EntryList::NoteRole);
     item->setData(static_cast<int>(whole ? Icon::Tick : done > 0 ? Icon::Begun : Icon::Question), EntryList::IconRole);
     item->setData(lesson.file, FileRole);
-    item->setData(whole ? 1 : done + 1, PageRole);
+    item->setData(pageToGoOn(lesson.file, lesson.pages), PageRole);
     return item;
 }
 
@@ -39,7 +39,11 @@ LessonList::LessonList(const QList<Entry>& lessons, QWidget* parent)
     setObjectName(u"lessonList"_s);
     auto* title = new QLabel(tr("Learn"), this);
     title->setFont(typeFont(Type::Heading, true));
-    auto* words = new QLabel(tr("Choose a question. First you guess, then the run shows the answer."), this);
+    auto* words = new QLabel(
+        lessons.isEmpty()
+            ? tr("The files with the questions are not installed.")
+            : tr("Choose a question. First you guess, then the run shows the answer. F5 shows it to a class."),
+        this);
     words->setFont(typeFont(Type::Text));
     words->setForegroundRole(QPalette::PlaceholderText);
     m_return->setObjectName(u"lessonReturn"_s);

@@ -34,7 +34,8 @@ LessonView::LessonView(const Context& context, LessonFacts& lesson, const LearnD
     connect(&m_lesson, &LessonFacts::changed, this, &LessonView::follow);
     showColumn();
     connect(&context.run.index, &TraceIndex::updated, this, &LessonView::showLock);
-    showHint();
+    connect(&context.run.index, &TraceIndex::momentChanged, this, &LessonView::showTime);
+    connect(&context.live, &LiveFacts::timeChanged, this, &LessonView::showTime);
     showLock();
 }
 
@@ -49,6 +50,13 @@ void LessonView::showColumn() {
     m_player->layout()->addWidget(m_column);
     connect(m_column, &LessonColumn::backAsked, this, [this](int page) { m_desk.open(m_lesson.lesson().file, page); });
     connect(m_column, &LessonColumn::listAsked, this, &LessonView::showList);
+    showTime();
+}
+
+void LessonView::showTime() {
+    using enum LessonColumn::Time;
+    m_column->setTime(!m_context.run.index.isLive() ? Past : m_context.live.pace().paused ? Paused : Running);
+    showHint();
 }
 
 void LessonView::changeEvent(QEvent* event) {
@@ -66,7 +74,8 @@ void LessonView::follow() {
 }
 
 void LessonView::showHint() {
-    m_hint->setHint(hintFor(m_lesson.place().task, m_context.run.index.tables()));
+    const TraceIndex& index = m_context.run.index;
+    m_hint->setHint(index.isLive() ? hintFor(m_lesson.place().task, index.tables()) : Hint{});
 }
 
 void LessonView::showLock() {

@@ -23,6 +23,7 @@ protected:
 private:
     void showColumn();
     void follow();
+    void showTime();
     void showHint();
     void showLock();
     void showList();

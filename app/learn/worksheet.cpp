@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <QPageSize>
 #include <QPdfWriter>
+#include <QSaveFile>
 #include <QTextDocument>
 
 #include "app/learn/lesson_column.h"
@@ -44,8 +45,8 @@ QString answerTo(const LessonPage& page, int number) {
     for (const Choice& each : page.choices) {
         if (each.isRight()) right = words(each.words);
         if (!each.isRight())
-            wrong += u"<p style='margin-left:16px; margin-top:4px'><i>%1</i>: %2</p>"_s.arg(words(each.words),
-                                                                                            words(each.because));
+            wrong += u"<p style='margin-left:16px; margin-top:4px'><i>%1</i> %2</p>"_s.arg(
+                LessonColumn::tr("Why not \"%1\"?").arg(words(each.words)), words(each.because));
     }
     return u"<p style='margin-top:16px'><b>%1. %2</b></p><p style='margin-top:4px'>%3</p>"_s.arg(number).arg(
                right, words(page.explanation)) +
@@ -67,7 +68,9 @@ QString worksheetOf(const Lesson& lesson) {
     return questions + answers;
 }
 
-void writeWorksheet(const Lesson& lesson, QIODevice& out) {
+QString saveWorksheet(const Lesson& lesson, const QString& file) {
+    QSaveFile out(file);
+    if (!out.open(QIODevice::WriteOnly)) return out.errorString();
     QPdfWriter paper(&out);
     paper.setPageSize(QPageSize(QPageSize::A4));
     paper.setTitle(inWindowLanguage(lesson.name));
@@ -77,6 +80,7 @@ void writeWorksheet(const Lesson& lesson, QIODevice& out) {
     document.setDefaultFont(font);
     document.setHtml(worksheetOf(lesson));
     document.print(&paper);
+    return out.commit() ? QString() : out.errorString();
 }
 
 }  // namespace qs::app

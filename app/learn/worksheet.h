@@ -5,13 +5,12 @@
 
 #include "app/facts/lesson_facts.h"
 
-class QIODevice;
-
 namespace qs::app {
 
 /// The worksheet as HTML, in the language of the window.
 QString worksheetOf(const Lesson& lesson);
-/// Writes the worksheet as PDF, on A4. Requires: a QGuiApplication.
-void writeWorksheet(const Lesson& lesson, QIODevice& out);
+/// Writes the worksheet as PDF, on A4. Returns the reason for which the file cannot be written; empty: it is written.
+/// Requires: a QGuiApplication.
+QString saveWorksheet(const Lesson& lesson, const QString& file);
 
 }  // namespace qs::app

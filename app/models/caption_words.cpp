@@ -151,7 +151,7 @@ private:
 
     CaptionText votesChanged() const {
         const QString title = single() ? tr("Node %1 now votes for node %2") : tr("Nodes %1 now vote for node %2");
-        return {title.arg(nodes(), about()), tr("The newest data win; if they are equal, the higher number."),
+        return {title.arg(nodes(), about()), tr("The newest data win; if they are equal, the higher node number."),
                 standing()};
     }
 
@@ -206,7 +206,7 @@ private:
         }
         return {tr("Node %1 gets everything anew").arg(nodes()),
                 tr("Node %1, its leader, sends it the whole state as of %2 (SNAP).").arg(node(), zxid),
-                tr("That replaces all that it had.")};
+                tr("Its log does not end at a recent write of the leader, so all that it had is replaced.")};
     }
 
     CaptionText joined() const {
@@ -275,7 +275,7 @@ private:
             if (p.txn == e.txn) have = p.confirmed().intersect(m_membership.voters);
         if (have.size() > 1 && have == m_membership.all()) return tr("all %1 nodes have confirmed it").arg(have.size());
         if (have.size() == 1) return tr("only node %1 has it").arg(spoken(have));
-        return tr("%1 of %2 nodes have confirmed it, %3").arg(have.size()).arg(voters()).arg(spoken(have));
+        return tr("%1 of %2 nodes have confirmed it (%3)").arg(have.size()).arg(voters()).arg(spoken(have));
     }
 
     static QString asClause(QString reason) {

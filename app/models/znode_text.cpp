@@ -156,7 +156,7 @@ QString reasonInWords(tree::ErrorCode error) {
         case tree::ErrorCode::NoNode:
             return ZnodeWords::tr("there is no such znode");
         case tree::ErrorCode::NodeExists:
-            return ZnodeWords::tr("there already is such a znode");
+            return ZnodeWords::tr("it exists already");
         case tree::ErrorCode::NotEmpty:
             return ZnodeWords::tr("the znode has children");
         case tree::ErrorCode::NoChildrenForEphemerals:

@@ -223,6 +223,7 @@ private:
 void paintScene(QPainter& painter, const RecipeScene& scene, const Theme& theme, QRectF room) {
     ScenePainter out(painter, theme);
     if (!scene.empty.isEmpty()) return out.words(scene.empty, room);
+    if (scene.cards.empty() && scene.frames.empty()) return;  // the page has not made its first scene yet
     out.title(scene, room);
     for (const RecipeFrame& each : scene.frames)
         out.frame(each);

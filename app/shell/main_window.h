@@ -82,6 +82,8 @@ private:
 
     void makeMenus();
     void makeFileMenu();
+    /// Requires: the run is a lesson.
+    void askForWorksheet();
     void makeEditMenu();
     /// Lets the two entries undo and redo faults.
     void followHistory(QAction& undo, QAction& redo);

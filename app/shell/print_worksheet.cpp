@@ -1,6 +1,5 @@
 #include "app/shell/print_worksheet.h"
 
-#include <QSaveFile>
 #include <cstdio>
 
 #include "app/ensemble/scenario_file.h"
@@ -27,9 +26,8 @@ int printWorksheet(const Options& options) {
     }
     const Lesson lesson{options.scenario, scenario->name, lessonPages(*scenario)};
     if (lesson.pages.empty()) return refuse(2, options.scenario, "it asks no questions, so it has no worksheet");
-    QSaveFile out(options.worksheet);
-    if (out.open(QIODevice::WriteOnly)) writeWorksheet(lesson, out);
-    return out.commit() ? 0 : refuse(1, options.worksheet, qPrintable(out.errorString()));
+    const QString problem = saveWorksheet(lesson, options.worksheet);
+    return problem.isEmpty() ? 0 : refuse(1, options.worksheet, qPrintable(problem));
 }
 
 }  // namespace qs::app

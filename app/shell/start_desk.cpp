@@ -70,8 +70,11 @@ LearnDesk learnDesk(RunFiles& files, const std::function<QWidget*()>& makePictur
 
 StartPage* makeStartPage(RunFiles& files, QWidget* parent) {
     auto* page = new StartPage(StartDesk::content(files.recentFiles()), parent);
-    QObject::connect(page, &StartPage::questionChosen, &files,
-                     [&files](const QString& file) { files.open(file, false); });
+    QObject::connect(page, &StartPage::questionChosen, &files, [&files](const QString& file) {
+        const auto scenario = readScenario(file);
+        const int pages = scenario ? static_cast<int>(lessonPages(*scenario).size()) : 0;
+        files.open(file, false, static_cast<std::size_t>(pageToGoOn(file, pages)));
+    });
     QObject::connect(page, &StartPage::fileChosen, &files, [&files](const QString& path) {
         const auto recent = files.recentFiles();
         const auto file = std::ranges::find(recent, path, &RecentFile::path);

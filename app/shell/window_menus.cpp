@@ -21,14 +21,17 @@
 #include "app/controls/writer.h"
 #include "app/frame/window_frame.h"
 #include "app/learn/lesson_list.h"
+#include "app/learn/worksheet.h"
 #include "app/shell/guide_window.h"
 #include "app/shell/key_sheet.h"
 #include "app/shell/main_window.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
 #include "app/shell/settings_dialog.h"
+#include "app/start/start_page.h"
 #include "app/timeline/timeline_panel.h"
 #include "app/topology/topology_canvas.h"
+#include "app/widgets/file_dialog.h"
 #include "app/widgets/find_here.h"
 #include "app/znodes/znode_panel.h"
 
@@ -78,8 +81,19 @@ void MainWindow::makeFileMenu() {
     menu.addSeparator();
     for (QAction* save : m_files->addSaveTo(menu))
         m_runEntries->addAction(save);
+    menu.addAction(tr("Works&heet of this lesson..."), this, &MainWindow::askForWorksheet)
+        ->setEnabled(m_facts.lesson != nullptr);
     menu.addSeparator();
     menu.addAction(tr("&Quit"), QKeySequence::Quit, this, &QWidget::close);
+}
+
+void MainWindow::askForWorksheet() {
+    const Lesson& lesson = m_facts.lesson->lesson();
+    const QString usual = QFileInfo(lesson.file).completeBaseName() + u".pdf"_s;
+    const QString file = FileDialog(this, tr("Save worksheet"), tr("PDF (*.pdf)"), usual).ask();
+    if (file.isEmpty()) return;
+    const QString problem = saveWorksheet(lesson, file);
+    emit m_live.noticed(problem.isEmpty() ? tr("Saved: %1").arg(file) : tr("%1 is not saved: %2").arg(file, problem));
 }
 
 void MainWindow::makeEditMenu() {
@@ -254,10 +268,13 @@ void MainWindow::zoom(int steps) {
     if (picture()) picture()->zoomBy(steps, QPointF(picture()->rect().center()));
 }
 
-/// Begins or ends the presenter mode. In the list of lessons it begins with the one that is highlighted.
+/// Begins or ends the presenter mode. In the list of lessons it begins with the one that is highlighted, and on the
+/// start page with the one that a search has found.
 void MainWindow::present() {
-    if (m_frame->workspaces().at(m_frame->current()).name == u"start"_s) m_frame->open(u"explore"_s);
+    auto* start = qobject_cast<StartPage*>(m_frame->currentPicture());
+    if (start) m_frame->open(u"explore"_s);
     m_presenter->setOn(!m_presenter->isOn());
+    if (m_presenter->isOn() && start) return start->openFound();
     QWidget* picture = m_frame->currentPicture();
     auto* lessons = qobject_cast<LessonList*>(picture);
     if (!lessons) lessons = picture->findChild<LessonList*>();
@@ -333,6 +350,8 @@ void MainWindow::showKeys() {
                    {tr("Ctrl+X, Ctrl+H"), tr("cut or heal the chosen link, or all links of the node")},
                    {tr("+, -, 0"), tr("zoom in, zoom out, the whole picture")},
                    {tr("Shift+Arrow keys"), tr("move the picture")}});
+    sheet.addKeys(tr("In a lesson"),
+                  {{tr("1 to 4"), tr("choose that answer")}, {tr("Page Down"), tr("do the task for me, or go on")}});
     sheet.addKeys(tr("In the rail"), {{tr("Up, Down"), tr("the panel above, the one below")},
                                       {tr("Enter"), tr("open it, close it")},
                                       {tr("Shift+click"), tr("open it below the open panel")},

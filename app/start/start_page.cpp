@@ -49,7 +49,7 @@ StartPage::StartPage(const StartContent& content, QWidget* parent)
       m_entries(new EntryModel(this)),
       m_search(new SearchField(tr("Search questions, examples and files"))),
       m_list(new EntryList),
-      m_nothing(new QLabel(tr("Nothing has all of these words."))),
+      m_nothing(new QLabel),
       m_files(new QWidget),
       m_column(new QVBoxLayout),
       m_right(new QVBoxLayout) {
@@ -244,6 +244,10 @@ void StartPage::find() {
     m_search->setFocus(Qt::ShortcutFocusReason);
 }
 
+void StartPage::openFound() {
+    if (!m_search->line().text().trimmed().isEmpty()) m_list->openChoice();
+}
+
 /// Shows what fits `text`, of both kinds. The first entry found is chosen, so that Enter opens it.
 void StartPage::search(const QString& text) {
     m_entries->search(text);
@@ -269,6 +273,8 @@ void StartPage::showKind() {
         kind->setVisible(!searching);
     }
     m_list->setVisible(count > 0);
+    m_nothing->setText(searching ? tr("Nothing has all of these words.")
+                                 : tr("The files with the questions are not installed."));
     m_nothing->setVisible(count == 0);
     if (count > 0) m_list->moveChoice(0);
 }

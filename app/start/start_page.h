@@ -28,6 +28,8 @@ public:
     void setContent(const StartContent& content);
     /// Moves the keyboard to the search field.
     void find() override;
+    /// Opens the entry that is chosen among those that a search has found. Does nothing without a search.
+    void openFound();
 
 signals:
     void questionChosen(const QString& file);

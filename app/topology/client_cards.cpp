@@ -94,7 +94,9 @@ QString answerWords(const PlacedClient& client, bool stands) {
 }
 
 QString whoAndWhere(const PlacedClient& client) {
-    const QString name = client.outside ? spelt(client.name) : CardWords::tr("client %1").arg(spelt(client.name));
+    const QString name = client.outside                            ? spelt(client.name)
+                         : client.name == WindowClient::ClientName ? CardWords::tr("your client")
+                                                                   : CardWords::tr("client %1").arg(spelt(client.name));
     if (!client.connection && !client.stays) return CardWords::tr("%1, not connected").arg(name);
     if (client.link == ClientLink::Cut)
         return CardWords::tr("%1, cut off from node %2").arg(name).arg(client.node.value);
@@ -134,12 +136,14 @@ ClientCard cardOf(const PlacedClient& client, const CardMoment& moment) {
 }
 
 /// Errors are nothing special to a program outside, which goes on by itself.
-bool hasNews(const PlacedClient& client, VirtualTime now) {
+bool hasNews(const PlacedClient& client, const CardMoment& moment) {
+    const VirtualTime now = moment.now;
     if (client.lostAt) return client.since <= *client.lostAt || now - client.since < NewsFor;
     if (client.isFrozen || client.link != ClientLink::Good) return true;
     if (!client.last) return false;
     const VirtualTime answered = client.last->at;
     const AnswerSign sign = signOf(*client.last);
+    if (sign == AnswerSign::Good && answered < moment.cutAt) return false;
     if (sign == AnswerSign::Waits || sign == AnswerSign::Unknown || now - answered < NewsFor) return true;
     if (sign == AnswerSign::Good || client.outside) return false;
     return client.since <= answered || now - client.since < NewsFor;
@@ -156,7 +160,7 @@ std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const Card
     std::map<NodeId, int> count;
     for (std::size_t i = 0; i < clients.size(); ++i) {
         const PlacedClient& client = clients[i];
-        if (client.name.empty() || !(hasNews(client, moment.now) || client.node == selected)) continue;
+        if (client.name.empty() || !(hasNews(client, moment) || client.node == selected)) continue;
         ++count[client.node];
         const auto [best, isFirst] = chosen.try_emplace(client.node, i);
         if (!isFirst && newsAt(clients[best->second]) < newsAt(client)) best->second = i;

@@ -43,10 +43,12 @@ struct CardMoment {
     VirtualTime now;
     bool stands = false;                    ///< virtual time stands still
     std::function<bool(Zxid)> isGone = {};  ///< whether the ensemble has lost the transaction; empty: it has lost none
+    VirtualTime cutAt = {};                 ///< time of the newest cut
 };
 
 /// The cards of a moment, at most one for each node: that of the client with the latest news. A client without news has
-/// no card unless `selected` is its node. An answer is news for some seconds. A refusal stays news until some seconds
+/// no card unless `selected` is its node. An answer is news for some seconds, a good one only until the network is
+/// cut: on an island it would seem to be that island's answer. A refusal stays news until some seconds
 /// after the client was served again, and a write without an answer until the client asks something else: both need an
 /// explanation. The clients that have cards are removed from `clients`.
 std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const CardMoment& moment, NodeId selected);

@@ -169,8 +169,8 @@ Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus&
     }
     addLinks(s, index, state, focus);
     std::vector<PlacedClient> clients = clientsAt(index.shown(), requests);
-    s.cards = takeCards(clients, {index.now(), focus.stands, [&index](Zxid zxid) { return isGone(zxid, index); }},
-                        state.selectedNode());
+    const auto isLost = [&index](Zxid zxid) { return isGone(zxid, index); };
+    s.cards = takeCards(clients, {index.now(), focus.stands, isLost, index.shown().cutAt()}, state.selectedNode());
     for (const PlacedClient& client : clients) {
         const auto it = std::ranges::find(s.nodes, client.node, &NodeItem::id);
         if (it != s.nodes.end()) it->clients.push_back(symbolOf(client));

@@ -66,6 +66,18 @@ Result<Token> readQuoted(std::string_view line, std::size_t& i) {
     return errorAt(token.column, say<Phrase::QuoteNotClosed>());
 }
 
+/// Bytes of the letter in UTF-8 with which the text begins: Latin with a mark, Greek, Cyrillic or Chinese. 0: it begins
+/// with something else, which may be invisible. Requires: !text.empty().
+std::size_t letterLength(std::string_view text) {
+    const auto first = static_cast<unsigned char>(text[0]);
+    const bool isShort = (first >= 0xc3 && first <= 0xc8) || (first >= 0xce && first <= 0xd1);
+    const std::size_t length = isShort ? 2 : first >= 0xe4 && first <= 0xe9 ? 3 : 0;
+    if (text.size() < length) return 0;
+    for (std::size_t i = 1; i < length; ++i)
+        if ((static_cast<unsigned char>(text[i]) & 0xc0) != 0x80) return 0;
+    return length;
+}
+
 }  // namespace
 
 Error errorAt(int column, Text text) {
@@ -94,12 +106,17 @@ Result<std::vector<Token>> tokenize(std::string_view line, bool comments) {
     return out;
 }
 
+/// Letters stay as they are, so that a path in Chinese can be read.
 std::string quote(std::string_view text) {
     static constexpr char Digits[] = "0123456789abcdef";
     std::string out = "\"";
-    for (const char c : text) {
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        const char c = text[at];
         const auto byte = static_cast<unsigned char>(c);
-        if (c == '"' || c == '\\') {
+        if (const std::size_t length = letterLength(text.substr(at)); length > 0) {
+            out += text.substr(at, length);
+            at += length - 1;
+        } else if (c == '"' || c == '\\') {
             out += '\\';
             out += c;
         } else if (c == '\n') {

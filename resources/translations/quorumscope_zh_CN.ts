@@ -909,10 +909,6 @@
         <translation>它的领导者节点 %1 发来截至 %2 的全部状态 (SNAP)。</translation>
     </message>
     <message>
-        <source>That replaces all that it had.</source>
-        <translation>它原有的内容全被替换。</translation>
-    </message>
-    <message>
         <source>Node %1 observes node %2</source>
         <translation>节点 %1 观察节点 %2</translation>
     </message>
@@ -1185,10 +1181,6 @@
         <translation>%1 上的消息仍因另一个故障而停滞或变慢。</translation>
     </message>
     <message>
-        <source>The newest data win; if they are equal, the higher number.</source>
-        <translation>数据最新的胜出；一样新时，编号大的胜出。</translation>
-    </message>
-    <message>
         <source>%1 was disconnected from node %2</source>
         <comment>a client</comment>
         <translation>%1 与节点 %2 的连接曾断开</translation>
@@ -1303,10 +1295,6 @@
         <translation>全部 %1 个节点已确认</translation>
     </message>
     <message>
-        <source>%1 of %2 nodes have confirmed it, %3</source>
-        <translation>%2 个节点中有 %1 个已确认：%3</translation>
-    </message>
-    <message>
         <source>It goes on with what its disk has, and compares that with the others.</source>
         <translation>它从磁盘上的内容继续，并与其他节点比对。</translation>
     </message>
@@ -1361,6 +1349,18 @@
     <message>
         <source>It no longer hears from a quorum.</source>
         <translation>它不再听到法定人数的节点。</translation>
+    </message>
+    <message>
+        <source>The newest data win; if they are equal, the higher node number.</source>
+        <translation>数据最新的胜出；一样新时，节点编号大的胜出。</translation>
+    </message>
+    <message>
+        <source>Its log does not end at a recent write of the leader, so all that it had is replaced.</source>
+        <translation>它的日志末尾不是领导者最近的某次写入，所以原有的一切都被替换。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 nodes have confirmed it (%3)</source>
+        <translation>%2 个节点中有 %1 个已确认：%3</translation>
     </message>
 </context>
 <context>
@@ -1463,6 +1463,10 @@
     <message>
         <source>was written, and is lost</source>
         <translation>已写入，后来丢失</translation>
+    </message>
+    <message>
+        <source>your client</source>
+        <translation>你的客户端</translation>
     </message>
 </context>
 <context>
@@ -5705,10 +5709,6 @@ The last two entries in the menu of Cut move them.</source>
         <translation>你猜对了。</translation>
     </message>
     <message>
-        <source>It went another way.</source>
-        <translation>结果不是这样。</translation>
-    </message>
-    <message>
         <source>The run went another way than this step expects.</source>
         <translation>运行的走向与这一步预期的不同。</translation>
     </message>
@@ -5760,6 +5760,26 @@ The last two entries in the menu of Cut move them.</source>
         <source>You guessed %1 of %2 right.</source>
         <translation>你猜对了 %1 个，共 %2 个。</translation>
     </message>
+    <message>
+        <source>Not quite.</source>
+        <translation>不对。</translation>
+    </message>
+    <message>
+        <source>Why not &quot;%1&quot;?</source>
+        <translation>为什么不是“%1”？</translation>
+    </message>
+    <message>
+        <source>You are looking at the past. Press Return, below, to go on.</source>
+        <translation>你正在看过去。按下方的“返回”继续。</translation>
+    </message>
+    <message>
+        <source>Time stands still. Press Continue, below, to see the answer.</source>
+        <translation>时间停着。按下方的“继续”来看答案。</translation>
+    </message>
+    <message>
+        <source>Press Next to see what happens.</source>
+        <translation>按“下一步”看看会发生什么。</translation>
+    </message>
 </context>
 <context>
     <name>LessonList</name>
@@ -5786,12 +5806,16 @@ The last two entries in the menu of Cut move them.</source>
         <translation>返回课程</translation>
     </message>
     <message>
-        <source>Choose a question. First you guess, then the run shows the answer.</source>
-        <translation>选择一个问题。先猜一猜，再由运行给出答案。</translation>
-    </message>
-    <message>
         <source>Lessons</source>
         <translation>课程</translation>
+    </message>
+    <message>
+        <source>The files with the questions are not installed.</source>
+        <translation>没有安装问题所在的文件。</translation>
+    </message>
+    <message>
+        <source>Choose a question. First you guess, then the run shows the answer. F5 shows it to a class.</source>
+        <translation>选一个问题。先猜一猜，再由运行给出答案。按 F5 可向全班演示。</translation>
     </message>
 </context>
 <context>
@@ -6796,6 +6820,46 @@ token (czxid) %4</source>
         <translation>
             <numerusform>这是文件中 %n 种未来里的第一种。“文件 &gt; 打开”可以选择其他的。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Works&amp;heet of this lesson...</source>
+        <translation>本课的练习纸(&amp;H)...</translation>
+    </message>
+    <message>
+        <source>Save worksheet</source>
+        <translation>保存练习纸</translation>
+    </message>
+    <message>
+        <source>PDF (*.pdf)</source>
+        <translation>PDF (*.pdf)</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>已保存：%1</translation>
+    </message>
+    <message>
+        <source>%1 is not saved: %2</source>
+        <translation>%1 未保存：%2</translation>
+    </message>
+    <message>
+        <source>In a lesson</source>
+        <translation>在课程中</translation>
+    </message>
+    <message>
+        <source>1 to 4</source>
+        <translation>1 到 4</translation>
+    </message>
+    <message>
+        <source>choose that answer</source>
+        <translation>选那个答案</translation>
+    </message>
+    <message>
+        <source>Page Down</source>
+        <translation>Page Down</translation>
+    </message>
+    <message>
+        <source>do the task for me, or go on</source>
+        <translation>替我完成任务，或者继续</translation>
     </message>
 </context>
 <context>
@@ -12838,6 +12902,10 @@ token (czxid) %4</source>
         <source>One cut, two systems.</source>
         <translation>同一次断网，两个系统。</translation>
     </message>
+    <message>
+        <source>The files with the questions are not installed.</source>
+        <translation>没有安装问题所在的文件。</translation>
+    </message>
 </context>
 <context>
     <name>StatView</name>
@@ -14986,10 +15054,6 @@ token (czxid) %4</source>
         <translation>没有这样的 znode</translation>
     </message>
     <message>
-        <source>there already is such a znode</source>
-        <translation>已有这样的 znode</translation>
-    </message>
-    <message>
         <source>the znode has children</source>
         <translation>该 znode 有子节点</translation>
     </message>
@@ -15061,6 +15125,10 @@ token (czxid) %4</source>
         <source>none</source>
         <comment>children</comment>
         <translation>无</translation>
+    </message>
+    <message>
+        <source>it exists already</source>
+        <translation>已经存在</translation>
     </message>
 </context>
 <context>

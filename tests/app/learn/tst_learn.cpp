@@ -77,6 +77,28 @@ private slots:
         QCOMPARE(d.wentOn.count(), 2);
     }
 
+    /// A presentation remote has no other key than Page Down.
+    void keys_lead_through_a_step() {
+        Desk d;
+        d.column.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&d.column));
+        d.button("lessonChoice1").setFocus();
+        QTest::keyClick(&d.column, Qt::Key_2);
+        QCOMPARE(d.facts.guess(), 1);
+        d.facts.setPlace({1, Stage::Playing});
+        QVERIFY(!d.button("lessonBack").hasFocus());
+        d.facts.setPlace({1, Stage::Task, {"kill 3"}});
+        QVERIFY(d.button("lessonDoIt").hasFocus());
+        QSignalSpy asked(&d.facts, &LessonFacts::taskAsked);
+        QTest::keyClick(&d.column, Qt::Key_PageDown);
+        QCOMPARE(asked.count(), 1);
+        d.facts.setPlace({1, Stage::Explained});
+        QTest::keyClick(&d.column, Qt::Key_1);
+        QCOMPARE(d.facts.guess(), 1);
+        QTest::keyClick(&d.column, Qt::Key_PageDown);
+        QCOMPARE(d.wentOn.count(), 2);
+    }
+
     void a_page_without_a_task_waits_for_next() {
         Desk d;
         d.facts.setPlace({2, Stage::Asked});
@@ -92,9 +114,9 @@ private slots:
         QTest::addColumn<int>("choice");
         QTest::addColumn<QString>("title");
         QTest::addColumn<QString>("words");
-        QTest::newRow("wrong") << 0 << u"It went another way."_s << u"because\n\nexplanation"_s;
+        QTest::newRow("wrong") << 0 << u"Not quite."_s << u"because\n\nexplanation"_s;
         QTest::newRow("right") << 1 << u"You guessed right."_s << u"explanation"_s;
-        QTest::newRow("also wrong") << 2 << u"It went another way."_s << u"since\n\nexplanation"_s;
+        QTest::newRow("also wrong") << 2 << u"Not quite."_s << u"since\n\nexplanation"_s;
     }
     void each_guess_has_its_answer() {
         QFETCH(int, choice);
@@ -114,7 +136,18 @@ private slots:
                                                                         : Verdict::Open);
         d.facts.choose(1 - choice);  // too late
         QCOMPARE(d.facts.guess(), choice);
-        QCOMPARE(d.facts.guessedRight(), choice == 1 ? 1 : 0);
+        QCOMPARE(guessedRight(d.facts.lesson().file), choice == 1 ? 1 : 0);
+    }
+
+    void a_pause_and_the_past_say_what_leads_on() {
+        Desk d;
+        d.facts.setPlace({1, Stage::Task, {"kill 3"}});
+        d.column.setTime(LessonColumn::Time::Past);
+        QVERIFY(d.text("lessonVerdict").contains(u"Return"_s));
+        d.column.setTime(LessonColumn::Time::Paused);
+        QCOMPARE(d.text("lessonVerdict"), QString());
+        d.facts.setPlace({1, Stage::Playing});
+        QVERIFY(d.text("lessonVerdict").contains(u"Continue"_s));
     }
 
     void back_leads_to_the_begin_of_a_step() {

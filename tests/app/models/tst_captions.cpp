@@ -339,7 +339,7 @@ private slots:
         }
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
         QCOMPARE(f.last().title, u"Written"_s);
-        QCOMPARE(f.last().what, u"/a is there, without data: 2 of 3 nodes have confirmed it, 1 and 3."_s);
+        QCOMPARE(f.last().what, u"/a is there, without data: 2 of 3 nodes have confirmed it (1 and 3)."_s);
         QVERIFY(f.last().why.contains(u"as long as these disks keep it"_s));
         f.at = ms(10'020);
         f.add(3, trace::Committed{txn, Z1, set({3}).bits()});
@@ -363,7 +363,7 @@ private slots:
             f.add(3, trace::ProposalAcked{n(node), Z1});
         }
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
-        QVERIFY2(f.last().what.endsWith(u"2 of 3 nodes have confirmed it, 1 and 3."_s), qPrintable(f.last().what));
+        QVERIFY2(f.last().what.endsWith(u"2 of 3 nodes have confirmed it (1 and 3)."_s), qPrintable(f.last().what));
         if (snapshot) has.what = trace::DurableKind::Snapshot;
         f.add(2, has);
         QVERIFY2(f.last().what.contains(u"2 of 3"_s), qPrintable(f.last().what));
@@ -715,7 +715,7 @@ private slots:
             f.add(3, trace::Committed{txn, zxid, set({1, 3}).bits()});
         }
         QCOMPARE(f.captions().size(), before + 3);
-        QCOMPARE(f.last().what, u"/hello is \"v3\": 2 of 3 nodes have confirmed it, 1 and 3."_s);
+        QCOMPARE(f.last().what, u"/hello is \"v3\": 2 of 3 nodes have confirmed it (1 and 3)."_s);
     }
 
     void a_client_that_comes_back_to_its_node_has_not_moved() {

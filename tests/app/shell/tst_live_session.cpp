@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "app/ensemble/scenario_file.h"
 #include "app/frame/window_frame.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/live_session.h"
@@ -70,6 +71,23 @@ private slots:
         QCOMPARE(session->window().frame().workspaces().at(session->window().frame().current()).name, u"learn"_s);
         QTest::keyClick(&session->window(), Qt::Key_F5);
         QVERIFY(!session->window().presenter().isOn());
+    }
+
+    /// The window is painted whenever the run has news, before any timer has filled a page that came with them.
+    void everyLessonOpens() {
+        LanguageChoice language(u"en"_s);
+        for (const SuppliedScenario& each : listSuppliedScenarios()) {
+            if (each.pages == 0) continue;
+            LabEnsembleOptions lab;
+            lab.clientPort = 0;
+            lab.scenario = readScenario(each.file).value();
+            lab.page = 1;
+            LiveSession session(lab, m_screen, m_theme, language, {});
+            const QObject during;
+            connect(&session.run().index, &TraceIndex::updated, &during, [&session] { session.window().grab(); });
+            const auto asks = [&session] { return session.window().findChild<QAbstractButton*>(u"lessonChoice1"_s); };
+            QTRY_VERIFY2(asks() && session.run().index.records().size() > 0, qPrintable(each.file));
+        }
     }
 
     void nothingRunsBeforeItIsNeeded_data() {

@@ -8,6 +8,7 @@
 #include <QTest>
 
 #include "app/facts/supplied_scenarios.h"
+#include "app/learn/lesson_progress.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/run_files.h"
 #include "app/shell/start_desk.h"
@@ -73,6 +74,18 @@ private slots:
         const auto file = std::get<PlayedFile>(opened.first().first().value<Opening>());
         QCOMPARE(file.scenario.name.text, std::string("One write"));
         QVERIFY(!file.repeat);
+    }
+
+    void aLessonGoesOnWhereItWasLeft() {
+        keepPagesDone(suppliedScenarios() + u"/two_of_three.scenario"_s, 1);
+        make();
+        QSignalSpy opened(m_files, &RunFiles::openAsked);
+        m_page->openFound();
+        QCOMPARE(opened.count(), 0);
+        m_page->findChild<QLineEdit*>()->setText(u"three servers agree"_s);
+        m_page->openFound();
+        QCOMPARE(opened.count(), 1);
+        QCOMPARE(std::get<PlayedFile>(opened.first().first().value<Opening>()).page, std::size_t{2});
     }
 
     /// People look for their own words, in their own language.

@@ -96,6 +96,14 @@ private slots:
     }
 
     /// A class needs time to talk about a refusal. Programs outside meet errors every day.
+    void a_write_from_before_a_cut_is_no_news() {
+        const VirtualTime cutAt = Now - VirtualTime::ofMs(500);
+        std::vector before{client("ada", Now - VirtualTime::ofMs(1000))};
+        QVERIFY(takeCards(before, {Now, false, {}, cutAt}, {}).empty());
+        std::vector after{client("ada")};
+        QCOMPARE(takeCards(after, {Now, false, {}, cutAt}, {}).size(), std::size_t{1});
+    }
+
     void a_refusal_is_news_until_the_client_is_served_again() {
         PlacedClient amy = client("amy", VirtualTime::ofMs(2000));
         amy.last->withdrawn = trace::GivenUp::NoQuorum;

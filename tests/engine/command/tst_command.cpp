@@ -167,6 +167,11 @@ private slots:
 
     void dropOfAClientIsItsReset() { QVERIFY(*parse("drop client x") == *parse("reset client x")); }
 
+    void lettersStayReadable() {
+        const std::string text = R"(client x: set "/配置/für" "\xe9\x85 \xe2\x80\x8b")";
+        QCOMPARE(format(*parse(text)), text);
+    }
+
     void anyAloneIsAnyOfAll() {
         QVERIFY(*parse("kill any") == *parse("kill any all"));
         QVERIFY(*parse("kill any not 2") == *parse("kill any all not 2"));
