@@ -64,6 +64,12 @@ class TstRecipes : public QObject {
     Q_OBJECT
 
 private slots:
+    /// A page makes its first scene after it is shown, and a paint event may come in between.
+    void a_canvas_without_a_scene_is_painted() {
+        RecipeCanvas canvas(nullptr);
+        QVERIFY(!canvas.grab().isNull());
+    }
+
     void the_page_begins_once_and_shows_the_queue() {
         Bench b;
         QCOMPARE(b.begun, QStringList{u"recipe lock /lock"_s});

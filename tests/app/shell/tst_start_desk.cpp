@@ -77,6 +77,7 @@ private slots:
     }
 
     void aLessonGoesOnWhereItWasLeft() {
+        const LanguageChoice language(u"en"_s);
         keepPagesDone(suppliedScenarios() + u"/two_of_three.scenario"_s, 1);
         make();
         QSignalSpy opened(m_files, &RunFiles::openAsked);
