@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <span>
 
+#include "app/compare/cap_words.h"
 #include "app/compare/compare_band.h"
 #include "app/compare/compare_pane.h"
 #include "app/compare/compare_report.h"
@@ -17,6 +18,7 @@
 #include "app/compare/offered_systems.h"
 #include "app/frame/window_frame.h"
 #include "app/models/command_sink.h"
+#include "app/widgets/elided_label.h"
 #include "app/widgets/file_dialog.h"
 #include "app/widgets/theme.h"
 #include "app/widgets/type.h"
@@ -29,6 +31,9 @@ namespace {
 
 constexpr int LookEveryMs = 50;
 constexpr std::size_t MostLost = 4;  ///< lost writes that are listed
+constexpr int ConclusionHeight = 28;
+constexpr int RoomForNotes = 680;  ///< least height of a window in which the meters have their details
+constexpr int RoomForTime = 640;   ///< least height of a window on stage that has the row of the time
 constexpr int PauseWidth = 112;
 constexpr int TimeMargin = 16;
 constexpr int BandGap = 24;  ///< between the buttons of the time and the band
@@ -50,12 +55,16 @@ ComparePage::ComparePage(ComparedRun& run, LiveFacts& live, QWidget* parent)
       m_why(new QAction(lineIcon(Icon::Cause), tr("Why?"), this)),
       m_present(new QAction(lineIcon(Icon::Forward), tr("Return"), this)),
       m_panes(panesOf(run.thread.plan(), this)),  // before the buttons, as the Tab key goes to them from the pictures
+      m_conclusion(new ElidedLabel(this)),
       m_sentence(new SentenceBar({nullptr, nullptr, m_why, m_present}, this)),
       m_row(new CompareRow(run.thread.plan().load, this)),
       m_now(new QLabel(this)),
       m_band(new CompareBand(this)),
       m_time(makeTime()) {
     setObjectName(u"comparePage"_s);
+    m_conclusion->setObjectName(u"compareConclusion"_s);
+    m_conclusion->setContentsMargins(TimeMargin, 0, TimeMargin, 0);
+    m_conclusion->setAutoFillBackground(true);
     auto* panes = new QHBoxLayout;
     panes->setSpacing(1);  // for the line between them
     for (ComparePane* pane : m_panes)
@@ -64,18 +73,12 @@ ComparePage::ComparePage(ComparedRun& run, LiveFacts& live, QWidget* parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addLayout(panes, 1);
+    column->addWidget(m_conclusion);
     for (QWidget* bar : {static_cast<QWidget*>(m_sentence), static_cast<QWidget*>(m_row), m_time})
         column->addWidget(bar);
     connect(m_row, &CompareRow::startAsked, this, &ComparePage::start);
-    connect(m_row, &CompareRow::presetAsked, this,
-            [this](Preset preset) { m_run.thread.execute(ordersOf(preset, *m_shown)); });
-    connect(m_row, &CompareRow::healAsked, this, [this] {
-        QStringList remedies;
-        if (m_shown->faults.isEmpty()) remedies << u"heal all"_s;  // takes back the faults that are still to come
-        for (const command::Command& each : remediesOf(m_shown->faults))
-            remedies << commandText(each);
-        execute(remedies);
-    });
+    connect(m_row, &CompareRow::presetAsked, this, qOverload<Preset>(&ComparePage::bring));
+    connect(m_row, &CompareRow::healAsked, this, &ComparePage::heal);
     connect(m_row, &CompareRow::reportAsked, this, &ComparePage::saveReport);
     connect(m_band, &CompareBand::momentAsked, this, [this](VirtualTime moment) { showPast({moment}); });
     for (std::size_t i = 0; i < m_panes.size(); ++i)
@@ -118,6 +121,8 @@ void ComparePage::offerSystems(std::size_t pane) {
         action->setEnabled(action->isChecked() || std::ranges::none_of(shown, isSame));
         action->setToolTip(action->isEnabled() ? wrappedTip(systemMeaning(each)) : tr("It stands beside this one."));
     }
+    menu.addSeparator();
+    menu.addAction(ComparePane::tr("Open in Explore"), m_panes[pane], &ComparePane::exploreAsked);
 }
 
 void ComparePage::choose(std::size_t pane, const compare::SystemPlan& system) {
@@ -181,13 +186,56 @@ QWidget* ComparePage::makeTime() {
 void ComparePage::setHeights() {
     const bool isLow = window()->height() < scaled(WindowFrame::LowWindow);
     for (ComparePane* pane : m_panes)
-        pane->dress(isLow);
+        pane->dress(isLow, m_isOnStage || window()->height() < scaled(RoomForNotes));
+    m_conclusion->setFont(typeFont(Type::Text));
+    m_conclusion->setFixedHeight(scaled(ConclusionHeight));
+    m_time->setVisible(!m_isOnStage || window()->height() >= scaled(RoomForTime));
     m_sentence->setFixedHeight(scaled(isLow ? SentenceBar::LowHeight : SentenceBar::Height));
     m_row->setFixedHeight(scaled(isLow ? ButtonRow::LowHeight : ButtonRow::Height));
     m_time->setFixedHeight(scaled(isLow ? WindowFrame::LowTimeHeight : WindowFrame::TimeHeight));
     m_time->findChild<QPushButton*>()->setFixedWidth(scaled(PauseWidth));
     m_now->setFont(typeFont(Type::Table, true));
     m_now->setFixedWidth(scaled(PauseWidth));
+}
+
+void ComparePage::setOnStage(bool on) {
+    m_isOnStage = on;
+    m_row->setOnStage(on);
+    setHeights();
+    refresh();
+}
+
+std::vector<ComparePage::StageKey> ComparePage::stageKeys() {
+    return {{Qt::Key_S, tr("start, or start again"), [](ComparePage& page) { page.start(); }},
+            {Qt::Key_Period, tr("pause and continue; Space too"), [](ComparePage& page) { page.m_pause->trigger(); }},
+            {Qt::Key_C, tr("cut 3 | 2"), [](ComparePage& page) { page.bring(Preset::LeaderWithThree); }},
+            {Qt::Key_M, tr("cut 2 | 2 | 1: nobody has a majority"),
+             [](ComparePage& page) { page.bring(Preset::NoMajority); }},
+            {Qt::Key_K, tr("crash the leader's node in both systems"),
+             [](ComparePage& page) { page.bring(u"kill"_s, true); }},
+            {Qt::Key_F, tr("freeze the leader's node in both systems"),
+             [](ComparePage& page) { page.bring(u"freeze"_s, true); }},
+            {Qt::Key_T, tr("thaw everybody"), [](ComparePage& page) { page.bring(u"thaw"_s, false); }},
+            {Qt::Key_R, tr("restart all crashed nodes"), [](ComparePage& page) { page.bring(u"restart"_s, false); }},
+            {Qt::Key_H, tr("heal all faults"), [](ComparePage& page) { page.heal(); }}};
+}
+
+void ComparePage::heal() {
+    if (!m_row->takesFaults()) return;
+    QStringList remedies;
+    if (m_shown->faults.isEmpty()) remedies << u"heal all"_s;  // takes back the faults that are still to come
+    for (const command::Command& each : remediesOf(m_shown->faults))
+        remedies << commandText(each);
+    execute(remedies);
+}
+
+void ComparePage::bring(Preset preset) {
+    if (m_row->takesFaults()) m_run.thread.execute(ordersOf(preset, *m_shown));
+}
+
+void ComparePage::bring(const QString& verb, bool ofLeader) {
+    if (m_row->takesFaults())
+        execute({verb + u' ' + (ofLeader ? QString::number(leaderIn(*m_shown).value) : u"all"_s)});
 }
 
 void ComparePage::start() {
@@ -251,6 +299,7 @@ void ComparePage::saveReport() {
         FileDialog(this, tr("Save report"), filter, tr("comparison", "name of a file") + u".html"_s).ask();
     if (file.isEmpty()) return;
     const QString problem = writeReport(file, *m_run.thread.present());
+    if (problem.isEmpty()) m_row->setSavedReport(file);
     emit m_live.noticed(problem.isEmpty() ? tr("Saved: %1").arg(file) : tr("Not saved: %1").arg(problem));
 }
 
@@ -283,6 +332,7 @@ bool ComparePage::isAwaited(std::size_t pane, const ComparedMoment* moment) cons
 void ComparePage::refresh() {
     const bool isPaused = m_run.isPaused;
     m_row->refresh(m_shown.get(), m_run.hasBegun);
+    if (m_time->isHidden() && isPaused && m_run.hasBegun) m_row->setWords(tr("Time stands. Space lets it run."));
     m_pause->setText(isPaused ? tr("Continue") : tr("Pause"));
     m_pause->setIcon(lineIcon(isPaused ? Icon::Continue : Icon::Pause));
     m_pause->setToolTip(isPaused ? tr("Lets virtual time run (Space)") : tr("Stops virtual time (Space)"));
@@ -292,6 +342,8 @@ void ComparePage::refresh() {
                       }));
     m_present->setEnabled(m_shown && m_shown->isPast());
     if (!m_shown) return;
+    m_conclusion->setText(conclusionOf(*m_shown));
+    m_conclusion->setToolTip(wrappedTip(m_conclusion->text() + u"\n\n"_s + capMeaning()));
     for (std::size_t i = 0; i < m_panes.size() && m_run.hasBegun; ++i)
         if (isAwaited(i, m_shown.get()))
             return m_sentence->say(
@@ -331,7 +383,7 @@ void ComparePage::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     p.fillRect(rect(), theme.surface);
     for (std::size_t i = 1; i < m_panes.size(); ++i)
-        p.fillRect(m_panes[i]->x() - 1, 0, 1, m_sentence->y(), theme.border);
+        p.fillRect(m_panes[i]->x() - 1, 0, 1, m_conclusion->y(), theme.border);
 }
 
 }  // namespace qs::app

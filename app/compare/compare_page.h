@@ -1,6 +1,6 @@
-// The workspace's page: a pane for each system, and below them, at the places that they have in every workspace, the
-// sentence, the large buttons and the time. It has a comparison of its own, which leaves the ensemble of the window
-// alone, and stands while the page is hidden.
+// The workspace's page: a pane for each system, the conclusion about CAP, and below them, at the places that they have
+// in every workspace, the sentence, the large buttons and the time. It has a comparison of its own, which leaves the
+// ensemble of the window alone, and stands while the page is hidden.
 #pragma once
 
 #include <QTimer>
@@ -25,6 +25,16 @@ class ComparePage : public QWidget {
 public:
     /// Requires: `run` and `live` outlive the page.
     ComparePage(ComparedRun& run, LiveFacts& live, QWidget* parent = nullptr);
+
+    /// A single key that acts on the comparison in presenter mode.
+    struct StageKey {
+        int key;  ///< a Qt::Key
+        QString meaning;
+        void (*act)(ComparePage&);
+    };
+    static std::vector<StageKey> stageKeys();
+    /// `on`: the page is shown to an audience, and notes and side matter give their room to the pictures.
+    void setOnStage(bool on);
 
     /// The moment on the screen; null: the systems have not started yet.
     const ComparedMomentPtr& shown() const { return m_shown; }
@@ -51,6 +61,11 @@ private:
     void makeActions();
     void setHeights();
     void start();
+    void heal();
+    /// Makes the fault, if one can be made at the moment shown.
+    void bring(Preset preset);
+    /// The same for a command on nodes. `ofLeader`: it is for the leader alone, else for all.
+    void bring(const QString& verb, bool ofLeader);
     void setPaused(bool paused);
     /// Lets time run or stand, as the user wants it and as the page is seen.
     void setTime();
@@ -73,10 +88,12 @@ private:
     ComparedMomentPtr m_latest;  ///< the last moment on the screen that was the present
     VirtualTime m_eventAt = VirtualTime::never();
     QString m_event;  ///< what happened at m_eventAt
+    bool m_isOnStage = false;
     QAction* m_pause;
     QAction* m_why;
     QAction* m_present;
     std::vector<ComparePane*> m_panes;
+    QLabel* m_conclusion;
     SentenceBar* m_sentence;
     CompareRow* m_row;
     QLabel* m_now;

@@ -21,6 +21,7 @@ namespace {
 constexpr int PaneMargin = 16;
 constexpr int HeadHeight = 44;
 constexpr int MeterRows = 5;
+constexpr int BriefMeterRows = 3;
 
 }  // namespace
 
@@ -30,6 +31,8 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
       m_words(new ElidedLabel(this)),
       m_plotsButton(makeButton(u"comparePlots"_s, tr("Distance"),
                                tr("Shows what the distance between the nodes costs, in place of the nodes"))),
+      m_explore(makeButton(u"compareExplore"_s, tr("Open in Explore"),
+                           tr("Goes on with this system alone, from this very moment"))),
       m_picture(new ComparedPicture(system.lab.membership(), this)),
       m_plots(new DistancePlots(this)),
       m_meters(new MeterTable(this)) {
@@ -42,14 +45,12 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     m_name->setFocusPolicy(Qt::TabFocus);
     setSystem(system);
     m_plotsButton->setCheckable(true);
-    QPushButton* explore = makeButton(u"compareExplore"_s, tr("Open in Explore"),
-                                      tr("Goes on with this system alone, from this very moment"));
     auto* head = new QHBoxLayout;
     head->setSpacing(12);
     head->addWidget(m_name);
     head->addWidget(m_words, 1);
     head->addWidget(m_plotsButton);
-    head->addWidget(explore);
+    head->addWidget(m_explore);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(PaneMargin, 0, PaneMargin, 0);
     column->setSpacing(0);
@@ -59,9 +60,9 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     column->addWidget(m_meters);
     connect(m_picture, &ComparedPicture::faultAsked, this, &ComparePane::faultAsked);
     connect(m_plotsButton, &QPushButton::clicked, this, &ComparePane::plotsAsked);
-    connect(explore, &QPushButton::clicked, this, &ComparePane::exploreAsked);
+    connect(m_explore, &QPushButton::clicked, this, &ComparePane::exploreAsked);
     showPlots(false);
-    dress(false);
+    dress(false, false);
 }
 
 QPushButton* ComparePane::makeButton(const QString& name, const QString& text, const QString& tip) {
@@ -72,11 +73,14 @@ QPushButton* ComparePane::makeButton(const QString& name, const QString& text, c
     return button;
 }
 
-void ComparePane::dress(bool isLow) {
+void ComparePane::dress(bool isLow, bool isBrief) {
     m_name->setFont(typeFont(Type::Heading, true));
     m_words->setFont(typeFont(Type::Text));
     m_name->setFixedHeight(scaled(HeadHeight));
-    m_meters->setFixedHeight(MeterRows * scaled(isLow ? MeterTable::LowRowHeight : MeterTable::RowHeight));
+    m_explore->setVisible(!isBrief);
+    m_meters->setBrief(isBrief);
+    m_meters->setFixedHeight((isBrief ? BriefMeterRows : MeterRows) *
+                             scaled(isLow ? MeterTable::LowRowHeight : MeterTable::RowHeight));
 }
 
 void ComparePane::setSystem(const compare::SystemPlan& system) {

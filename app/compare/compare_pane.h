@@ -29,8 +29,9 @@ public:
     void showMoment(const ComparedMoment& moment, std::size_t system, bool glides);
     /// `on`: the plots stand in the place of the picture.
     void showPlots(bool on);
-    /// `isLow`: the window is low, and the rows of the meters with it.
-    void dress(bool isLow);
+    /// `isLow`: the window is low, and the rows of the meters with it. `isBrief`: notes and side matter give their room
+    /// to the picture.
+    void dress(bool isLow, bool isBrief);
 
 signals:
     void faultAsked(const QString& command);
@@ -44,6 +45,7 @@ private:
     QToolButton* m_name;
     QLabel* m_words;
     QPushButton* m_plotsButton;
+    QPushButton* m_explore;
     ComparedPicture* m_picture;
     DistancePlots* m_plots;
     MeterTable* m_meters;

@@ -17,6 +17,7 @@
 #include <cmath>
 
 #include "app/charts/axis_scale.h"
+#include "app/compare/cap_words.h"
 #include "app/compare/compare_band.h"
 #include "app/compare/compare_words.h"
 #include "app/compare/distance_plots.h"
@@ -55,11 +56,12 @@ public:
     }
 
     QString body() const {
-        return u"<h1>%1</h1>\n"_s.arg(title().toHtmlEscaped()) + question() + setting() +
-               section(tr("In short"), verdicts()) + section(tr("Who answered"), story()) +
-               section(tr("In numbers"), figures()) + section(tr("What proves it"), proofs()) +
-               section(tr("What distance costs"), plots()) + section(tr("Do it again"), recipe()) +
-               section(tr("What the figures mean"), meanings());
+        return u"<h1>%1</h1>\n"_s.arg(title().toHtmlEscaped()) + question() +
+               section(tr("What the run says about CAP"), conclusions()) +
+               section(tr("The systems"), systems() + setting()) + section(tr("Cut by cut"), cuts()) +
+               section(tr("Who answered"), story() + legend()) + section(tr("The whole run"), verdicts() + figures()) +
+               section(tr("What proves it"), proofs()) + section(tr("What distance costs"), plots()) +
+               section(tr("Do it again"), recipe()) + section(tr("What the figures mean"), meanings());
     }
 
 private:
@@ -68,6 +70,10 @@ private:
     }
     static QString paragraph(const QString& words, const char* style = "") {
         return u"<p class=\"%1\">%2</p>\n"_s.arg(QLatin1String(style), words.toHtmlEscaped());
+    }
+
+    static QString definition(const QString& term, const QString& words) {
+        return u"<p><b>%1</b>: %2</p>\n"_s.arg(term.toHtmlEscaped(), words.toHtmlEscaped());
     }
 
     QString question() const {
@@ -89,11 +95,92 @@ private:
                (end.isEmpty() ? QString() : paragraph(end));
     }
 
+    /// Places in `cuts` of those that lasted. Several commands of one moment leave others between them.
+    std::vector<std::size_t> lastingCuts() const {
+        std::vector<std::size_t> out;
+        for (std::size_t i = 0; i < m_moment->cuts.size(); ++i)
+            if (m_moment->cuts[i].since < m_moment->cuts[i].until) out.push_back(i);
+        return out;
+    }
+
+    QString conclusions() const {
+        QStringList out;
+        for (const std::size_t cut : lastingCuts())
+            out << paragraph(conclusionOn(*m_moment, cut), "conclusion");
+        if (out.isEmpty()) out << paragraph(conclusionOf(*m_moment), "conclusion");
+        out.removeDuplicates();
+        return out.join(QString()) + paragraph(capMeaning());
+    }
+
+    QString systems() const {
+        QString out;
+        for (const ComparedSystem& system : m_moment->systems)
+            out += definition(systemName(system.plan), systemMeaning(system.plan));
+        return out;
+    }
+
+    /// The beginning of a table with a column for each system.
+    QString tableHead() const {
+        QString out = u"<table class=\"lined\" width=\"100%\" cellspacing=\"0\">\n<tr><td></td>"_s;
+        for (const ComparedSystem& system : m_moment->systems)
+            out += u"<td><b>%1</b></td>"_s.arg(systemName(system.plan).toHtmlEscaped());
+        return out + u"</tr>\n"_s;
+    }
+
+    static QString cell(const QString& value, const QStringList& details, bool isBad = false) {
+        return u"<td><b class=\"%1\">%2</b><br><span class=\"muted\">%3</span></td>"_s.arg(
+            isBad ? u"bad"_s : QString(), value.toHtmlEscaped(),
+            details.join(u'\n').toHtmlEscaped().replace(u'\n', u"<br>"_s));
+    }
+
+    static QString cellOf(const CutCost& cost) {
+        QStringList details;
+        if (!cost.noWrite.empty()) details << tr("no write confirmed at %1").arg(atNodes(cost.noWrite));
+        details << tr("old reads: %1").arg(cost.oldReads)
+                << (cost.atRisk > 0 ? tr("writes at risk: %1").arg(cost.atRisk) : tr("lost writes: %1").arg(cost.lost));
+        return cell(cost.asked.due == 0 ? tr("no answer was due") : tr("%1 % answered").arg(cost.asked.percent()),
+                    details, cost.asked.answered < cost.asked.due);
+    }
+
+    QString cuts() const {
+        QString rows;
+        for (const std::size_t i : lastingCuts()) {
+            const compare::Cut& cut = m_moment->cuts[i];
+            QStringList sides;
+            for (const NodeSet& side : cut.sides)
+                sides << listed(side);
+            const QString time = tr("%1 to %2 s")
+                                     .arg(inSeconds(cut.since), 0, 'f', 1)
+                                     .arg(inSeconds(std::min(cut.until, m_moment->now)), 0, 'f', 1);
+            rows += u"<tr>"_s + cell(tr("Cut %1").arg(sizesOf(cut)), {tr("nodes %1").arg(sides.join(u" | "_s)), time});
+            for (const ComparedSystem& system : m_moment->systems)
+                rows += cellOf(system.meters.cuts.at(i));
+            rows += u"</tr>\n"_s;
+        }
+        if (rows.isEmpty()) return {};
+        return tableHead() + rows + u"</table>\n"_s +
+               paragraph(tr("A row counts the requests that were sent and due during its cut. A node that is cut off "
+                            "may still answer reads until it notices."),
+                         "muted");
+    }
+
+    QString legend() const {
+        const Theme light = lightTheme();
+        const auto entry = [](const QColor& ink, const QColor& ground, const QString& words) {
+            return u"<span style=\"color: %1; background-color: %2\">&nbsp;%3&nbsp;</span> "_s.arg(
+                ink.name(), ground.name(), words.toHtmlEscaped());
+        };
+        return u"<p>%1</p>\n"_s.arg(
+            entry(light.good, light.goodSoft, tr("Green: all nodes answer.")) +
+            entry(light.looking, light.lookingSoft, tr("Yellow: some answer reads, but no writes.")) +
+            entry(light.bad, light.badSoft, tr("Red: some answer nothing.")) +
+            tr("Time runs to the right, up to the blue line.").toHtmlEscaped());
+    }
+
     QString verdicts() const {
         QString out;
         for (const ComparedSystem& system : m_moment->systems)
-            out += u"<p><b>%1</b>: %2</p>\n"_s.arg(systemName(system.plan).toHtmlEscaped(),
-                                                   verdictOf(system).toHtmlEscaped());
+            out += definition(systemName(system.plan), verdictOf(system));
         return out;
     }
 
@@ -105,18 +192,13 @@ private:
 
     QString figures() const {
         std::vector<std::vector<MeterLine>> columns;
-        QString out = u"<table class=\"lined\" width=\"100%\" cellspacing=\"0\">\n<tr><td></td>"_s;
-        for (const ComparedSystem& system : m_moment->systems) {
+        for (const ComparedSystem& system : m_moment->systems)
             columns.push_back(meterLinesOf(system, *m_moment));
-            out += u"<td><b>%1</b></td>"_s.arg(systemName(system.plan).toHtmlEscaped());
-        }
-        out += u"</tr>\n"_s;
+        QString out = tableHead();
         for (std::size_t row = 0; row < columns.front().size(); ++row) {
             out += u"<tr><td class=\"muted\">%1</td>"_s.arg(columns.front()[row].name.toHtmlEscaped());
             for (const std::vector<MeterLine>& column : columns)
-                out += u"<td><b class=\"%1\">%2</b><br><span class=\"muted\">%3</span></td>"_s.arg(
-                    column[row].isBad ? u"bad"_s : QString(), column[row].value.toHtmlEscaped(),
-                    column[row].details.toHtmlEscaped());
+                out += cell(column[row].value, {column[row].details}, column[row].isBad);
             out += u"</tr>\n"_s;
         }
         return out + u"</table>\n"_s;
@@ -176,7 +258,7 @@ private:
             tr("Time from a request to its answer, in the whole run. Half of the writes took no longer "
                "than the first figure.");
         for (const MeterLine& line : lines)
-            out += u"<p><b>%1</b>: %2</p>\n"_s.arg(line.name.toHtmlEscaped(), line.tip.toHtmlEscaped());
+            out += definition(line.name, line.tip);
         return out;
     }
 

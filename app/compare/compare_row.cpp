@@ -1,7 +1,10 @@
 #include "app/compare/compare_row.h"
 
+#include <QDesktopServices>
 #include <QLayout>
 #include <QMenu>
+#include <QPushButton>
+#include <QUrl>
 
 #include "app/widgets/large_button.h"
 
@@ -15,9 +18,15 @@ CompareRow::CompareRow(const compare::Workload& load, QWidget* parent)
       m_start(add(Icon::Continue, u"compareStart"_s, tr("Start"))),
       m_cut(add(Icon::Split, u"compareCut"_s, tr("Cut 3 | 2"))),
       m_heal(add(Icon::Heal, u"compareHeal"_s, tr("Heal"))),
-      m_report(add(Icon::File, u"compareReport"_s, tr("Save report..."))) {
+      m_report(add(Icon::File, u"compareReport"_s, tr("Save report..."))),
+      m_open(new QPushButton(tr("Open report"), this)) {
     m_heal->setShortcut(QKeySequence(u"Ctrl+Shift+H"_s));  // as for the ensemble of the window
     layout()->addWidget(m_report);                         // at the right end, behind the words
+    layout()->addWidget(m_open);
+    m_open->setObjectName(u"compareOpenReport"_s);
+    m_open->setFocusPolicy(Qt::TabFocus);
+    m_open->hide();
+    connect(m_open, &QPushButton::clicked, this, [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_saved)); });
     m_start->keepRoomFor(tr("Start again"));
     auto* menu = new QMenu(this);
     menu->setObjectName(u"compareFaults"_s);
@@ -33,6 +42,21 @@ CompareRow::CompareRow(const compare::Workload& load, QWidget* parent)
     refresh(nullptr, false);
 }
 
+bool CompareRow::takesFaults() const {
+    return m_cut->isEnabled();
+}
+
+void CompareRow::setOnStage(bool on) {
+    m_report->setVisible(!on);
+    m_open->setVisible(!on && !m_saved.isEmpty());
+}
+
+void CompareRow::setSavedReport(const QString& file) {
+    m_saved = file;
+    m_open->setToolTip(file);
+    m_open->show();
+}
+
 /// The button that tells the story on has the accent.
 void CompareRow::refresh(const ComparedMoment* moment, bool hasBegun) {
     const bool isOver = moment && moment->isOver;
@@ -43,7 +67,7 @@ void CompareRow::refresh(const ComparedMoment* moment, bool hasBegun) {
                          : isPast    ? tr("This is the past. Return first.")
                          : isOver    ? tr("The comparison is over. Start again begins a new one.")
                                      : QString();
-    setWords(moment && moment->cut() ? tr("P is the partition, and nobody can choose against it") : m_load);
+    setWords(moment && moment->cut() ? tr("Cuts happen. You choose only what to give up in one.") : m_load);
     m_start->setText(hasBegun ? tr("Start again") : tr("Start"));
     setPossible(*m_start, moment ? QString() : wait, tr("Both systems begin anew, and get the same requests"));
     setPossible(*m_cut, wait, tr("Cuts the same links in both systems. The arrow has other faults."));

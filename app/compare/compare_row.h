@@ -4,6 +4,8 @@
 #include "app/compare/preset.h"
 #include "app/frame/button_row.h"
 
+class QPushButton;
+
 namespace qs::app {
 
 class CompareRow : public ButtonRow {
@@ -13,6 +15,12 @@ public:
 
     /// `moment`: null while the systems start. `hasBegun`: the user has pressed Start.
     void refresh(const ComparedMoment* moment, bool hasBegun);
+    /// Whether a fault can be made at the moment of the last refresh().
+    bool takesFaults() const;
+    /// `on`: the buttons for the report give their room to the words.
+    void setOnStage(bool on);
+    /// Offers a button that opens this file.
+    void setSavedReport(const QString& file);
 
 signals:
     void startAsked();
@@ -26,6 +34,8 @@ private:
     LargeButton* m_cut;
     LargeButton* m_heal;
     LargeButton* m_report;
+    QPushButton* m_open;
+    QString m_saved;  ///< file of the last report; empty: none was saved
 };
 
 }  // namespace qs::app

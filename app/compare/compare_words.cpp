@@ -70,11 +70,6 @@ compare::Share shareOf(const compare::Availability& asked, const NodeSet& nodes)
     return out;
 }
 
-QString atNodes(const NodeSet& nodes) {
-    return nodes.size() == 1 ? CompareWords::tr("node %1").arg(spoken(nodes))
-                             : CompareWords::tr("nodes %1").arg(spoken(nodes));
-}
-
 MeterLine answeredLine(const ComparedMeters& meters) {
     const compare::Share& lately = meters.lately.together;
     const compare::Share& whole = meters.whole.together;
@@ -93,12 +88,22 @@ MeterLine answeredLine(const ComparedMeters& meters) {
     out.value = CompareWords::tr("%1 %").arg(lately.percent());
     out.isBad = lately.answered < lately.due;
     const Gaps gaps = gapsIn(meters.lately);
-    out.details = gaps.some.empty() ? CompareWords::tr("every node answers")
-                  : gaps.noWrite != gaps.silent
-                      ? CompareWords::tr("no write is answered at %1").arg(atNodes(gaps.noWrite))
-                  : !gaps.silent.empty() ? CompareWords::tr("nobody is answered at %1").arg(atNodes(gaps.silent))
-                  : !gaps.noRead.empty() ? CompareWords::tr("no read is answered at %1").arg(atNodes(gaps.noRead))
-                                         : CompareWords::tr("not everybody is answered at %1").arg(atNodes(gaps.some));
+    const auto at = [&meters](const NodeSet& nodes, const QString& all, const QString& some) {
+        return nodes.size() == std::ssize(meters.lately.byServer) ? all : some.arg(atNodes(nodes));
+    };
+    if (gaps.some.empty()) {
+        out.details = CompareWords::tr("every node answers");
+    } else if (gaps.noWrite != gaps.silent) {
+        out.details =
+            at(gaps.noWrite, CompareWords::tr("no node takes a write"), CompareWords::tr("no write is answered at %1"));
+    } else if (!gaps.silent.empty()) {
+        out.details = at(gaps.silent, CompareWords::tr("no node answers"), CompareWords::tr("no answer at %1"));
+    } else if (!gaps.noRead.empty()) {
+        out.details = CompareWords::tr("no read is answered at %1").arg(atNodes(gaps.noRead));
+    } else {
+        out.details = at(gaps.some, CompareWords::tr("answers are missing at every node"),
+                         CompareWords::tr("answers are missing at %1"));
+    }
     return out;
 }
 
@@ -118,7 +123,7 @@ MeterLine consistencyLine(const ComparedMeters& meters) {
             break;
         case compare::Consistency::Undecided:
             out.value = CompareWords::tr("per session");
-            out.details = CompareWords::tr("perhaps sequential, as no value went back");
+            out.details = CompareWords::tr("no value went back; perhaps sequential");
             break;
         case compare::Consistency::PerSession:
             out.value = CompareWords::tr("per session");
@@ -161,7 +166,7 @@ MeterLine lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
     MeterLine out{CompareWords::tr("Lost writes"), QString::number(gone), {}, {}, {}};
     out.tip = CompareWords::tr(
         "Writes that were confirmed to a client, and are gone: another write took their place without knowing of them. "
-        "Of all writes of a side, only the newest of each register can be lost to the other side: the ones before it "
+        "Of all writes of a side, only the newest of each key can be lost to the other side: the ones before it "
         "were replaced by their own clients. At risk are those that will be lost when the cut heals. Writes that "
         "gave way to one made at the same time are counted apart: no client can tell them from writes that were "
         "replaced.");
@@ -171,16 +176,15 @@ MeterLine lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
         out.details = CompareWords::tr("the sides exchange their writes");
     } else if (meters.atRisk > 0) {
         out.isBad = true;
-        out.value =
-            gone == 0
-                ? CompareWords::tr("%1 at risk").arg(meters.atRisk)
-                : CompareWords::tr("%1, %2 more at risk", "writes lost, writes at risk").arg(gone).arg(meters.atRisk);
+        out.value = gone == 0
+                        ? CompareWords::tr("%1 at risk").arg(meters.atRisk)
+                        : CompareWords::tr("%1 lost, %2 at risk", "numbers of writes").arg(gone).arg(meters.atRisk);
         out.details = CompareWords::tr("gone once the cut heals");
     } else if (const compare::LostWrite* last = exampleIn(system, moment)) {
-        const QString words = last->to.empty() ? CompareWords::tr("r%1 = %2 of node %3 is gone")
+        const QString words = last->to.empty() ? CompareWords::tr("key %1 = %2 of node %3 is gone")
                               : last->toUnconfirmed
-                                  ? CompareWords::tr("r%1 = %2 of node %3 gave way to %4, never confirmed")
-                                  : CompareWords::tr("r%1 = %2 of node %3 gave way to %4");
+                                  ? CompareWords::tr("key %1 = %2 of node %3 gave way to %4, never confirmed")
+                                  : CompareWords::tr("key %1 = %2 of node %3 gave way to %4");
         out.details = words.arg(last->write.key).arg(spelt(last->write.value)).arg(last->write.node.value);
         if (!last->to.empty()) out.details = out.details.arg(spelt(last->to));
     } else if (meters.settled > 0 && !meters.siblings.empty()) {
@@ -273,12 +277,6 @@ QString loss(const ComparedSystem& system) {
     return CompareWords::tr("%1, %2 of them to the other side of a cut").arg(all).arg(lost.toOtherSide);
 }
 
-/// The event as a sentence. The name of a register keeps its small letter.
-QString sentenceOn(const QString& event) {
-    const QString out = asSentence(event);
-    return event.startsWith(u'r') ? u'r' + out.mid(1) : out;
-}
-
 /// Whether nothing is wrong but that links are longer.
 bool isOnlyFar(const ComparedMoment& moment) {
     return !moment.faults.isEmpty() && std::ranges::all_of(moment.faults, [](const ActiveFault& fault) {
@@ -336,6 +334,11 @@ QString exampleOfLoss(const ComparedMoment& moment) {
 
 }  // namespace
 
+QString atNodes(const NodeSet& nodes) {
+    return nodes.size() == 1 ? CompareWords::tr("node %1").arg(spoken(nodes))
+                             : CompareWords::tr("nodes %1").arg(spoken(nodes));
+}
+
 const compare::LostWrite* exampleIn(const ComparedSystem& system, const ComparedMoment& moment) {
     VirtualTime since;
     for (const ComparedFault& span : moment.story)
@@ -353,10 +356,10 @@ const compare::LostWrite* exampleIn(const ComparedSystem& system, const Compared
 }
 
 QString lostWords(const compare::LostWrite& lost) {
-    const QString what = lost.to.empty() ? CompareWords::tr("r%1 = %2, confirmed at node %3, is gone")
+    const QString what = lost.to.empty() ? CompareWords::tr("key %1 = %2, confirmed at node %3, is gone")
                          : lost.toUnconfirmed
-                             ? CompareWords::tr("r%1 = %2, confirmed at node %3, gave way to %4, which was not")
-                             : CompareWords::tr("r%1 = %2, confirmed at node %3, gave way to %4");
+                             ? CompareWords::tr("key %1 = %2, confirmed at node %3, gave way to %4, which was not")
+                             : CompareWords::tr("key %1 = %2, confirmed at node %3, gave way to %4");
     const QString words = what.arg(lost.write.key).arg(spelt(lost.write.value)).arg(lost.write.node.value);
     return lost.to.empty() ? words : words.arg(spelt(lost.to));
 }
@@ -445,7 +448,9 @@ QString breachWords(const ComparedSystem& system) {
         : compare::oldReadsIn(system.breach).count > 0
             ? CompareWords::tr("%1 is not linearizable: the last line shows a value that had been replaced before")
             : CompareWords::tr("%1 is not linearizable: no order of these lines agrees with their times");
-    return words.arg(systemName(system.plan));
+    const QString name = systemName(system.plan);
+    const bool isZab = system.plan.lab.protocol == Protocol::Zab;
+    return words.arg(isZab ? CompareWords::tr("%1 (CP for writes only)").arg(name) : name);
 }
 
 QString operationWords(const compare::Operation& op) {
@@ -454,7 +459,7 @@ QString operationWords(const compare::Operation& op) {
     };
     const QString value = op.value.empty() ? CompareWords::tr("nothing") : spelt(op.value);
     const QString what =
-        op.isWrite ? CompareWords::tr("node %1 writes r%2 = %3") : CompareWords::tr("node %1 reads r%2 = %3");
+        op.isWrite ? CompareWords::tr("node %1 writes key %2 = %3") : CompareWords::tr("node %1 reads key %2 = %3");
     const QString words = what.arg(op.node.value).arg(op.key).arg(value);
     if (op.outcome != compare::Outcome::Ok) return CompareWords::tr("from %1 s: %2").arg(second(op.asked), words);
     return CompareWords::tr("%1 to %2 s: %3").arg(second(op.asked), second(op.ended), words);
@@ -470,7 +475,7 @@ Sentence sentenceOf(const ComparedMoment& moment, bool hasBegun, const QString& 
     const QString what = answersLately(moment);
     if (moment.isPast())
         return {CompareWords::tr("This was at %1.", "a time").arg(secondsOf(moment.now)),
-                event.isEmpty() ? what : sentenceOn(event), CompareWords::tr("Time waits until you return.")};
+                event.isEmpty() ? what : asSentence(event), CompareWords::tr("Time waits until you return.")};
     if (moment.isOver)
         return {CompareWords::tr("The comparison is over."), what, CompareWords::tr("Start again begins a new one.")};
     const QString fault = asSentence(faultWords(moment));

@@ -8,6 +8,8 @@
 
 namespace qs::app {
 
+/// "node 1", "nodes 1 and 2".
+QString atNodes(const NodeSet& nodes);
 QString lostWords(const compare::LostWrite& lost);
 /// The lost write that the words name: if possible one since the last fault began, of the register in the pictures, and
 /// lost to the other side of a cut. Null: none is lost.

@@ -90,6 +90,48 @@ std::vector<std::string> lastSiblings(const compare::History& history, const com
     return out;
 }
 
+/// `ages`: agesOfReads() of the history. The writes that are lost or at risk are left at 0.
+CutCost costOf(const compare::Cut& cut, const compare::History& history, const std::vector<VirtualTime>& ages,
+               VirtualTime deadline, VirtualTime now) {
+    const VirtualTime end = std::min(cut.until, now);
+    const compare::Availability asked = compare::availabilityOf(history, deadline, cut.since, end);
+    CutCost out;
+    out.asked = asked.together;
+    out.isTelling = asked.together.due > 0 && std::ranges::all_of(asked.byServer, [](const auto& server) {
+                        return server.second.due >= AReadAndAWrite;
+                    });
+    for (const auto& [node, writes] : asked.writes)
+        if (writes.answered == 0) out.noWrite.insert(node);
+    std::map<std::uint32_t, NodeSet> writers;  // by register
+    for (std::size_t i = 0; i < history.size() && history[i].asked < end; ++i) {
+        const compare::Operation& op = history[i];
+        if (op.asked < cut.since || op.ended > end || op.outcome != compare::Outcome::Ok) continue;
+        if (ages[i] > VirtualTime{}) ++out.oldReads;
+        if (op.isWrite) writers[op.key].insert(op.node);
+    }
+    for (const auto& [key, nodes] : writers)
+        for (const NodeSet& side : cut.sides)
+            if (!nodes.intersect(side).empty() && !nodes.without(side).empty()) out.isForked = true;
+    return out;
+}
+
+/// A lost write counts for the first cut that lasted until its answer or longer.
+std::vector<CutCost> costsOf(const compare::System& system, VirtualTime deadline) {
+    const std::vector<compare::Cut>& cuts = system.cuts();
+    if (cuts.empty()) return {};
+    const std::vector<VirtualTime> ages = compare::agesOfReads(system.history());
+    std::vector<CutCost> out;
+    for (const compare::Cut& cut : cuts)
+        out.push_back(costOf(cut, system.history(), ages, deadline, system.lab().now()));
+    for (const compare::LostWrite& lost : compare::lostWrites(system.history(), system.lineage(), cuts)) {
+        const auto cut = std::ranges::find_if(cuts, [&lost](const compare::Cut& each) {
+            return each.since < each.until && each.until >= lost.write.ended;
+        });
+        if (lost.toOtherSide && cut != cuts.end()) ++out[static_cast<std::size_t>(cut - cuts.begin())].lost;
+    }
+    return out;
+}
+
 }  // namespace
 
 ComparedMeters metersOf(const compare::System& system, VirtualTime deadline) {
@@ -111,8 +153,9 @@ ComparedMeters metersOf(const compare::System& system, VirtualTime deadline) {
     out.whole = compare::availabilityOf(history, deadline, {}, now);
     out.consistency = compare::consistencyOf(history, lineage);
     out.oldReads = compare::oldReadsIn(history);
+    out.cuts = costsOf(system, deadline);
     if (!cuts.empty() && cuts.back().until.isNever())
-        out.atRisk = compare::atRisk(history, lineage, cuts.back().sides).size();
+        out.atRisk = out.cuts.back().atRisk = compare::atRisk(history, lineage, cuts.back().sides).size();
     out.lost = compare::lostIn(history, lineage, cuts);
     out.settled = lineage.settled();
     out.siblings = out.settled > 0 ? lastSiblings(history, lineage) : std::vector<std::string>();
@@ -201,6 +244,9 @@ ComparedSystem comparedSystemOf(const compare::System& system, const TraceIndex&
     if (sides.empty()) sides.push_back(index.membership().all());
     for (const NodeSet& side : sides)
         out.values.push_back(seenAt(side, key, system.history(), deadline, sidesSince(system.cuts(), now), now));
+    // One register is read too seldom to tell in time that a side no longer answers.
+    for (std::size_t i = 0; i < out.scene.islands.size(); ++i)
+        if (out.scene.islands[i].state == IslandState::Refuses) out.values[i] = QStringList();
     for (const auto& [id, node] : index.nodes())
         out.acts[id] = faultActsOf(node, index.shown());
     out.answers = answersOf(system.history(), system.cuts(), deadline, system.lab().now());

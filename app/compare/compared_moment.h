@@ -33,6 +33,17 @@ struct ComparedFault {
     bool operator==(const ComparedFault&) const = default;
 };
 
+/// The price of one cut in one system.
+struct CutCost {
+    compare::Share asked;      ///< the requests that were both sent and due during the cut
+    bool isTelling = false;    ///< each server that had requests among them had a read and a write
+    NodeSet noWrite;           ///< servers that confirmed none of the writes among them
+    bool isForked = false;     ///< servers on two sides confirmed writes of the same register
+    std::size_t oldReads = 0;  ///< reads that were sent and answered during the cut
+    std::size_t lost = 0;      ///< confirmed writes that gave way to another side
+    std::size_t atRisk = 0;    ///< 0 once the cut has ended
+};
+
 /// The figures of one system. engine/compare/meters.h defines each of them.
 struct ComparedMeters {
     /// Availability of the requests whose deadline fell into the last two seconds, and that came after the last fault
@@ -44,6 +55,7 @@ struct ComparedMeters {
     compare::OldReads oldReads;
     std::size_t atRisk = 0;  ///< 0 while there is no cut
     compare::Lost lost;
+    std::vector<CutCost> cuts;          ///< one for each cut so far, in the order of ComparedMoment::cuts
     std::size_t settled = 0;            ///< writes in the place of several that stood beside each other
     std::vector<std::string> siblings;  ///< the values that the last of these took the place of
     /// Since the last fault or healing.

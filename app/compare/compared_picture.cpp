@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "app/compare/compare_words.h"
+#include "app/compare/pane_layout.h"
 #include "app/models/command_sink.h"
 #include "app/models/text.h"
 #include "app/topology/scene_painter.h"
@@ -80,10 +81,8 @@ void ComparedPicture::place(bool glides) {
     const int above = m_scene.reach   ? static_cast<int>(reachBox(m_scene, corner).bottom())
                       : sides.empty() ? scaled(StatusHeight)
                                       : 0;
-    const int below = sides.empty() ? scaled(ValueHeight + ValueMargin) : 0;
-    m_layout = layoutOf(m_membership, sides, QSizeF(width(), height() - above - below), typeScale());
-    for (auto& [node, centre] : m_layout.centres)
-        centre.ry() += above;
+    const QRectF area = QRectF(rect()).adjusted(0, above, 0, 0);
+    m_layout = paneLayoutOf(m_membership, sides, area, scaled(ValueHeight + ValueMargin), typeScale());
     if (glides) m_glide.start();
 }
 
@@ -105,7 +104,7 @@ bool ComparedPicture::event(QEvent* event) {
     for (std::size_t side = 0; side < m_values.size(); ++side)
         if ((valueAt(side) - help->pos()).manhattanLength() < scaled(2 * ValueHeight))
             tip = valueWords(side) + u"\n\n"_s +
-                  tr("What the clients on this side read last, from one of the registers that they write. The writes "
+                  tr("What the clients on this side read last, from one of the keys that they write. The writes "
                      "are numbered, so a greater number is a later write.");
     if (nodeAt(m_layout, help->pos()) || linkAt(m_layout, help->pos()))
         tip = tr("A right click offers faults. They hit both systems.");
@@ -115,9 +114,9 @@ bool ComparedPicture::event(QEvent* event) {
 
 QString ComparedPicture::valueWords(std::size_t side) const {
     const std::optional<QStringList>& values = m_values[side];
-    if (values && !values->isEmpty()) return tr("r%1 = %2").arg(m_key).arg(values->join(u" | "_s));
+    if (values && !values->isEmpty()) return tr("key %1 = %2").arg(m_key).arg(values->join(u" | "_s));
     const bool isRefused = !m_scene.islands.empty() && m_scene.islands[side].state == IslandState::Refuses;
-    return (isRefused ? tr("r%1: refused") : tr("r%1: no answer")).arg(m_key);
+    return isRefused ? tr("refused") : tr("no answer");
 }
 
 /// Equal values have the same mark, so that one sees at once whether the sides agree.

@@ -18,6 +18,7 @@ public:
 
     /// `glides`: nodes move to new places in view.
     void showSystem(const ComparedSystem& system, bool glides);
+    const Layout& places() const { return m_layout; }
 
 signals:
     /// The user has chosen a fault, or its end, in the menu of a node or a link. `command`: its text.
@@ -39,7 +40,7 @@ private:
     void fillMenu(QMenu& menu, DirectedLink link);
     /// The middle of the value of a side.
     QPointF valueAt(std::size_t side) const;
-    /// The register and what the clients of a side found in it: "r0 = 153 | 162".
+    /// The register and what the clients of a side found in it: "key 0 = 153 | 162".
     QString valueWords(std::size_t side) const;
     void paintValue(QPainter& p, std::size_t side, const Theme& theme) const;
     /// The picture in words, for a screen reader.

@@ -62,30 +62,37 @@ void MeterTable::setLines(std::vector<MeterLine> lines) {
     renewTip(*this);
 }
 
+void MeterTable::setBrief(bool on) {
+    m_isBrief = on;
+    update();
+}
+
 MeterTable::Columns MeterTable::columns() const {
     const QFontMetrics plain(typeFont(Type::Text));
     int names = 0;
     for (const MeterLine& line : m_lines)
         names = std::max(names, plain.horizontalAdvance(line.name));
     Columns out;
-    out.value = names + scaled(ColumnGap);
-    out.details = out.value + scaled(ValueWidth);
+    out.value = names + scaled(m_isBrief ? GaugeGap : ColumnGap);
+    out.details = m_isBrief ? width() / 2 : out.value + scaled(ValueWidth);
     return out;
 }
 
 QRect MeterTable::rowAt(std::size_t row) const {
-    const int high = height() / static_cast<int>(m_lines.size());
-    return {0, static_cast<int>(row) * high, width(), high};
+    const int abreast = m_isBrief ? 2 : 1;
+    const int place = static_cast<int>(row);
+    const QSize size(width() / abreast, height() / ((static_cast<int>(m_lines.size()) + abreast - 1) / abreast));
+    return {QPoint(place % abreast * size.width(), place / abreast * size.height()), size};
 }
 
 QStringList MeterTable::shortened() const {
     const Columns at = columns();
     QStringList out;
     for (const MeterLine& line : m_lines) {
-        const int gauge = line.gauge ? widthOf(*line.gauge) + scaled(GaugeGap) : 0;
+        const int gauge = line.gauge && !m_isBrief ? widthOf(*line.gauge) + scaled(GaugeGap) : 0;
         const int value = gauge + QFontMetrics(typeFont(Type::Text, true)).horizontalAdvance(line.value);
         if (at.value + value > at.details - scaled(GaugeGap)) out << line.value;
-        if (QFontMetrics(typeFont(Type::Table)).horizontalAdvance(line.details) > width() - at.details)
+        if (!m_isBrief && QFontMetrics(typeFont(Type::Table)).horizontalAdvance(line.details) > width() - at.details)
             out << line.details;
     }
     return out;
@@ -105,15 +112,15 @@ void MeterTable::paintEvent(QPaintEvent*) {
     for (std::size_t i = 0; i < m_lines.size(); ++i) {
         const MeterLine& line = m_lines[i];
         const QRect row = rowAt(i);
-        p.fillRect(QRect(row.left(), row.top(), row.width(), 1), theme.border);
+        p.fillRect(QRect(0, row.top(), width(), 1), theme.border);
         draw(row.adjusted(0, 0, at.value - row.width(), 0), typeFont(Type::Text), theme.muted, line.name);
-        QRect value(at.value, row.top(), at.details - at.value - scaled(GaugeGap), row.height());
-        if (line.gauge) {
+        QRect value(row.left() + at.value, row.top(), at.details - at.value - scaled(GaugeGap), row.height());
+        if (line.gauge && !m_isBrief) {
             paintGauge(p, *line.gauge, {value.left(), row.center().y()}, theme);
             value.setLeft(value.left() + widthOf(*line.gauge) + scaled(GaugeGap));
         }
         draw(value, typeFont(Type::Text, true), line.isBad ? theme.bad : theme.text, line.value);
-        draw(row.adjusted(at.details, 0, 0, 0), typeFont(Type::Table), theme.muted, line.details);
+        if (!m_isBrief) draw(row.adjusted(at.details, 0, 0, 0), typeFont(Type::Table), theme.muted, line.details);
     }
 }
 

@@ -33,6 +33,8 @@ public:
     explicit MeterTable(QWidget* parent);
 
     void setLines(std::vector<MeterLine> lines);
+    /// `on`: two meters share a row, without their gauges and their details.
+    void setBrief(bool on);
     const std::vector<MeterLine>& lines() const { return m_lines; }
     /// The words that have too little room, and end in an ellipsis.
     QStringList shortened() const;
@@ -42,7 +44,7 @@ protected:
     bool event(QEvent* event) override;
 
 private:
-    /// The columns of the table, in pixels.
+    /// The columns of a meter, in pixels from its left edge.
     struct Columns {
         int value = 0;
         int details = 0;
@@ -51,6 +53,7 @@ private:
     QRect rowAt(std::size_t row) const;
 
     std::vector<MeterLine> m_lines;
+    bool m_isBrief = false;
 };
 
 }  // namespace qs::app

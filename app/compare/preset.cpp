@@ -18,14 +18,6 @@ std::string selectionOf(const NodeSet& nodes) {
     return out;
 }
 
-/// The leader; where nobody leads, the server with the highest number.
-NodeId leaderIn(const ComparedMoment& moment) {
-    for (const ComparedSystem& system : moment.systems)
-        for (const NodeItem& node : system.scene.nodes)
-            if (node.alive && node.role == trace::Role::Leading) return node.id;
-    return moment.systems.front().scene.nodes.back().id;
-}
-
 /// The nodes of an ensemble, as the presets name them.
 struct Places {
     NodeSet leader;
@@ -104,6 +96,13 @@ std::vector<compare::Order> movingApart() {
 }
 
 }  // namespace
+
+NodeId leaderIn(const ComparedMoment& moment) {
+    for (const ComparedSystem& system : moment.systems)
+        for (const NodeItem& node : system.scene.nodes)
+            if (node.alive && node.role == trace::Role::Leading) return node.id;
+    return moment.systems.front().scene.nodes.back().id;
+}
 
 QString presetName(Preset preset) {
     switch (preset) {

@@ -22,10 +22,12 @@ inline constexpr std::array Presets{
     Preset::LeaderWithThree, Preset::LeaderWithTwo, Preset::LeaderAlone, Preset::NoMajority,
     Preset::FlappingLink,    Preset::TwoFar,        Preset::Apart};
 
+/// The leader of the first system that has one; where nobody leads, the server with the highest number.
+NodeId leaderIn(const ComparedMoment& moment);
 /// Name in a menu, with its shortcut.
 QString presetName(Preset preset);
 /// The commands that make the fault, and heal the one before it; none if the servers are cut like that already. Their
-/// times count from the present. The leader is that of the first system that has one.
+/// times count from the present.
 std::vector<compare::Order> ordersOf(Preset preset, const ComparedMoment& moment);
 
 }  // namespace qs::app

@@ -34,47 +34,8 @@ SystemKind kindOf(const compare::SystemPlan& system) {
 QString zabMeaning() {
     return SystemWords::tr(
         "The protocol of ZooKeeper. A leader orders all writes, and a quorum confirms each, so a side without a quorum "
-        "takes none. For writes that is the C of CAP, for consistent.");
-}
-
-QString ownMeaning(const compare::SystemPlan& system) {
-    const StoreRules& rules = system.lab.eventual.rules;
-    switch (kindOf(system)) {
-        case SystemKind::Zab:
-            return zabMeaning() + u' ' + SystemWords::tr("Reads come from the nearest node, and may lag.");
-        case SystemKind::SyncedZab:
-            return zabMeaning() + u' ' +
-                   SystemWords::tr(
-                       "Here each client sends a sync before it reads. Its node then first catches up with the leader, "
-                       "so reads take longer, and a side without a leader answers none. Only a leader that does not "
-                       "know yet that it is cut off can still show the past.");
-        case SystemKind::ReadOnlyZab:
-            return zabMeaning() + u' ' +
-                   SystemWords::tr(
-                       "Here a node without a leader still answers reads, of clients that open a read-only session "
-                       "there, from two seconds after it lost its leader. What they read may be old, or never have "
-                       "been "
-                       "confirmed.");
-        case SystemKind::ApStore:
-            return SystemWords::tr(
-                "Every node takes reads and writes without asking another one. That is the A of CAP, for available. "
-                "During a cut the sides go apart, and afterwards one value wins.");
-        case SystemKind::Siblings:
-            return SystemWords::tr(
-                "Every node takes reads and writes without asking another one. That is the A of CAP, for available. "
-                "Writes that did not know of each other stay beside each other: no write is lost, and after a cut "
-                "clients find several values. One that has read them writes a new one in their place. So here each "
-                "client reads before it writes.");
-        case SystemKind::Leaderless:
-            return SystemWords::tr(
-                       "Nobody leads. A read shows the newest that %1 nodes have, and a write is answered once %2 "
-                       "nodes have it, so a side with fewer nodes answers nothing. It keeps the "
-                       "writes all the same. Two sides that are large enough both take writes, and afterwards one "
-                       "value wins: by the clocks, whatever the numbers are.")
-                .arg(rules.reads)
-                .arg(rules.writes);
-    }
-    return {};
+        "takes none. For writes that is the C of CAP, for consistent, and only for them is ZAB called CP: no quorum "
+        "confirms a read, so ZAB as a whole is not linearizable.");
 }
 
 }  // namespace
@@ -120,9 +81,9 @@ QString systemWords(const compare::SystemPlan& system) {
     const StoreRules& rules = system.lab.eventual.rules;
     switch (kindOf(system)) {
         case SystemKind::Zab:
-            return SystemWords::tr("answers where it can (CP)");
+            return SystemWords::tr("needs a majority (CP for writes)");
         case SystemKind::SyncedZab:
-            return SystemWords::tr("syncs, then reads (CP)");
+            return SystemWords::tr("syncs first (CP for writes)");
         case SystemKind::ReadOnlyZab:
             return SystemWords::tr("reads everywhere");
         case SystemKind::ApStore:
@@ -136,10 +97,43 @@ QString systemWords(const compare::SystemPlan& system) {
 }
 
 QString systemMeaning(const compare::SystemPlan& system) {
-    return ownMeaning(system) + u"\n\n"_s +
-           SystemWords::tr(
-               "P is the partition, and nobody can choose against it: when the network splits, each system gives up "
-               "something on some side. While it is whole, both answer everywhere.");
+    const StoreRules& rules = system.lab.eventual.rules;
+    switch (kindOf(system)) {
+        case SystemKind::Zab:
+            return zabMeaning() + u' ' + SystemWords::tr("Reads come from the nearest node, and may lag.");
+        case SystemKind::SyncedZab:
+            return zabMeaning() + u' ' +
+                   SystemWords::tr(
+                       "Here each client sends a sync before it reads. Its node then first catches up with the leader, "
+                       "so reads take longer, and a side without a leader answers none. Only a leader that does not "
+                       "know yet that it is cut off can still show the past.");
+        case SystemKind::ReadOnlyZab:
+            return zabMeaning() + u' ' +
+                   SystemWords::tr(
+                       "Here a node without a leader still answers reads, of clients that open a read-only session "
+                       "there, from two seconds after it lost its leader. What they read may be old, or never have "
+                       "been "
+                       "confirmed.");
+        case SystemKind::ApStore:
+            return SystemWords::tr(
+                "Every node takes reads and writes without asking another one. That is the A of CAP, for available. "
+                "During a cut the sides go apart, and afterwards one value wins.");
+        case SystemKind::Siblings:
+            return SystemWords::tr(
+                "Every node takes reads and writes without asking another one. That is the A of CAP, for available. "
+                "Writes that did not know of each other stay beside each other: no write is lost, and after a cut "
+                "clients find several values. One that has read them writes a new one in their place. So here each "
+                "client reads before it writes.");
+        case SystemKind::Leaderless:
+            return SystemWords::tr(
+                       "Nobody leads. A read shows the newest that %1 nodes have, and a write is answered once %2 "
+                       "nodes have it, so a side with fewer nodes answers nothing. It keeps the "
+                       "writes all the same. Two sides that are large enough both take writes, and afterwards one "
+                       "value wins: by the clocks, whatever the numbers are.")
+                .arg(rules.reads)
+                .arg(rules.writes);
+    }
+    return {};
 }
 
 }  // namespace qs::app

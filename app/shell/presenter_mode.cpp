@@ -35,6 +35,11 @@ void PresenterMode::setOn(bool on) {
     emit changed(on);
 }
 
+bool PresenterMode::acts(const Key& key) const {
+    const Workspace& open = m_frame.workspaces().at(m_frame.current());
+    return key.workspace.isEmpty() ? open.hasTime || !key.isOfRun : key.workspace == open.name;
+}
+
 void PresenterMode::enter() {
     m_before = m_window.window()->windowState();
     m_panels = m_frame.panels().openPanels();
@@ -71,9 +76,8 @@ bool PresenterMode::eventFilter(QObject* watched, QEvent* event) {
     // Shift is allowed, because some keyboard layouts need it to type a character such as "?".
     const auto modifiers = key->modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier);
     if (!ours || modifiers != Qt::NoModifier) return QObject::eventFilter(watched, event);
-    const bool showsRun = m_frame.workspaces().at(m_frame.current()).hasTime;
     for (const Key& each : m_keys) {
-        if (each.key != key->key() || (each.isOfRun && !showsRun)) continue;
+        if (each.key != key->key() || !acts(each)) continue;
         event->accept();
         if (press && !key->isAutoRepeat()) each.act();
         return true;

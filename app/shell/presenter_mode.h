@@ -21,7 +21,8 @@ public:
         int key;          ///< a Qt::Key, pressed without modifiers other than Shift
         QString meaning;  ///< text for the list of keys
         std::function<void()> act;
-        bool isOfRun = true;  ///< the key does nothing in a workspace that does not show the run
+        bool isOfRun = true;     ///< the key does nothing in a workspace that does not show the run
+        QString workspace = {};  ///< name of the only workspace in which the key acts; empty: `isOfRun` tells
     };
 
     PresenterMode(QMainWindow& window, WindowFrame& frame);
@@ -29,6 +30,8 @@ public:
 
     void addKey(const Key& key) { m_keys.append(key); }
     const QList<Key>& keys() const { return m_keys; }
+    /// Whether the key acts in the open workspace.
+    bool acts(const Key& key) const;
     bool isOn() const { return m_on; }
     void setOn(bool on);
 

@@ -10,6 +10,7 @@
 #include <QTextEdit>
 
 #include "app/attach/attach_window.h"
+#include "app/compare/compare_page.h"
 #include "app/controls/command_console.h"
 #include "app/controls/event_list.h"
 #include "app/controls/events_panel.h"
@@ -265,6 +266,14 @@ void MainWindow::present() {
 }
 
 void MainWindow::makePresenterMode() {
+    const auto comparison = [this] { return findChild<ComparePage*>(); };
+    for (const ComparePage::StageKey& key : ComparePage::stageKeys())
+        m_presenter->addKey({key.key, key.meaning, [comparison, key] { key.act(*comparison()); }, false, u"compare"_s});
+    const auto dressComparison = [this, comparison] {
+        if (ComparePage* page = comparison()) page->setOnStage(m_presenter->isOn());
+    };
+    connect(m_presenter, &PresenterMode::changed, this, dressComparison);
+    connect(m_frame, &WindowFrame::opened, this, dressComparison);
     const auto command = [this](const command::Command& what) { return [this, what] { m_sink.submit(what); }; };
     using command::NodeSelector;
     const std::initializer_list<PresenterMode::Key> keys{
@@ -324,7 +333,8 @@ void MainWindow::showKeys() {
     KeySheet sheet(this);
     QList<std::pair<QString, QString>> presenter;
     for (const PresenterMode::Key& key : m_presenter->keys())
-        presenter.append({QKeySequence(key.key).toString(QKeySequence::NativeText), key.meaning});
+        if (m_presenter->isOn() ? m_presenter->acts(key) : key.workspace.isEmpty())
+            presenter.append({QKeySequence(key.key).toString(QKeySequence::NativeText), key.meaning});
     if (m_presenter->isOn()) sheet.addKeys(tr("In presenter mode"), presenter);
     sheet.addActions(tr("In the menus"), *menuBar());
     sheet.addKeys(tr("In the picture"),

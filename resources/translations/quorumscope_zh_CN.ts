@@ -2715,6 +2715,46 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <comment>a system</comment>
         <translation>%1正在经历同样的运行过程</translation>
     </message>
+    <message>
+        <source>start, or start again</source>
+        <translation>开始，或重新开始</translation>
+    </message>
+    <message>
+        <source>pause and continue; Space too</source>
+        <translation>暂停与继续；空格键亦可</translation>
+    </message>
+    <message>
+        <source>cut 3 | 2</source>
+        <translation>切成 3 | 2</translation>
+    </message>
+    <message>
+        <source>cut 2 | 2 | 1: nobody has a majority</source>
+        <translation>切成 2 | 2 | 1：谁都不占多数</translation>
+    </message>
+    <message>
+        <source>crash the leader&apos;s node in both systems</source>
+        <translation>让领导者所在的节点在两个系统中都崩溃</translation>
+    </message>
+    <message>
+        <source>freeze the leader&apos;s node in both systems</source>
+        <translation>在两个系统中都冻结领导者所在的节点</translation>
+    </message>
+    <message>
+        <source>thaw everybody</source>
+        <translation>解冻全部</translation>
+    </message>
+    <message>
+        <source>restart all crashed nodes</source>
+        <translation>重启所有崩溃的节点</translation>
+    </message>
+    <message>
+        <source>heal all faults</source>
+        <translation>恢复所有故障</translation>
+    </message>
+    <message>
+        <source>Time stands. Space lets it run.</source>
+        <translation>时间已停住。按空格键继续。</translation>
+    </message>
 </context>
 <context>
     <name>ComparePane</name>
@@ -2746,16 +2786,8 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>对比</translation>
     </message>
     <message>
-        <source>In short</source>
-        <translation>概要</translation>
-    </message>
-    <message>
         <source>Who answered</source>
         <translation>谁作了应答</translation>
-    </message>
-    <message>
-        <source>In numbers</source>
-        <translation>数据</translation>
     </message>
     <message>
         <source>What proves it</source>
@@ -2800,6 +2832,78 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
     <message>
         <source>%1: the last writes that it lost</source>
         <translation>%1：最近丢失的写入</translation>
+    </message>
+    <message>
+        <source>What the run says about CAP</source>
+        <translation>这次运行对 CAP 说明了什么</translation>
+    </message>
+    <message>
+        <source>The systems</source>
+        <translation>参与对比的系统</translation>
+    </message>
+    <message>
+        <source>Cut by cut</source>
+        <translation>每一次切断</translation>
+    </message>
+    <message>
+        <source>The whole run</source>
+        <translation>整个运行</translation>
+    </message>
+    <message>
+        <source>no write confirmed at %1</source>
+        <translation>%1 没有确认任何写入</translation>
+    </message>
+    <message>
+        <source>old reads: %1</source>
+        <translation>过时读取：%1</translation>
+    </message>
+    <message>
+        <source>writes at risk: %1</source>
+        <translation>有风险的写入：%1</translation>
+    </message>
+    <message>
+        <source>lost writes: %1</source>
+        <translation>丢失的写入：%1</translation>
+    </message>
+    <message>
+        <source>no answer was due</source>
+        <translation>没有到期的应答</translation>
+    </message>
+    <message>
+        <source>%1 % answered</source>
+        <translation>应答了 %1 %</translation>
+    </message>
+    <message>
+        <source>%1 to %2 s</source>
+        <translation>%1 到 %2 秒</translation>
+    </message>
+    <message>
+        <source>Cut %1</source>
+        <translation>切成 %1</translation>
+    </message>
+    <message>
+        <source>nodes %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>A row counts the requests that were sent and due during its cut. A node that is cut off may still answer reads until it notices.</source>
+        <translation>每一行统计在该次切断期间发出且到期的请求。被切断的节点在察觉之前仍可能应答读取。</translation>
+    </message>
+    <message>
+        <source>Green: all nodes answer.</source>
+        <translation>绿色：所有节点都应答。</translation>
+    </message>
+    <message>
+        <source>Yellow: some answer reads, but no writes.</source>
+        <translation>黄色：有节点只应答读取，不应答写入。</translation>
+    </message>
+    <message>
+        <source>Red: some answer nothing.</source>
+        <translation>红色：有节点完全不应答。</translation>
+    </message>
+    <message>
+        <source>Time runs to the right, up to the blue line.</source>
+        <translation>时间向右推进，到蓝线为止。</translation>
     </message>
 </context>
 <context>
@@ -2865,8 +2969,12 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>把到目前为止的经过存为网页或 PDF：结论、数据，以及如何重做</translation>
     </message>
     <message>
-        <source>P is the partition, and nobody can choose against it</source>
-        <translation>P 是分区，谁也不能选择不要它</translation>
+        <source>Open report</source>
+        <translation>打开报告</translation>
+    </message>
+    <message>
+        <source>Cuts happen. You choose only what to give up in one.</source>
+        <translation>切断总会发生。能选的只是切断时放弃什么。</translation>
     </message>
 </context>
 <context>
@@ -2907,14 +3015,6 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
     <message>
         <source>%1 %</source>
         <translation>%1 %</translation>
-    </message>
-    <message>
-        <source>nobody is answered at %1</source>
-        <translation>%1 不应答任何请求</translation>
-    </message>
-    <message>
-        <source>not everybody is answered at %1</source>
-        <translation>%1 有请求未获应答</translation>
     </message>
     <message>
         <source>every node answers</source>
@@ -3103,11 +3203,6 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>%1 个有风险</translation>
     </message>
     <message>
-        <source>%1, %2 more at risk</source>
-        <comment>writes lost, writes at risk</comment>
-        <translation>%1 个，另有 %2 个有风险</translation>
-    </message>
-    <message>
         <source>%1 answered nobody</source>
         <translation>%1没有应答任何请求</translation>
     </message>
@@ -3138,28 +3233,12 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>%1，其中 %2 个输给了切断的另一侧</translation>
     </message>
     <message>
-        <source>r%1 = %2, confirmed at node %3, is gone</source>
-        <translation>r%1 = %2，在节点 %3 已确认，现在没了</translation>
-    </message>
-    <message>
-        <source>r%1 = %2, confirmed at node %3, gave way to %4</source>
-        <translation>r%1 = %2，在节点 %3 已确认，被 %4 取代</translation>
-    </message>
-    <message>
         <source>Every node takes reads and writes without asking another one. That is the A of CAP, for available. During a cut the sides go apart, and afterwards one value wins.</source>
         <translation>每个节点都不问别人就接受读写。这就是 CAP 中的 A，即可用。切断期间两侧各走各的，之后只有一个值胜出。</translation>
     </message>
     <message>
-        <source>P is the partition, and nobody can choose against it: when the network splits, each system gives up something on some side. While it is whole, both answer everywhere.</source>
-        <translation>P 是分区，谁也不能选择不要它：网络分裂时，每个系统都要在某一侧放弃一些东西。网络完整时，两个系统处处都应答。</translation>
-    </message>
-    <message>
         <source>answers everywhere (AP)</source>
         <translation>处处应答 (AP)</translation>
-    </message>
-    <message>
-        <source>answers where it can (CP)</source>
-        <translation>能应答才应答 (CP)</translation>
     </message>
     <message>
         <source>its consistency is %1: %2</source>
@@ -3191,14 +3270,6 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>空</translation>
     </message>
     <message>
-        <source>node %1 writes r%2 = %3</source>
-        <translation>节点 %1 写入 r%2 = %3</translation>
-    </message>
-    <message>
-        <source>node %1 reads r%2 = %3</source>
-        <translation>节点 %1 读到 r%2 = %3</translation>
-    </message>
-    <message>
         <source>from %1 s: %2</source>
         <translation>从 %1 秒起：%2</translation>
     </message>
@@ -3222,10 +3293,6 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
     <message>
         <source>no read is answered at %1</source>
         <translation>%1 不应答读取</translation>
-    </message>
-    <message>
-        <source>r%1 = %2 of node %3 gave way to %4</source>
-        <translation>节点 %3 的 r%1 = %2 被 %4 取代</translation>
     </message>
     <message>
         <source>Time from a request to its answer, since the last fault or healing. Half of the writes took no longer than the first figure.</source>
@@ -3271,10 +3338,6 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
     <message>
         <source>Why? leads to that moment.</source>
         <translation>“为什么？”可带你回到那一刻。</translation>
-    </message>
-    <message>
-        <source>The protocol of ZooKeeper. A leader orders all writes, and a quorum confirms each, so a side without a quorum takes none. For writes that is the C of CAP, for consistent.</source>
-        <translation>ZooKeeper 的协议。领导者给所有写入排序，每个写入由法定人数确认，所以没有法定人数的一侧不接受写入。对写入来说，这就是 CAP 中的 C，即一致。</translation>
     </message>
     <message>
         <source>Reads come from the nearest node, and may lag.</source>
@@ -3325,10 +3388,6 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>无领导者存储</translation>
     </message>
     <message>
-        <source>syncs, then reads (CP)</source>
-        <translation>先 sync 再读 (CP)</translation>
-    </message>
-    <message>
         <source>reads everywhere</source>
         <translation>处处可读</translation>
     </message>
@@ -3341,10 +3400,6 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>
             <numerusform>每次 %n 个节点</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>r%1 = %2 of node %3 is gone</source>
-        <translation>节点 %3 的 r%1 = %2 已丢失</translation>
     </message>
     <message>
         <source>%1, and %2 at %3</source>
@@ -3388,16 +3443,8 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         </translation>
     </message>
     <message>
-        <source>perhaps sequential, as no value went back</source>
-        <translation>也许是顺序一致的，因为没有值倒退</translation>
-    </message>
-    <message>
         <source>%1 is not linearizable: no order of these lines agrees with their times</source>
         <translation>%1 不是线性一致的：这几行没有哪种顺序与它们的时间相符</translation>
-    </message>
-    <message>
-        <source>r%1 = %2, confirmed at node %3, gave way to %4, which was not</source>
-        <translation>r%1 = %2，在节点 %3 已确认，被未确认的 %4 取代</translation>
     </message>
     <message>
         <source>Nobody leads. A read shows the newest that %1 nodes have, and a write is answered once %2 nodes have it, so a side with fewer nodes answers nothing. It keeps the writes all the same. Two sides that are large enough both take writes, and afterwards one value wins: by the clocks, whatever the numbers are.</source>
@@ -3412,22 +3459,143 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>这里没有领导者的节点仍会应答读取，从失去领导者两秒后开始，只要客户端在那里打开只读会话。读到的可能是旧值，也可能从未得到确认。</translation>
     </message>
     <message>
-        <source>Writes that were confirmed to a client, and are gone: another write took their place without knowing of them. Of all writes of a side, only the newest of each register can be lost to the other side: the ones before it were replaced by their own clients. At risk are those that will be lost when the cut heals. Writes that gave way to one made at the same time are counted apart: no client can tell them from writes that were replaced.</source>
-        <translation>已经向客户端确认、后来却没了的写入：另一个不知道它们的写入取代了它们。一侧的所有写入中，每个寄存器只有最新的一个会输给另一侧：更早的已被自己这一侧的客户端覆盖。有风险的是切断恢复时会丢失的那些。被同时进行的写入取代的单独计数：任何客户端都无法把它们与被覆盖的写入区分开。</translation>
-    </message>
-    <message>
         <source>gone once the cut heals</source>
         <translation>切断恢复后就会消失</translation>
-    </message>
-    <message>
-        <source>r%1 = %2 of node %3 gave way to %4, never confirmed</source>
-        <translation>节点 %3 的 r%1 = %2 被从未确认的 %4 取代</translation>
     </message>
     <message numerus="yes">
         <source>%n gave way to one made at the same time</source>
         <translation>
             <numerusform>%n 次写入被同时进行的写入取代</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>availability for a while</source>
+        <translation>一段时间的可用性</translation>
+    </message>
+    <message>
+        <source>availability at all nodes</source>
+        <translation>所有节点的可用性</translation>
+    </message>
+    <message>
+        <source>availability at %1</source>
+        <translation>%1 的可用性</translation>
+    </message>
+    <message>
+        <source>confirmed writes</source>
+        <translation>已确认的写入</translation>
+    </message>
+    <message>
+        <source>consistency</source>
+        <translation>一致性</translation>
+    </message>
+    <message>
+        <source>fresh reads</source>
+        <translation>“读到最新值”</translation>
+    </message>
+    <message>
+        <source>CAP, cut %1: %2.</source>
+        <translation>CAP，切成 %1：%2。</translation>
+    </message>
+    <message>
+        <source>too few answers were due to tell what it costs</source>
+        <translation>到期的应答还太少，看不出代价</translation>
+    </message>
+    <message>
+        <source>no client of %1 noticed it</source>
+        <translation>%1的客户端都没有察觉</translation>
+    </message>
+    <message>
+        <source>%1 gave up %2</source>
+        <translation>%1放弃了%2</translation>
+    </message>
+    <message>
+        <source>%1 gave up %2, and %3</source>
+        <translation>%1放弃了%2，以及%3</translation>
+    </message>
+    <message>
+        <source>CAP asks what a system gives up during a cut. So far no cut has divided the nodes.</source>
+        <translation>CAP 问的是系统在切断期间放弃什么。到现在还没有切断把节点分开。</translation>
+    </message>
+    <message>
+        <source>no node takes a write</source>
+        <translation>没有节点接受写入</translation>
+    </message>
+    <message>
+        <source>no answer at %1</source>
+        <translation>%1 不应答任何请求</translation>
+    </message>
+    <message>
+        <source>answers are missing at every node</source>
+        <translation>每个节点都有请求未获应答</translation>
+    </message>
+    <message>
+        <source>answers are missing at %1</source>
+        <translation>%1 有请求未获应答</translation>
+    </message>
+    <message>
+        <source>no value went back; perhaps sequential</source>
+        <translation>没有值倒退；也许是顺序一致的</translation>
+    </message>
+    <message>
+        <source>Writes that were confirmed to a client, and are gone: another write took their place without knowing of them. Of all writes of a side, only the newest of each key can be lost to the other side: the ones before it were replaced by their own clients. At risk are those that will be lost when the cut heals. Writes that gave way to one made at the same time are counted apart: no client can tell them from writes that were replaced.</source>
+        <translation>已经向客户端确认、后来却没了的写入：另一个不知道它们的写入取代了它们。一侧的所有写入中，每个键只有最新的一个会输给另一侧：更早的已被自己这一侧的客户端覆盖。有风险的是切断恢复时会丢失的那些。被同时进行的写入取代的单独计数：任何客户端都无法把它们与被覆盖的写入区分开。</translation>
+    </message>
+    <message>
+        <source>%1 lost, %2 at risk</source>
+        <comment>numbers of writes</comment>
+        <translation>丢失 %1，有风险 %2</translation>
+    </message>
+    <message>
+        <source>key %1 = %2 of node %3 is gone</source>
+        <translation>节点 %3 的键 %1 = %2 已丢失</translation>
+    </message>
+    <message>
+        <source>key %1 = %2 of node %3 gave way to %4, never confirmed</source>
+        <translation>节点 %3 的键 %1 = %2 被从未确认的 %4 取代</translation>
+    </message>
+    <message>
+        <source>key %1 = %2 of node %3 gave way to %4</source>
+        <translation>节点 %3 的键 %1 = %2 被 %4 取代</translation>
+    </message>
+    <message>
+        <source>key %1 = %2, confirmed at node %3, is gone</source>
+        <translation>键 %1 = %2，在节点 %3 已确认，现在没了</translation>
+    </message>
+    <message>
+        <source>key %1 = %2, confirmed at node %3, gave way to %4, which was not</source>
+        <translation>键 %1 = %2，在节点 %3 已确认，被未确认的 %4 取代</translation>
+    </message>
+    <message>
+        <source>key %1 = %2, confirmed at node %3, gave way to %4</source>
+        <translation>键 %1 = %2，在节点 %3 已确认，被 %4 取代</translation>
+    </message>
+    <message>
+        <source>%1 (CP for writes only)</source>
+        <translation>%1（仅写入是 CP）</translation>
+    </message>
+    <message>
+        <source>node %1 writes key %2 = %3</source>
+        <translation>节点 %1 写入键 %2 = %3</translation>
+    </message>
+    <message>
+        <source>node %1 reads key %2 = %3</source>
+        <translation>节点 %1 读到键 %2 = %3</translation>
+    </message>
+    <message>
+        <source>The protocol of ZooKeeper. A leader orders all writes, and a quorum confirms each, so a side without a quorum takes none. For writes that is the C of CAP, for consistent, and only for them is ZAB called CP: no quorum confirms a read, so ZAB as a whole is not linearizable.</source>
+        <translation>ZooKeeper 的协议。领导者给所有写入排序，每个写入由法定人数确认，所以没有法定人数的一侧不接受写入。对写入来说，这就是 CAP 中的 C，即一致；说 ZAB 是 CP 也只就写入而言：读取不经法定人数确认，所以 ZAB 整体上不是线性一致的。</translation>
+    </message>
+    <message>
+        <source>needs a majority (CP for writes)</source>
+        <translation>需要多数节点（写入是 CP）</translation>
+    </message>
+    <message>
+        <source>syncs first (CP for writes)</source>
+        <translation>先 sync（写入是 CP）</translation>
+    </message>
+    <message>
+        <source>CAP is no choice of two out of three. Cuts (P) happen, and during one no system can both answer every request at every node (availability, A) and act as one single copy (consistency, C). A system can also give up some of both. &quot;Fresh reads&quot; are a part of C: a system that gives up only these keeps one order of writes, but may show an old value.</source>
+        <translation>CAP 不是三选二。切断（P）总会发生，而在切断期间，没有系统能既在每个节点应答每个请求（可用性，A），又表现得像只有一份副本（一致性，C）。系统也可能两者各放弃一部分。“读到最新值”是 C 的一部分：只放弃它的系统仍保持写入的唯一次序，但可能读到旧值。</translation>
     </message>
 </context>
 <context>
@@ -3469,20 +3637,20 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>链路 %1 ↔ %2，两个系统中都是</translation>
     </message>
     <message>
-        <source>What the clients on this side read last, from one of the registers that they write. The writes are numbered, so a greater number is a later write.</source>
-        <translation>这一侧的客户端最近读到的值，来自它们写入的一个寄存器。写入按顺序编号，数字越大，写入越晚。</translation>
+        <source>What the clients on this side read last, from one of the keys that they write. The writes are numbered, so a greater number is a later write.</source>
+        <translation>这一侧的客户端最近读到的值，来自它们写入的一个键。写入按顺序编号，数字越大，写入越晚。</translation>
     </message>
     <message>
-        <source>r%1 = %2</source>
-        <translation>r%1 = %2</translation>
+        <source>key %1 = %2</source>
+        <translation>键 %1 = %2</translation>
     </message>
     <message>
-        <source>r%1: refused</source>
-        <translation>r%1：被拒绝</translation>
+        <source>refused</source>
+        <translation>被拒绝</translation>
     </message>
     <message>
-        <source>r%1: no answer</source>
-        <translation>r%1：没有应答</translation>
+        <source>no answer</source>
+        <translation>没有应答</translation>
     </message>
 </context>
 <context>

@@ -13,6 +13,8 @@ endif()
 
 qs_test_program(bench_lab bench_lab.cpp LIBRARIES qs_sim)
 qs_add_test(bench_lab bench bench_lab)
+qs_test_program(bench_meters bench_meters.cpp LIBRARIES qs_compare)
+qs_add_test(bench_meters bench bench_meters)
 
 if(QS_BENCH)
   find_package(benchmark REQUIRED)

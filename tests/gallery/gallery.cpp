@@ -77,7 +77,7 @@ QWidget* stageWithSpotlight(StillWindow& scene) {
     scene.run().state.selectNode(NodeId{2});
     QWidget* window = stage(scene);
     for (const PresenterMode::Key& key : scene.window().presenter().keys())
-        if (key.key == Qt::Key_S) key.act();
+        if (key.key == Qt::Key_S && scene.window().presenter().acts(key)) key.act();
     return window;
 }
 

@@ -2,13 +2,17 @@
 #include <QAbstractButton>
 #include <QAction>
 #include <QApplication>
+#include <QDesktopServices>
 #include <QHelpEvent>
 #include <QLabel>
 #include <QMenu>
+#include <QSignalSpy>
 #include <QTest>
 #include <QToolButton>
 #include <QToolTip>
+#include <QUrl>
 
+#include "app/compare/cap_words.h"
 #include "app/compare/compare.h"
 #include "app/compare/compare_page.h"
 #include "app/compare/compare_words.h"
@@ -89,6 +93,9 @@ QString figuresOf(const compare::Availability& available, compare::Consistency c
 class TstCompare : public QObject {
     Q_OBJECT
 
+signals:
+    void opened(const QUrl& url);
+
 private slots:
     void a_click_on_start_and_one_on_cut_give_the_figures_of_the_run_without_a_window() {
         Bench b;
@@ -99,7 +106,7 @@ private slots:
         QVERIFY(b.showsCut(true));
         const QList<QLabel*> labels = b.page.findChildren<QLabel*>();
         QVERIFY(std::ranges::any_of(labels, [](const QLabel* label) {
-            return label->isVisible() && label->text() == u"P is the partition, and nobody can choose against it"_s;
+            return label->isVisible() && label->text() == u"Cuts happen. You choose only what to give up in one."_s;
         }));
         const VirtualTime since = b.page.shown()->cut()->since;
         QVERIFY(b.passes(since + VirtualTime::ofMs(6000)));
@@ -264,7 +271,7 @@ private slots:
         ComparedSystem system;
         system.meters.consistency = compare::Consistency::Undecided;
         system.meters.whole.together.due = 1;
-        QVERIFY(meterLinesOf(system, moment).at(1).details.startsWith(u"perhaps sequential"_s));
+        QVERIFY(meterLinesOf(system, moment).at(1).details.endsWith(u"perhaps sequential"_s));
     }
 
     /// As for another language: the page is made anew, and the run goes on.
@@ -320,7 +327,7 @@ private slots:
         const ComparedMomentPtr moment = run.moment();
         const QString details = meterLinesOf(moment->systems[1], *moment)[3].details;
         const QString value = details.section(u" of node "_s, 0, 0);
-        QVERIFY2(details.startsWith(u"r0 = "_s) && details.contains(u"gave way to"_s), qPrintable(details));
+        QVERIFY2(details.startsWith(u"key 0 = "_s) && details.contains(u"gave way to"_s), qPrintable(details));
         QVERIFY2(std::ranges::any_of(moment->systems[1].lost,
                                      [&](const compare::LostWrite& lost) {
                                          return lost.toOtherSide && lost.write.key == ShownRegister &&
@@ -431,6 +438,82 @@ private slots:
         QVERIFY2(!sentence.why.contains(u"lost"_s), qPrintable(sentence.why));
         QVERIFY2(sentence.title.contains(u"nodes 1 and 2"_s), qPrintable(sentence.title));
         QVERIFY2(sentence.what.contains(u"at nodes 1 and 2; a write to the AP store"_s), qPrintable(sentence.what));
+    }
+
+    void the_conclusion_follows_the_run_data() {
+        QTest::addColumn<int>("preset");
+        QTest::addColumn<bool>("isOtherPair");  // ZAB with sync, and the store with siblings
+        QTest::addColumn<QString>("words");
+        const auto row = [](const char* name, Preset preset, bool isOtherPair, const char* words) {
+            QTest::newRow(name) << static_cast<int>(preset) << isOtherPair << QString::fromLatin1(words);
+        };
+        row("3 | 2", Preset::LeaderWithThree, false,
+            "CAP, cut 3 | 2: ZAB gave up availability at nodes 1 and 2, and fresh reads; the AP store gave up "
+            "consistency.");
+        row("2 | 2 | 1", Preset::NoMajority, false,
+            "CAP, cut 2 | 2 | 1: ZAB gave up availability at all nodes; the AP store gave up consistency.");
+        row("sync and siblings", Preset::LeaderWithThree, true,
+            "CAP, cut 3 | 2: ZAB with sync gave up availability at nodes 1 and 2; the store with siblings gave up "
+            "consistency.");
+    }
+    /// The conclusion waits for answers, and stands after the healing. The past has the conclusion of its time.
+    void the_conclusion_follows_the_run() {
+        QFETCH(int, preset);
+        QFETCH(bool, isOtherPair);
+        QFETCH(QString, words);
+        KeptComparison kept;
+        compare::Plan plan = kept.run().thread.plan();
+        plan.systems[0].syncsReads = plan.systems[1].lab.eventual.rules.keepsSiblings = isOtherPair;
+        FollowedRun run(plan);
+        run.runFor(VirtualTime::ofMs(4000));
+        const QString before = conclusionOf(*run.moment());
+        QVERIFY(before.endsWith(u"no cut has divided the nodes."_s));
+        run.execute(ordersOf(static_cast<Preset>(preset), *run.moment()));
+        run.runFor(VirtualTime::ofMs(500));
+        QVERIFY(conclusionOf(*run.moment()).contains(u"too few answers"_s));
+        run.runFor(VirtualTime::ofMs(8000));
+        QCOMPARE(conclusionOf(*run.moment()), words);
+        run.execute({{{}, "heal all"}});
+        for (int ms = 0; ms < 3000; ms += 100) {
+            QCOMPARE(conclusionOf(*run.moment()), words);
+            run.runFor(VirtualTime::ofMs(100));
+        }
+        QCOMPARE(conclusionOf(*run.moment(PastMoment{VirtualTime::ofMs(5000)})), before);
+    }
+
+    void a_side_that_refuses_shows_no_value() {
+        KeptComparison kept;
+        FollowedRun run(kept.run().thread.plan());
+        run.runFor(VirtualTime::ofMs(4000));
+        run.execute(ordersOf(Preset::NoMajority, *run.moment()));
+        int refusing = 0;
+        for (int ms = 0; ms < 8000; ms += 100) {
+            run.runFor(VirtualTime::ofMs(100));
+            const ComparedMomentPtr moment = run.moment();
+            const ComparedSystem& zab = moment->systems[0];
+            for (std::size_t side = 0; side < zab.scene.islands.size(); ++side) {
+                if (zab.scene.islands[side].state != IslandState::Refuses) continue;
+                ++refusing;
+                QVERIFY(zab.values[side] && zab.values[side]->isEmpty());
+            }
+        }
+        QVERIFY(refusing > 100);
+        const ComparedMomentPtr last = run.moment();
+        QCOMPARE(meterLinesOf(last->systems[0], *last).front().details, u"no node answers"_s);
+    }
+
+    void a_saved_report_can_be_opened() {
+        CompareRow row({});
+        row.show();
+        auto* open = row.findChild<QAbstractButton*>(u"compareOpenReport"_s);
+        QVERIFY(!open->isVisible());
+        row.setSavedReport(u"/some/report.html"_s);
+        QVERIFY(open->isVisible());
+        QDesktopServices::setUrlHandler(u"file"_s, this, "opened");
+        QSignalSpy asked(this, &TstCompare::opened);
+        open->click();
+        QDesktopServices::unsetUrlHandler(u"file"_s);
+        QCOMPARE(asked.value(0).value(0).toUrl().toLocalFile(), u"/some/report.html"_s);
     }
 
     void siblings_are_shown_in_full() {

@@ -5,6 +5,7 @@
 
 #include "app/compare/compare_report.h"
 #include "app/compare/followed_run.h"
+#include "app/compare/preset.h"
 
 namespace tst_compare_report {
 
@@ -56,6 +57,37 @@ private slots:
         QVERIFY2(html.contains(risk), qPrintable(risk));
         QVERIFY(!html.contains(u"The AP store has lost no confirmed write"_s));
         QVERIFY(html.contains(u"It stops while a fault lasts: Cut 3 | 2."_s));
+    }
+
+    void each_cut_has_a_conclusion_and_a_row() {
+        FollowedRun run(*compare::parsePlan(contentOf(Supplied.arg(u"by_hand"_s)).toStdString(), "f"));
+        std::vector<std::size_t> atRisk;
+        for (const Preset preset : {Preset::LeaderWithThree, Preset::NoMajority}) {
+            run.runFor(VirtualTime::ofMs(6000));
+            run.execute(ordersOf(preset, *run.moment()));
+            run.runFor(VirtualTime::ofMs(10'100));
+            atRisk.push_back(run.moment()->systems[1].meters.atRisk);
+            run.execute({{{}, "heal all"}});
+        }
+        run.runFor(VirtualTime::ofMs(4000));
+        const QString html = reportOf(*run.moment());
+        const QStringList sections = html.split(u"<h2>"_s);
+        QCOMPARE(sections.at(1).count(u"ZAB gave up availability"_s), 2);
+        QVERIFY(sections.at(2).contains(u"The protocol of ZooKeeper"_s) &&
+                sections.at(2).contains(u"not linearizable"_s));
+        const QStringList rows = sections.at(3).split(u"<tr>"_s).mid(2);
+        QCOMPARE(rows.size(), 2);
+        QVERIFY2(rows[0].contains(u"Cut 3 | 2"_s) && rows[0].contains(u"confirmed at nodes 1 and 2<"_s),
+                 qPrintable(rows[0]));
+        QVERIFY2(rows[1].contains(u"Cut 2 | 2 | 1"_s) && rows[1].contains(u"nodes 1, 2, 3, 4 and 5"_s),
+                 qPrintable(rows[1]));
+        for (const int i : {0, 1}) {
+            const QString store = rows[i].section(u"<td>"_s, -1);
+            const QString lost = u"lost writes: %1<"_s.arg(atRisk[static_cast<std::size_t>(i)]);
+            QVERIFY2(store.contains(u"100 % answered"_s) && store.contains(lost), qPrintable(store + lost));
+        }
+        QVERIFY(sections.at(4).contains(u"Yellow: "_s));
+        QVERIFY(html.contains(u"ZAB (CP for writes only) is not linearizable"_s));
     }
 
     void its_lines_repeat_the_run() {

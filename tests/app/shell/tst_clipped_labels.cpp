@@ -14,8 +14,10 @@
 #include <QTreeView>
 
 #include "app/compare/compare_page.h"
+#include "app/compare/compared_picture.h"
 #include "app/compare/meter_table.h"
 #include "app/frame/sentence_bar.h"
+#include "app/shell/presenter_mode.h"
 #include "engine/base/phrases.h"
 #include "tests/support/clipped_text.h"
 #include "tests/support/misplaced.h"
@@ -134,6 +136,41 @@ private slots:
         look("compareCut", VirtualTime::ofMs(8000));
         look("compareHeal", VirtualTime::ofMs(4000));
         QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+    }
+
+    /// On a projector of 1280x720, and led by the keys of the presenter alone.
+    void comparisonsFitOnStage_data() { timesOfEventsFit_data(); }
+    void comparisonsFitOnStage() {
+        QFETCH(QString, language);
+        const auto scene = at4s(language, u"first_light"_s, {1280, 720});
+        MainWindow& window = scene->window();
+        window.presenter().setOn(true);
+        window.setWindowState(Qt::WindowNoState);
+        window.resize(1280, 720);
+        window.frame().open(u"compare"_s);
+        auto* page = static_cast<ComparePage*>(window.frame().currentPicture());
+        page->comparison().setSpeed(20);
+        QVERIFY(QTest::qWaitFor([&] { return page->shown() != nullptr; }, 60'000));
+        for (const auto& [key, sides] : {std::pair(Qt::Key_S, 0), {Qt::Key_C, 2}, {Qt::Key_H, 0}, {Qt::Key_M, 3}}) {
+            QTest::keyClick(&window, key);
+            const auto hasSides = [&, wanted = sides] {
+                return std::ssize(page->shown()->systems[0].scene.islands) == wanted;
+            };
+            QVERIFY(QTest::qWaitFor(hasSides, 60'000));
+            const VirtualTime until = page->shown()->now + VirtualTime::ofMs(6000);
+            QVERIFY(QTest::qWaitFor([&] { return page->shown()->now >= until; }, 60'000));
+            scene->settle();
+            QStringList wrong = test::clippedTexts(*page) + test::misplacedWidgets(*page);
+            for (const MeterTable* meters : page->findChildren<MeterTable*>())
+                wrong << meters->shortened();
+            for (const QLabel* label : page->findChildren<QLabel*>())
+                if (const auto* line = dynamic_cast<const ElidedLabel*>(label); line && line->isElided())
+                    wrong << line->text();
+            QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+            for (const ComparedPicture* picture : page->findChildren<ComparedPicture*>())
+                QVERIFY2(picture->places().nodeRadius >= 28, qPrintable(QString::number(picture->places().nodeRadius)));
+        }
+        window.presenter().setOn(false);
     }
 
     void timesOfEventsFit_data() {

@@ -5,11 +5,16 @@
 #include "engine/base/rng.h"
 #include "engine/compare/any_order.h"
 #include "engine/compare/linearizable.h"
+#include "engine/compare/meters.h"
+#include "engine/compare/workload.h"
+#include "engine/tree/txn.h"
 
 namespace tst_any_order {
 
 using namespace qs;
 using namespace qs::compare;
+
+constexpr int Runs = 100'000;
 
 using Client = std::pair<NodeId, bool>;
 using Values = std::map<std::uint32_t, std::string>;
@@ -44,6 +49,49 @@ bool isSequential(const History& history) {
     return searchFrom(clients, done, {});
 }
 
+/// The lineage of a store in which the greater value is the later write.
+Lineage lineageOf(const History& history) {
+    trace::Batch batch;
+    const auto keep = [&batch](std::uint32_t key, const std::string& value) {
+        const auto number = static_cast<std::uint32_t>(batch.txns.size() + 1);
+        tree::Txn txn;
+        txn.zxid = Zxid::of(Epoch{1}, number);
+        txn.timeMs = std::stoi(value);
+        txn.body = tree::SetDataTxn{pathOf(key), tree::Data(value)};
+        batch.txns.push_back({std::make_shared<const tree::Txn>(txn), {}});
+        batch.records.push_back({number, {}, 0, NodeId{1}, trace::VersionKept{trace::TxnRef{number}, {}}});
+    };
+    for (const std::uint32_t key : {0U, 1U})
+        keep(key, FirstValue);
+    for (const Operation& op : history)
+        if (op.isWrite) keep(op.key, op.value);
+    trace::Tables tables;
+    tables.append({}, batch.txns);
+    Lineage out;
+    out.take(batch, tables);
+    return out;
+}
+
+/// Whether some client sees a smaller value of a register after a greater one.
+bool goesBack(const History& history) {
+    for (auto later = history.begin(); later != history.end(); ++later)
+        for (auto op = history.begin(); op != later; ++op)
+            if (op->node == later->node && op->isWrite == later->isWrite && op->key == later->key &&
+                std::stoi(op->value) > std::stoi(later->value))
+                return true;
+    return false;
+}
+
+/// Requires: no two operations overlap, so that real time allows one order only.
+bool isLinearizable(const History& history) {
+    Values values{{0, FirstValue}, {1, FirstValue}};
+    for (const Operation& op : history) {
+        if (op.isWrite) values[op.key] = op.value;
+        if (values[op.key] != op.value) return false;
+    }
+    return true;
+}
+
 class TestAnyOrder : public QObject {
     Q_OBJECT
 
@@ -73,7 +121,7 @@ private slots:
         Rng rng(5);
         int inexplicable = 0;
         int denied = 0;
-        for (int run = 0; run < 20'000; ++run) {
+        for (int run = 0; run < Runs; ++run) {
             const History history = anyHistory(rng);
             const bool isDenied = noOrderExplains(history);
             const bool isExplained = isSequential(history);
@@ -81,8 +129,32 @@ private slots:
             inexplicable += isExplained ? 0 : 1;
             denied += isDenied ? 1 : 0;
         }
-        QVERIFY(inexplicable > 2000 && inexplicable < 18'000);
+        QVERIFY(inexplicable > Runs / 10 && inexplicable < Runs * 9 / 10);
         QVERIFY2(denied * 10 > inexplicable * 9, qPrintable(QStringLiteral("%1 of %2").arg(denied).arg(inexplicable)));
+    }
+
+    /// The verdict of the meter, which also knows the order that the system gave the writes.
+    void noVerdictContradictsASearch() {
+        Rng rng(6);
+        std::map<Consistency, int> verdicts;
+        for (int run = 0; run < Runs; ++run) {
+            History history = anyHistory(rng);
+            for (Operation& op : history)
+                op.asked = VirtualTime{rng.between(0, 1000)};
+            std::ranges::stable_sort(history, {}, &Operation::asked);
+            VirtualTime now;
+            for (Operation& op : history)
+                op.asked = op.ended = now = now + VirtualTime{1};
+            const Consistency verdict = consistencyOf(history, lineageOf(history));
+            ++verdicts[verdict];
+            QCOMPARE(verdict == Consistency::Linearizable, isLinearizable(history));
+            if (verdict >= Consistency::Sequential) QVERIFY(isSequential(history));
+            if (verdict == Consistency::PerSession) QVERIFY(!isSequential(history));
+            if (verdict != Consistency::Linearizable) QCOMPARE(verdict == Consistency::None, goesBack(history));
+        }
+        QCOMPARE(verdicts.size(), std::size_t{5});
+        for (const auto& [verdict, count] : verdicts)
+            qInfo("%s: %d", toString(verdict).data(), count);
     }
 
     void aValueThatNobodyWroteIsInexplicable() {

@@ -1,0 +1,65 @@
+// The meters of a comparison under a load of 10,000 operations a second. The speed is printed. The limit is a ratio of
+// two processor times of the same run: judging a history must take less than a fifth of simulating it.
+#include <QTest>
+#include <ctime>
+
+#include "engine/compare/comparison.h"
+
+using namespace qs;
+using namespace qs::compare;
+
+namespace {
+
+/// Two systems of five servers, each of which gets 1,000 requests a second.
+constexpr const char* Busy = R"(system zab replicas=5
+system eventual replicas=5
+load rate=1000/s reads=50% keys=4 deadline=1s from=3s until=9s
+at 5s cut 1,2<->3,4,5
+at 8s heal all
+at 11s
+)";
+
+/// Processor time, in seconds.
+template <class Work>
+double timeOf(Work work) {
+    const std::clock_t before = std::clock();
+    work();
+    return static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC;
+}
+
+void readAllMeters(const System& system, VirtualTime deadline) {
+    const History& history = system.history();
+    QVERIFY(availabilityOf(history, deadline, {}, system.lab().now()).together.answered > 20'000);
+    QVERIFY(consistencyOf(history, system.lineage()) != Consistency::Linearizable);
+    QVERIFY(oldReadsIn(history).count > 0);
+    QVERIFY(atRisk(history, system.lineage(), system.cuts().back().sides).empty());
+    QCOMPARE(lostIn(history, system.lineage(), system.cuts()).toNothing, 0U);
+    for (const bool ofWrites : {true, false})
+        QVERIFY(latencyOf(history, ofWrites).count > 10'000);
+}
+
+}  // namespace
+
+class BenchMeters : public QObject {
+    Q_OBJECT
+private slots:
+    void theMetersKeepUpWithTheSystems() {
+        const Plan plan = parsePlan(Busy, "busy").value();
+        Comparison comparison(plan);
+        const double simulating = timeOf([&] { comparison.runUntil(plan.end); });
+        double judging = 0;
+        for (const System& system : comparison.systems()) {
+            const double seconds = timeOf([&] { readAllMeters(system, plan.load.deadline); });
+            const auto operations = static_cast<double>(system.history().size());
+            QCOMPARE(operations, 30'000.0);
+            qInfo("all meters on %.0f operations: %.3f s, %.0f a second", operations, seconds, operations / seconds);
+            judging += seconds;
+        }
+        qInfo("simulating both: %.3f s", simulating);
+        QVERIFY(judging * 5 < simulating);
+    }
+};
+
+QTEST_APPLESS_MAIN(BenchMeters)
+
+#include "bench_meters.moc"
