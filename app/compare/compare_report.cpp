@@ -59,9 +59,10 @@ public:
         return u"<h1>%1</h1>\n"_s.arg(title().toHtmlEscaped()) + question() +
                section(tr("What the run says about CAP"), conclusions()) +
                section(tr("The systems"), systems() + setting()) + section(tr("Cut by cut"), cuts()) +
-               section(tr("Who answered"), story() + legend()) + section(tr("The whole run"), verdicts() + figures()) +
-               section(tr("What proves it"), proofs()) + section(tr("What distance costs"), plots()) +
-               section(tr("Do it again"), recipe()) + section(tr("What the figures mean"), meanings());
+               section(tr("Who answered"), story() + legend()) + section(tr("The whole run"), verdicts()) +
+               section(tr("In numbers"), figures()) + section(tr("What proves it"), proofs()) +
+               section(tr("What distance costs"), plots()) + section(tr("Do it again"), recipe()) +
+               section(tr("What the figures mean"), meanings());
     }
 
 private:

@@ -2905,6 +2905,10 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <source>Time runs to the right, up to the blue line.</source>
         <translation>时间向右推进，到蓝线为止。</translation>
     </message>
+    <message>
+        <source>In numbers</source>
+        <translation>数据</translation>
+    </message>
 </context>
 <context>
     <name>CompareRow</name>
@@ -5646,7 +5650,7 @@ The last two entries in the menu of Cut move them.</source>
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation>%2 个节点中的 %1 个</translation>
+        <translation>%2 个中 %1 个</translation>
     </message>
     <message>
         <source>%1: %2</source>

@@ -18,6 +18,7 @@
 #include "app/compare/meter_table.h"
 #include "app/frame/sentence_bar.h"
 #include "app/shell/presenter_mode.h"
+#include "app/widgets/type.h"
 #include "engine/base/phrases.h"
 #include "tests/support/clipped_text.h"
 #include "tests/support/misplaced.h"
@@ -166,6 +167,12 @@ private slots:
             for (const QLabel* label : page->findChildren<QLabel*>())
                 if (const auto* line = dynamic_cast<const ElidedLabel*>(label); line && line->isElided())
                     wrong << line->text();
+            constexpr int TitleRoom = 108;  // beside the sign of one of three sides
+            for (const ComparedSystem& system : page->shown()->systems)
+                for (const IslandItem& side : system.scene.islands)
+                    if (sides == 3 &&
+                        QFontMetrics(typeFont(Type::Text, true)).size(0, side.narrowTitle).width() > TitleRoom)
+                        wrong << side.narrowTitle;
             QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
             for (const ComparedPicture* picture : page->findChildren<ComparedPicture*>())
                 QVERIFY2(picture->places().nodeRadius >= 28, qPrintable(QString::number(picture->places().nodeRadius)));
