@@ -80,7 +80,9 @@ class Witnesses:
                                       ("Cut it off from node {0}\n", "back-2"),
                                       ("Heal all\nDelay its messages\n", "late"),
                                       ("Let its session expire\n", "session-2")):
-                    window.stdin.write(buttons.format(require(self.node, "the program is at one server")))
+                    if "{0}" in buttons:
+                        buttons = buttons.format(require(self.node, "the program is at one server"))
+                    window.stdin.write(buttons)
                     window.stdin.flush()
                     expected.append(news)
                     require(lambda: len(told) >= len(expected), "the program tells " + news)
