@@ -136,7 +136,43 @@ private:
     bool m_showsNoWrite = false;                                        ///< a read shows a value that nobody wrote
 };
 
+/// Whether operation `next` may follow those whose bits are set in `done`. No write replaces a value that a read still
+/// has to show, so a read may come as soon as its write is done.
+bool mayFollow(const History& ops, unsigned done, std::size_t next) {
+    const auto isDone = [done](std::size_t i) { return (done >> i & 1) != 0; };
+    const auto isWritten = [&](const Operation& read) {
+        for (std::size_t i = 0; i < ops.size(); ++i)
+            if (isDone(i) && ops[i].isWrite && ops[i].key == read.key && ops[i].value == read.value) return true;
+        return read.value == FirstValue;
+    };
+    const Operation& op = ops[next];
+    for (std::size_t i = 0; i < ops.size(); ++i) {
+        if (isDone(i)) continue;
+        const bool isOfClient = ops[i].node == op.node && ops[i].isWrite == op.isWrite;
+        // A write without an answer may be done at any time.
+        if (i < next && isOfClient && ops[i].outcome == Outcome::Ok && op.outcome == Outcome::Ok) return false;
+        if (op.isWrite && !ops[i].isWrite && ops[i].key == op.key && isWritten(ops[i])) return false;
+    }
+    return !isDone(next) && (op.isWrite || isWritten(op));
+}
+
 }  // namespace
+
+std::optional<bool> someOrderExplains(const History& history) {
+    constexpr std::size_t MostSearched = 12;
+    if (history.size() > MostSearched) return std::nullopt;
+    History ops = history;
+    std::erase_if(ops, [](const Operation& op) {
+        const bool mayBeDone = op.isWrite && (op.outcome == Outcome::Open || op.outcome == Outcome::Unknown);
+        return op.outcome != Outcome::Ok && !mayBeDone;
+    });
+    std::vector<bool> isReached(std::size_t{1} << ops.size());  // by the set of operations that are done
+    isReached[0] = true;
+    for (unsigned done = 0; done < isReached.size(); ++done)
+        for (std::size_t next = 0; isReached[done] && next < ops.size(); ++next)
+            if (mayFollow(ops, done, next)) isReached[done | 1U << next] = true;
+    return bool(isReached.back());
+}
 
 bool noOrderExplains(const History& history) {
     return MustFollow(history).contradicts();

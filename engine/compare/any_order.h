@@ -1,7 +1,9 @@
 // Whether any order of the operations on all registers explains the reads, if it agrees with the order of each client
 // but not with real time: sequential consistency. Source: Gibbons and Korach, "Testing Shared Memories" (SIAM J.
-// Comput., 1997). Departs: that question is NP-complete, so some histories are left undecided.
+// Comput., 1997). Departs: that question is NP-complete, so some long histories are left undecided.
 #pragma once
+
+#include <optional>
 
 #include "engine/compare/history.h"
 
@@ -9,5 +11,7 @@ namespace qs::compare {
 
 /// true: no order does, for certain. false: there is one, or nobody knows.
 bool noOrderExplains(const History& history);
+/// Whether there is such an order, by a search of all. nullopt: the history has more than 12 operations.
+std::optional<bool> someOrderExplains(const History& history);
 
 }  // namespace qs::compare

@@ -138,6 +138,8 @@ Consistency consistencyOf(const History& history, const Lineage& lineage) {
     };
     if (all(&SessionOrder::isExplained, true)) return Consistency::Sequential;
     if (!all(&SessionOrder::goesBack, false)) return Consistency::None;
+    if (const auto isExplained = someOrderExplains(history))
+        return *isExplained ? Consistency::Sequential : Consistency::PerSession;
     return noOrderExplains(history) ? Consistency::PerSession : Consistency::Undecided;
 }
 

@@ -126,6 +126,7 @@ private slots:
             const bool isDenied = noOrderExplains(history);
             const bool isExplained = isSequential(history);
             QVERIFY(!(isDenied && isExplained));
+            QCOMPARE(someOrderExplains(history), std::optional(isExplained));
             inexplicable += isExplained ? 0 : 1;
             denied += isDenied ? 1 : 0;
         }
@@ -152,7 +153,8 @@ private slots:
             if (verdict == Consistency::PerSession) QVERIFY(!isSequential(history));
             if (verdict != Consistency::Linearizable) QCOMPARE(verdict == Consistency::None, goesBack(history));
         }
-        QCOMPARE(verdicts.size(), std::size_t{5});
+        QVERIFY(!verdicts.contains(Consistency::Undecided));  // not of so short a history
+        QCOMPARE(verdicts.size(), std::size_t{4});
         for (const auto& [verdict, count] : verdicts)
             qInfo("%s: %d", toString(verdict).data(), count);
     }
@@ -166,6 +168,7 @@ private slots:
         write.isWrite = true;
         write.outcome = Outcome::Unknown;
         QVERIFY(!noOrderExplains({write, read}));
+        QVERIFY(*someOrderExplains({read, write}) && !*someOrderExplains({read}));
     }
 };
 
