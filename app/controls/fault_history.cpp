@@ -79,6 +79,18 @@ void FaultHistory::takeBack(std::deque<Entry>& entries, Kind kind) {
     }
 }
 
+/// Tries takeBack() on a copy of the faults.
+bool FaultHistory::kills(const std::deque<Entry>& entries) const {
+    const auto isDeadly = [](const command::Command& each) {
+        return std::holds_alternative<command::Kill>(each) || std::holds_alternative<command::PowerOff>(each);
+    };
+    FaultState state = m_state;
+    for (auto entry = entries.rbegin(); entry != entries.rend(); ++entry)
+        if (const auto commands = state.restore(entry->before); !commands.empty())
+            return std::ranges::any_of(commands, isDeadly);
+    return false;
+}
+
 void FaultHistory::follow(const RecordStore& records) {
     while (m_read < records.size()) {
         const trace::Record& record = records.at(++m_read);

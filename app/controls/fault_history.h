@@ -35,6 +35,9 @@ public:
     /// Name of the entry that undo() takes next, like "kill leader"; empty: there is none.
     QString undoText() const { return canUndo() ? m_done.back().text : QString(); }
     QString redoText() const { return canRedo() ? m_undone.back().text : QString(); }
+    /// Whether undo() or redo() would end the process of a node now.
+    bool undoKills() const { return kills(m_done); }
+    bool redoKills() const { return kills(m_undone); }
 
 public slots:
     void undo();
@@ -78,6 +81,7 @@ private:
     void rename(const Renaming& renaming);
     static void add(Entry& entry, const FaultBefore& change);
     void takeBack(std::deque<Entry>& entries, Kind kind);
+    bool kills(const std::deque<Entry>& entries) const;
     void push(const Running& running, const FaultBefore& change);
 
     CommandSink& m_sink;

@@ -7,6 +7,7 @@
 #include <QMenuBar>
 #include <QMessageBox>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QTextEdit>
 
 #include "app/attach/attach_window.h"
@@ -108,8 +109,24 @@ void MainWindow::makeEditMenu() {
 }
 
 void MainWindow::followHistory(QAction& undo, QAction& redo) {
-    connect(&undo, &QAction::triggered, m_history, &FaultHistory::undo);
-    connect(&redo, &QAction::triggered, m_history, &FaultHistory::redo);
+    // A key that is pressed by habit must not end a real process.
+    const auto take = [this](void (FaultHistory::*step)(), bool kills, const QString& words) {
+        if (!kills || !m_facts.isRealTime()) return (m_history->*step)();
+        auto* box = new QMessageBox(QMessageBox::Question, tr("Crash servers?"), words, QMessageBox::Cancel, this);
+        box->setObjectName(u"crashAgain"_s);
+        box->setAttribute(Qt::WA_DeleteOnClose);
+        connect(box->addButton(tr("C&rash"), QMessageBox::DestructiveRole), &QPushButton::clicked, m_history, step);
+        box->setDefaultButton(QMessageBox::Cancel);
+        box->open();
+    };
+    connect(&undo, &QAction::triggered, this, [this, take] {
+        take(&FaultHistory::undo, m_history->undoKills(),
+             tr("To undo %1 kills the process of at least one server.").arg(deedInWords(m_history->undoText())));
+    });
+    connect(&redo, &QAction::triggered, this, [this, take] {
+        take(&FaultHistory::redo, m_history->redoKills(),
+             tr("To redo %1 kills the process of at least one server.").arg(deedInWords(m_history->redoText())));
+    });
     const auto refresh = [this, &undo, &redo] {
         const bool live = m_run.index.isLive();
         undo.setEnabled(live && m_history->canUndo());

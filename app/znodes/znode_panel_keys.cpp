@@ -14,9 +14,14 @@ namespace {
 /// From this width on, in average characters, the details stand beside the tree, not below it.
 constexpr int WideInCharacters = 90;
 
+bool isUndoKey(const QKeyEvent& event) {
+    return event.matches(QKeySequence::Undo) || event.matches(QKeySequence::Redo);
+}
+
 }  // namespace
 
 bool ZnodePanel::isOwnKey(const QKeyEvent& event) {
+    if (isUndoKey(event)) return true;  // the window would undo a fault
     const auto modifiers = event.modifiers() & ~Qt::KeypadModifier;
     switch (event.key()) {
         case Qt::Key_F:
@@ -36,7 +41,9 @@ bool ZnodePanel::isOwnKey(const QKeyEvent& event) {
 bool ZnodePanel::takeKey(const QKeyEvent& event) {
     if (!isOwnKey(event)) return false;
     const bool shift = (event.modifiers() & Qt::ShiftModifier) != 0;
-    if (event.key() == Qt::Key_F5 || event.key() == Qt::Key_R) {
+    if (isUndoKey(event)) {
+        emit said(tr("A write to a znode cannot be undone. History has its earlier values."));
+    } else if (event.key() == Qt::Key_F5 || event.key() == Qt::Key_R) {
         refreshNow();
     } else if (event.key() == Qt::Key_F8) {
         m_tree->goToDifference(!shift);

@@ -9,6 +9,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenuBar>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QScrollBar>
@@ -669,6 +670,28 @@ private slots:
         QVERIFY(!undo->isEnabled());
     }
 
+    void anUndoThatKillsAServerProcessAsksFirst() {
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"heal.scenario"_s);
+        QVERIFY(!writeScenario(file, u"by user\nat 2s kill 1\nat 2100ms restart 1\nwait 1ms\n"_s));
+        const auto played = playScenario(file, VirtualTime::ofMs(2500));
+        QVERIFY(played.ok());
+        m_window.reset();
+        m_run = std::make_unique<Run>(played->setting);
+        WindowFacts servers;
+        servers.folder = folder.path();
+        build(servers);
+        m_window->feed(played->batch);
+        entryOf(u"Ctrl+Z"_s)->trigger();
+        QVERIFY(m_sink.taken.empty());
+        const auto* question = m_window->findChild<QMessageBox*>(u"crashAgain"_s);
+        for (QAbstractButton* button : question->buttons())
+            if (question->buttonRole(button) == QMessageBox::DestructiveRole) button->click();
+        QCOMPARE(m_sink.taken, std::vector<std::string>{"kill 1"});
+        entryOf(u"Ctrl+Z"_s)->trigger();  // a restart needs no question
+        QCOMPARE(m_sink.taken.back(), std::string("restart 1"));
+    }
+
     void thePastIsShownAndLeft() {
         auto* present = m_window->findChild<QAbstractButton*>(u"sentencePresent"_s);
         QVERIFY(!present->isVisible());
@@ -842,9 +865,9 @@ private slots:
     }
 
 private:
-    void build() {
+    void build(const WindowFacts& facts = {}) {
         m_window.reset();
-        m_window = std::make_unique<MainWindow>(WindowFacts{}, Context{*m_run, m_sink, *m_live}, *m_theme, *m_language);
+        m_window = std::make_unique<MainWindow>(facts, Context{*m_run, m_sink, *m_live}, *m_theme, *m_language);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
     }
