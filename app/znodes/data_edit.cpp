@@ -1,6 +1,8 @@
 #include "app/znodes/data_edit.h"
 
+#include <QPromise>
 #include <QSignalBlocker>
+#include <QThreadPool>
 #include <utility>
 
 namespace qs::app {
@@ -20,8 +22,10 @@ std::optional<FormatProblem> mistakeIn(const QString& text, DataView view) {
 DataEdit::DataEdit(QWidget* parent) : LongLineEdit(parent) {
     m_pause.setSingleShot(true);
     m_pause.setInterval(PauseMs);
-    connect(&m_pause, &QTimer::timeout, this, [this] {
-        settle();
+    connect(&m_pause, &QTimer::timeout, this, &DataEdit::convertAside);
+    connect(&m_aside, &QFutureWatcherBase::finished, this, [this] {
+        if (!m_isAsideValid) return;
+        if (!std::exchange(m_isSettled, true)) m_converted = m_aside.result();
         emit changed();
     });
     connect(this, &LongLineEdit::textChanged, this, &DataEdit::onText);
@@ -40,15 +44,14 @@ void DataEdit::begin(const QString& text, Origin origin) {
     }
     m_mark = mark();
     m_origins.insert_or_assign(m_mark, std::move(origin));
-    m_isSettled = false;
+    unsettle();
     m_pause.stop();
 }
 
 void DataEdit::showBytes(const std::string& bytes, DataView view) {
     const QString text = shownText(bytes, view);
     begin(text, originOf(bytes, view));
-    m_bytes = bytes;
-    m_mistake = mistakeIn(text, view);
+    m_converted = {bytes, mistakeIn(text, view)};
     m_isSettled = true;
 }
 
@@ -62,20 +65,20 @@ void DataEdit::putBytes(const std::string& bytes, DataView view) {
     const bool isSame = text == this->text();
     if (!isSame) m_mark = ++m_lastMark;
     m_origins.insert_or_assign(m_mark, originOf(bytes, view));
-    m_isSettled = false;
+    unsettle();
     if (isSame) return emit changed();
     replaceText(text, m_mark);
 }
 
 void DataEdit::noteSaved(const std::string& bytes) {
     m_origins.insert_or_assign(m_mark, originOf(bytes, view()));
-    m_bytes = bytes;
+    m_converted.bytes = bytes;
 }
 
 void DataEdit::onText() {
     const int now = mark();
     if (now != m_mark && m_origins.contains(now)) m_mark = now;  // by undo or redo
-    m_isSettled = false;
+    unsettle();
     if (document()->characterCount() > LongText) {
         m_pause.start();
     } else {
@@ -84,21 +87,39 @@ void DataEdit::onText() {
     emit changed();
 }
 
+void DataEdit::unsettle() {
+    m_isSettled = false;
+    m_isAsideValid = false;
+}
+
+DataEdit::Converted DataEdit::converted(const Draft& draft) {
+    return {draft.bytes(), mistakeIn(draft.text, draft.view)};
+}
+
+void DataEdit::convertAside() {
+    if (m_isSettled) return emit changed();
+    const auto promise = std::make_shared<QPromise<Converted>>();
+    promise->start();
+    m_aside.setFuture(promise->future());
+    m_isAsideValid = true;
+    QThreadPool::globalInstance()->start([promise, text = draft()] {
+        promise->addResult(converted(text));
+        promise->finish();
+    });
+}
+
 void DataEdit::settle() const {
-    if (std::exchange(m_isSettled, true)) return;
-    const QString now = text();
-    m_bytes = bytesOfText(now, view(), origin().bytes);
-    m_mistake = mistakeIn(now, view());
+    if (!std::exchange(m_isSettled, true)) m_converted = converted(draft());
 }
 
 const std::optional<std::string>& DataEdit::bytes() const {
     settle();
-    return m_bytes;
+    return m_converted.bytes;
 }
 
 const std::optional<FormatProblem>& DataEdit::mistake() const {
     settle();
-    return m_mistake;
+    return m_converted.mistake;
 }
 
 }  // namespace qs::app

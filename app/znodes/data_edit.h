@@ -1,8 +1,9 @@
 // A text editor for bytes. It knows the way in which the bytes are shown, and gives the bytes that the text stands for.
 // Undo brings an earlier text back together with its view. Long text is converted and checked in a pause of the typing,
-// since that takes longer than a key may take.
+// on another thread, since that takes longer than a key may take.
 #pragma once
 
+#include <QFutureWatcher>
 #include <QTimer>
 #include <map>
 #include <optional>
@@ -57,6 +58,13 @@ private:
         std::string bytes;
         bool canFormat = false;
     };
+    struct Converted {
+        std::optional<std::string> bytes;
+        std::optional<FormatProblem> mistake;
+    };
+    static Converted converted(const Draft& draft);
+    void convertAside();
+    void unsettle();
     static Origin originOf(const std::string& bytes, DataView view);
     const Origin& origin() const { return m_origins.at(m_mark); }
     void begin(const QString& text, Origin origin);
@@ -67,8 +75,9 @@ private:
     int m_lastMark = 0;
     QTimer m_pause;
     mutable bool m_isSettled = true;
-    mutable std::optional<std::string> m_bytes{std::string()};
-    mutable std::optional<FormatProblem> m_mistake;
+    mutable Converted m_converted{std::string(), {}};  ///< what the text stands for, if m_isSettled
+    QFutureWatcher<Converted> m_aside;
+    bool m_isAsideValid = false;  ///< m_aside converts the text as it stands now
 };
 
 }  // namespace qs::app

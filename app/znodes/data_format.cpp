@@ -207,7 +207,10 @@ private:
         if (c == u',') newLine();
         if (c == u':') m_out += u' ';
     }
-    void newLine() { m_out += u'\n' + QString(m_depth * 2, u' '); }
+    void newLine() {
+        m_out += u'\n';
+        m_out.resize(m_out.size() + m_depth * 2, u' ');
+    }
 
     QString m_out;
     int m_depth = 0;
@@ -228,7 +231,7 @@ bool isEditableText(const std::string& bytes) {
 }
 
 bool canBeFormatted(const std::string& bytes) {
-    return formatFor(bytes) == DataFormat::Json && !QString::fromStdString(bytes).trimmed().contains(u'\n');
+    return !QByteArrayView(bytes).trimmed().contains('\n') && formatFor(bytes) == DataFormat::Json;
 }
 
 DataFormat formatFor(const std::string& bytes) {

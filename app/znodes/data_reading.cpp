@@ -177,4 +177,19 @@ QString readingOf(const std::string& bytes, Reading reading) {
     return {};
 }
 
+std::string_view headOf(std::string_view bytes, std::size_t length) {
+    const auto goesOn = [bytes](std::size_t at) {
+        return at > 0 && at < bytes.size() && (static_cast<unsigned char>(bytes[at]) & 0xc0U) == 0x80;
+    };
+    for (int back = 0; back < 3 && goesOn(length); ++back)
+        --length;
+    return bytes.substr(0, length);
+}
+
+QString beginningOf(std::string_view bytes, std::size_t length) {
+    const std::optional<std::string> unpacked = unpackedData(bytes);
+    const std::string begin(headOf(unpacked ? std::string_view(*unpacked) : bytes, length));
+    return isPlain(begin) ? plain(begin) : characters(begin);
+}
+
 }  // namespace qs::app

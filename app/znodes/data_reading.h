@@ -22,5 +22,9 @@ bool canRead(const std::string& bytes, Reading reading);
 std::optional<std::string> unpackedData(std::string_view bytes);
 /// The data as text, or the beginning of long data, which ends with a line that says so. Requires: canRead().
 QString readingOf(const std::string& bytes, Reading reading);
+/// The first `length` bytes, or up to three fewer, so that no character of UTF-8 is cut.
+std::string_view headOf(std::string_view bytes, std::size_t length);
+/// About the first `length` bytes of the data or of their unpacked content, as text or else one by one.
+QString beginningOf(std::string_view bytes, std::size_t length);
 
 }  // namespace qs::app

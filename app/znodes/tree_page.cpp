@@ -3,6 +3,7 @@
 #include <QAction>
 #include <QHeaderView>
 #include <QLabel>
+#include <QScrollBar>
 #include <QStackedWidget>
 #include <QTreeView>
 #include <QVBoxLayout>
@@ -21,6 +22,7 @@ namespace {
 constexpr int NameWidth = 175;
 constexpr int ComparedNameWidth = 132;
 constexpr int WidthWithData = 320;  ///< least width of the page, to be scaled, in which names leave room for data
+constexpr int LeastWidth = 220;     ///< in pixels: room for names at the fourth level
 constexpr int LeastRows = 3;        ///< the header among them
 
 }  // namespace
@@ -52,6 +54,12 @@ TreePage::TreePage(QWidget* parent)
     connect(m_find, &FindBar::closed, this, &TreePage::closeFind);
     connect(m_find, &FindBar::leftDown, this, &TreePage::leaveFind);
     connect(m_search, &SubtreeSearch::progressed, this, &TreePage::showFound);
+    connect(m_model, &ZnodeTreeModel::listed, this, [this] {
+        if (m_keepsInSight) showCurrent();
+        showFound();
+    });
+    connect(m_view->verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_keepsInSight = false; });
+    setMinimumWidth(LeastWidth);
 }
 
 void TreePage::makeView() {
@@ -146,6 +154,11 @@ std::vector<std::string> TreePage::highlighted() const {
     return out;
 }
 
+QStringList TreePage::soughtInData() const {
+    if (m_stack->currentWidget() != m_results || !m_find->inData()) return {};
+    return m_find->text().split(u' ', Qt::SkipEmptyParts);
+}
+
 void TreePage::chooseNone() {
     m_view->setCurrentIndex({});
     m_view->clearSelection();
@@ -161,8 +174,13 @@ bool TreePage::goTo(const std::string& path) {
     }
     if (!index.isValid()) return false;
     m_view->setCurrentIndex(index);
-    m_view->scrollTo(index, QAbstractItemView::EnsureVisible);
+    showCurrent();
     return true;
+}
+
+void TreePage::showCurrent() {
+    m_keepsInSight = m_model->isListing();
+    if (m_view->currentIndex().isValid()) m_view->scrollTo(m_view->currentIndex());
 }
 
 void TreePage::follow(const std::string& path) {
@@ -251,7 +269,7 @@ void TreePage::closeFind() {
     m_search->clear();
     follow(chosen);
     m_view->setFocus();
-    if (m_view->currentIndex().isValid()) m_view->scrollTo(m_view->currentIndex());
+    showCurrent();
 }
 
 /// Moves the keyboard focus to the first match.

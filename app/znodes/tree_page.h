@@ -35,6 +35,8 @@ public:
     std::string path() const;
     /// Paths of all highlighted znodes, in the order of the rows.
     std::vector<std::string> highlighted() const;
+    /// The words of the search whose hits are listed, if it looks into the data; else none.
+    QStringList soughtInData() const;
     /// Selects the row of `path` and expands the rows above it. Closes a filter or search that hides the row. False:
     /// there is no such znode.
     bool goTo(const std::string& path);
@@ -60,6 +62,7 @@ private:
     void filter(const QString& text);
     void search(const QString& text);
     void showFound();
+    void showCurrent();
     void closeFind();
     void leaveFind();
     std::string folder() const;
@@ -71,7 +74,8 @@ private:
     QTreeView* m_view;
     QTreeView* m_results;
     QLabel* m_empty;
-    std::string m_folder;  ///< path of the znode whose children are filtered
+    std::string m_folder;         ///< path of the znode whose children are filtered
+    bool m_keepsInSight = false;  ///< the view follows the chosen row while the model lists rows above it
 };
 
 }  // namespace qs::app

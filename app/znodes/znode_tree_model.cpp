@@ -1,8 +1,11 @@
 #include "app/znodes/znode_tree_model.h"
 
 #include <algorithm>
+#include <set>
 
 #include "app/models/znode_text.h"
+#include "app/znodes/data_reading.h"
+#include "engine/tree/acl.h"
 
 namespace qs::app {
 
@@ -10,6 +13,11 @@ struct ZnodeTreeModel::Fresh {
     std::string name;
     Zxid mzxid;
     std::int32_t childCount = 0;
+};
+
+struct ZnodeTreeModel::Listing {
+    std::vector<Fresh> rows;
+    std::optional<std::string> next;  ///< name at which the next part begins; none: this is the last part
 };
 
 /// One row. Invariant: `children` are sorted by name. A leaf counts as loaded, so that its first child appears as an
@@ -25,9 +33,14 @@ struct ZnodeTreeModel::Item {
 
 namespace {
 
-/// Limit of single insertions and removals of rows. Above it, all rows below a znode are replaced in one step, as each
+/// Limit of single insertions and removals of rows. Above it, the rows below a znode are replaced in long runs, as each
 /// change costs the view a layout.
 constexpr std::size_t MaxRuns = 200;
+
+/// Number of runs for which one insertion or removal counts. It moves all rows behind it.
+std::size_t runsAmong(std::size_t rows) {
+    return 1 + rows / 60'000;
+}
 
 std::string childPath(const std::string& parent, const std::string& name) {
     if (parent.empty()) return "/";
@@ -38,11 +51,20 @@ bool sameTree(const tree::Tree& a, const tree::Tree& b) {
     return a.lastZxid() == b.lastZxid() && a.digest() == b.digest() && a.size() == b.size();
 }
 
+/// contentPreview() looks at all bytes, which is too slow for each paint of a row with large data.
+QString previewOf(const tree::Data& data) {
+    constexpr std::size_t Looked = 4096;
+    const std::string_view head = headOf(*data, Looked);
+    return contentPreview(head.size() < data.size() && isPlainText(head) ? tree::Data(head) : data);
+}
+
 }  // namespace
 
 ZnodeTreeModel::ZnodeTreeModel(QObject* parent)
     : QAbstractItemModel(parent), m_theme(lightTheme()), m_top(std::make_unique<Item>()) {
     m_top->loaded = true;
+    m_nextPart.setSingleShot(true);
+    connect(&m_nextPart, &QTimer::timeout, this, &ZnodeTreeModel::listOn);
 }
 
 ZnodeTreeModel::~ZnodeTreeModel() = default;
@@ -52,12 +74,13 @@ void ZnodeTreeModel::setTrees(const tree::Tree& tree, const std::optional<tree::
     const bool same = !m_top->children.empty() && sameTree(m_tree, tree) && m_other.has_value() == other.has_value() &&
                       (!other || sameTree(*m_other, *other));
     if (same) return;
-    const bool simple = !compared && !m_top->children.empty() && m_filterText.isEmpty();
+    const bool simple = !compared && !m_top->children.empty();
     const tree::Tree before = std::exchange(m_tree, tree);
     m_other = other;
+    if (other) m_passes.clear();
     m_diff = other ? TreeDiff(m_tree, *m_other) : TreeDiff();
     if (!simple || !applyChanges(before)) merge(*m_top, "");
-    relayoutArrows();
+    relayout();
     if (compared) announceMarks(*m_top);
 }
 
@@ -66,7 +89,9 @@ bool ZnodeTreeModel::applyChanges(const tree::Tree& before) {
     m_tree.forEachDifference(before, [&](std::string_view path, const tree::Znode* then, const tree::Znode* now) {
         const bool same = then && now && then->mzxid == now->mzxid && then->childCount == now->childCount;
         if (same) return true;
-        if (++changes > MaxRuns) return false;
+        const Item* folder = then && now ? nullptr : loadedItem(tree::parentPath(path));
+        changes += runsAmong(folder ? folder->children.size() : 0);
+        if (changes > MaxRuns) return false;
         applyChange(path, now);
         return true;
     });
@@ -76,7 +101,8 @@ bool ZnodeTreeModel::applyChanges(const tree::Tree& before) {
 void ZnodeTreeModel::applyChange(std::string_view path, const tree::Znode* now) {
     if (path == "/") return update(*m_top->children.front(), {"/", now->mzxid, now->childCount});
     const std::size_t slash = path.rfind('/');
-    Item* folder = loadedItem(slash == 0 ? "/" : path.substr(0, slash));
+    const std::string_view above = slash == 0 ? "/" : path.substr(0, slash);
+    Item* folder = loadedItem(above);
     if (!folder || !folder->loaded) return;
     const Fresh fresh{std::string(path.substr(slash + 1)), now ? now->mzxid : Zxid{}, now ? now->childCount : 0};
     const auto at = static_cast<std::size_t>(placeOf(*folder, fresh.name));
@@ -85,16 +111,16 @@ void ZnodeTreeModel::applyChange(std::string_view path, const tree::Znode* now) 
         update(*item, fresh);
     } else if (item) {
         removeRun(*folder, at, 1);
-    } else if (now) {
+    } else if (now && passesFilter(above, fresh.name)) {
         insertRun(*folder, at, {fresh}, 0, 1);
     }
 }
 
-/// Makes the view ask again whether collapsed rows have an arrow. The view remembers the answers until the layout
-/// changes.
-void ZnodeTreeModel::relayoutArrows() {
-    if (!m_arrowsChanged) return;
-    m_arrowsChanged = false;
+/// Makes the view paint all rows, and ask again whether collapsed rows have an arrow. The view remembers the answers
+/// until the layout changes.
+void ZnodeTreeModel::relayout() {
+    if (!m_needsLayout) return;
+    m_needsLayout = false;
     emit layoutAboutToBeChanged();
     emit layoutChanged();
 }
@@ -113,6 +139,7 @@ void ZnodeTreeModel::clear() {
     if (!m_top->children.empty()) removeRun(*m_top, 0, 1);
     m_tree = tree::Tree();
     m_other.reset();
+    m_passes.clear();
     m_diff = TreeDiff();
 }
 
@@ -133,12 +160,13 @@ void ZnodeTreeModel::setTheme(const Theme& theme) {
 
 void ZnodeTreeModel::setFilter(const std::string& folder, const QString& text) {
     const std::string earlier = std::exchange(m_filterFolder, folder);
-    m_filterText = text;
-    for (const std::string& path : {earlier, folder}) {
+    if (std::exchange(m_filterText, text).isEmpty() && text.isEmpty()) return;
+    for (const std::string& path : std::set{earlier, folder}) {
         Item* item = path.empty() ? nullptr : loadedItem(path);
+        m_passes.erase(path);
         if (item && item->loaded) merge(*item, path);
     }
-    relayoutArrows();
+    relayout();
 }
 
 int ZnodeTreeModel::filteredCount() const {
@@ -146,13 +174,16 @@ int ZnodeTreeModel::filteredCount() const {
     return item ? static_cast<int>(item->children.size()) : 0;
 }
 
-std::vector<ZnodeTreeModel::Fresh> ZnodeTreeModel::listing(const std::string& path) const {
-    std::vector<Fresh> fresh;
-    const bool filtered = !path.empty() && path == m_filterFolder && !m_filterText.isEmpty();
+bool ZnodeTreeModel::passesFilter(std::string_view folder, std::string_view name) const {
+    if (folder.empty() || folder != m_filterFolder || m_filterText.isEmpty()) return true;
+    return QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()))
+        .contains(m_filterText, Qt::CaseInsensitive);
+}
+
+ZnodeTreeModel::Listing ZnodeTreeModel::listing(const std::string& path, const std::string& from) const {
+    Listing out;
     const auto add = [&](std::string_view name, Zxid mzxid, std::int32_t childCount) {
-        const auto size = static_cast<qsizetype>(name.size());
-        if (filtered && !QString::fromUtf8(name.data(), size).contains(m_filterText, Qt::CaseInsensitive)) return;
-        fresh.push_back({std::string(name), mzxid, childCount});
+        if (passesFilter(path, name)) out.rows.push_back({std::string(name), mzxid, childCount});
     };
     const auto addBoth = [&](std::string_view name, const tree::Znode* a, const tree::Znode* b) {
         const std::int32_t count = std::max(a ? a->childCount : 0, b ? b->childCount : 0);
@@ -163,12 +194,17 @@ std::vector<ZnodeTreeModel::Fresh> ZnodeTreeModel::listing(const std::string& pa
     } else if (m_other) {
         forEachChildOfBoth(m_tree, *m_other, path, addBoth);
     } else {
-        m_tree.forEachChild(path, [&](std::string_view name, const tree::Znode& z) {
-            add(name, z.mzxid, z.childCount);
-            return true;
+        const std::string start = childPath(path, std::string());
+        std::size_t seen = 0;
+        m_tree.forEachFrom(start + from, [&](std::string_view child, const tree::Znode& z) {
+            if (child == path) return true;  // the root sorts before its own children
+            if (!child.starts_with(start) || child.find('/', start.size()) != std::string_view::npos) return false;
+            if (++seen > Part) out.next = child.substr(start.size());
+            if (!out.next) add(child.substr(start.size()), z.mzxid, z.childCount);
+            return !out.next;
         });
     }
-    return fresh;
+    return out;
 }
 
 std::unique_ptr<ZnodeTreeModel::Item> ZnodeTreeModel::makeItem(Item& parent, const Fresh& fresh) {
@@ -210,9 +246,11 @@ void ZnodeTreeModel::update(Item& item, const Fresh& fresh) {
     item.childCount = fresh.childCount;
     if (!item.loaded && hadArrow && fresh.childCount == 0) {
         item.loaded = true;
-        m_arrowsChanged = true;
+        m_needsLayout = true;
     }
-    if (changed) {
+    if (changed && item.parent->children.size() > Part) {
+        m_needsLayout = true;  // the view would search all its rows for each one that has changed
+    } else if (changed) {
         const QModelIndex first = indexOf(item);
         emit dataChanged(first, first.siblingAtColumn(ColumnCount - 1));
     }
@@ -224,19 +262,64 @@ void ZnodeTreeModel::refresh(Item& item, const Fresh& fresh) {
     if (item.loaded && mayDiffer) merge(item, pathOf(item));
 }
 
+/// A walk that is under way goes on, as it would never end if each change of the tree made it begin again.
 void ZnodeTreeModel::merge(Item& folder, const std::string& path) {
-    const std::vector<Fresh> fresh = listing(path);
+    const auto pass = m_passes.find(path);
+    if (pass == m_passes.end()) return mergePart(folder, path, {});
+    pass->second.isStale = true;
+}
+
+void ZnodeTreeModel::mergePart(Item& folder, const std::string& path, const std::string& from) {
+    const Listing part = listing(path, from);
+    const std::size_t size = folder.children.size();
+    const std::size_t end = part.next ? static_cast<std::size_t>(placeOf(folder, *part.next)) : size;
+    if (part.next) {
+        m_passes[path].next = *part.next;
+    } else if (const auto ended = m_passes.extract(path); ended && ended.mapped().isStale) {
+        m_passes[path] = {};
+    }
+    mergeRows(folder, part.rows, static_cast<std::size_t>(placeOf(folder, from)), size - end);
+    if (isListing()) m_nextPart.start();
+}
+
+void ZnodeTreeModel::listOn() {
+    for (const auto& [path, pass] : std::map(m_passes)) {
+        Item* folder = loadedItem(path);
+        if (folder && folder->loaded) {
+            mergePart(*folder, path, pass.next);
+        } else {
+            m_passes.erase(path);
+        }
+    }
+    relayout();
+    emit listed();
+}
+
+/// Removes the rows from `begin` to before `end`, but for those that a view holds: the chosen and the expanded ones.
+void ZnodeTreeModel::removeUnheld(Item& folder, std::size_t begin, std::size_t end) {
+    std::set<std::size_t, std::greater<>> held;
+    for (const QModelIndex& index : persistentIndexList())
+        if (index.isValid() && itemOf(index)->parent == &folder) held.insert(static_cast<std::size_t>(index.row()));
+    for (const std::size_t row : held) {
+        if (row < begin || row >= end) continue;
+        if (row + 1 < end) removeRun(folder, row + 1, end - row - 1);
+        end = row;
+    }
+    if (begin < end) removeRun(folder, begin, end - begin);
+}
+
+/// Makes the rows from `at` on those of `fresh`. The last `behind` rows stay as they are.
+void ZnodeTreeModel::mergeRows(Item& folder, const std::vector<Fresh>& fresh, std::size_t at, std::size_t behind) {
     Items& rows = folder.children;
     std::size_t runs = 0;
-    std::size_t at = 0;
     std::size_t next = 0;
-    while (at < rows.size() || next < fresh.size()) {
-        if (runs > MaxRuns) {
-            removeRun(folder, 0, rows.size());
-            insertRun(folder, 0, fresh, 0, fresh.size());
-            return;
+    bool isThinned = false;
+    while (at + behind < rows.size() || next < fresh.size()) {
+        if (runs > MaxRuns && !std::exchange(isThinned, true)) {
+            removeUnheld(folder, at, rows.size() - behind);
+            continue;
         }
-        const bool onlyNew = at == rows.size();
+        const bool onlyNew = at + behind == rows.size();
         const bool onlyOld = next == fresh.size();
         if (!onlyNew && !onlyOld && rows[at]->name == fresh[next].name) {
             refresh(*rows[at], fresh[next]);
@@ -244,11 +327,11 @@ void ZnodeTreeModel::merge(Item& folder, const std::string& path) {
             ++next;
         } else if (onlyOld || (!onlyNew && rows[at]->name < fresh[next].name)) {
             std::size_t end = at + 1;
-            while (end < rows.size() && (onlyOld || rows[end]->name < fresh[next].name)) {
+            while (end + behind < rows.size() && (onlyOld || rows[end]->name < fresh[next].name)) {
                 ++end;
             }
             removeRun(folder, at, end - at);
-            ++runs;
+            runs += runsAmong(rows.size());
         } else {
             std::size_t end = next + 1;
             while (end < fresh.size() && (onlyNew || fresh[end].name < rows[at]->name)) {
@@ -257,7 +340,7 @@ void ZnodeTreeModel::merge(Item& folder, const std::string& path) {
             insertRun(folder, at, fresh, next, end - next);
             at += end - next;
             next = end;
-            ++runs;
+            runs += runsAmong(rows.size());
         }
     }
 }
@@ -311,7 +394,9 @@ QModelIndex ZnodeTreeModel::indexOf(std::string_view path) {
     for (std::size_t start = 1; start <= path.size();) {
         fetchMore(indexOf(*item));
         const std::size_t slash = std::min(path.find('/', start), path.size());
-        item = childOf(*item, path.substr(start, slash - start));
+        const std::string_view name = path.substr(start, slash - start);
+        if (!childOf(*item, name) && isListing()) applyChange(path.substr(0, slash), find(path.substr(0, slash)));
+        item = childOf(*item, name);
         if (!item) return {};
         start = slash + 1;
     }
@@ -349,15 +434,16 @@ void ZnodeTreeModel::fetchMore(const QModelIndex& parent) {
     if (!canFetchMore(parent)) return;
     Item& item = *itemOf(parent);
     item.loaded = true;
-    const std::vector<Fresh> fresh = listing(pathOf(item));
-    if (!fresh.empty()) insertRun(item, 0, fresh, 0, fresh.size());
+    mergePart(item, pathOf(item), {});
 }
 
 QVariant ZnodeTreeModel::nameData(const Item& item, int role) const {
     const tree::Znode* znode = find(pathOf(item));
     if (role == Qt::DisplayRole) {
         const QString name = QString::fromStdString(item.name);
-        return znode ? nameWithKind(name, znode->kind) : name;
+        if (!znode) return name;
+        const bool isOpen = tree::permits(znode->acl, tree::Perm::Read, {});
+        return isOpen ? nameWithKind(name, znode->kind) : tr("%1  (protected)").arg(nameWithKind(name, znode->kind));
     }
     if (role == Qt::ToolTipRole) return QString::fromStdString(pathOf(item));
     return {};
@@ -408,8 +494,8 @@ QVariant ZnodeTreeModel::contentData(const Item& item, int role) const {
     const tree::Znode* znode = find(path);
     if (!znode) return {};
     const bool both = m_other && m_diff.kindOf(path) == DifferenceKind::Data;
-    if (!both) return contentPreview(znode->data);
-    return tr("%1 | %2").arg(contentPreview(znode->data), contentPreview(m_other->find(path)->data));
+    if (!both) return previewOf(znode->data);
+    return tr("%1 | %2").arg(previewOf(znode->data), previewOf(m_other->find(path)->data));
 }
 
 QVariant ZnodeTreeModel::data(const QModelIndex& index, int role) const {

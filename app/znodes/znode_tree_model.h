@@ -1,9 +1,12 @@
 // Item model of one replica's znode tree; the children of a row are created when it is expanded. When two replicas are
 // compared, the model has the znodes of both trees, and marks the differences. Unless very many znodes change at once,
-// an update changes single rows, so that expansion, selection and scroll position stay.
+// an update changes single rows, so that expansion, selection and scroll position stay. The children of a large folder
+// are listed in parts, between which the window answers keys.
 #pragma once
 
 #include <QAbstractItemModel>
+#include <QTimer>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -21,6 +24,8 @@ public:
     /// Marked is empty unless two trees are compared.
     enum Column { Name, Marked, Content, ColumnCount };
     enum ExtraRole { PathRole = Qt::UserRole };
+    /// Number of children of one znode that are listed at once, unless two trees are compared.
+    static constexpr std::size_t Part = 10'000;
 
     explicit ZnodeTreeModel(QObject* parent = nullptr);
     ~ZnodeTreeModel() override;
@@ -47,6 +52,8 @@ public:
     const std::string& filteredFolder() const { return m_filterFolder; }
     /// Number of children of the filtered folder that pass the filter.
     int filteredCount() const;
+    /// Whether parts of a large folder are still to be listed. Its rows in those parts are missing or old.
+    bool isListing() const { return !m_passes.empty(); }
 
     /// Path of the znode in that row; empty for an invalid index.
     std::string pathOf(const QModelIndex& index) const;
@@ -63,9 +70,19 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
+signals:
+    /// A further part of the large folders was listed.
+    void listed();
+
 private:
     struct Item;
     struct Fresh;
+    struct Listing;
+    /// A walk over the children of a large folder.
+    struct Pass {
+        std::string next;      ///< name at which the next part begins
+        bool isStale = false;  ///< the tree has changed since the walk began, so another walk follows
+    };
     using Items = std::vector<std::unique_ptr<Item>>;
 
     Item* itemOf(const QModelIndex& index) const;
@@ -78,18 +95,25 @@ private:
     static int rowOf(const Item& item);
     static std::unique_ptr<Item> makeItem(Item& parent, const Fresh& fresh);
 
-    std::vector<Fresh> listing(const std::string& path) const;
+    bool passesFilter(std::string_view folder, std::string_view name) const;
+    /// One part of the children, from the first name that is not before `from`. Requires: `from` is empty if two trees
+    /// are compared.
+    Listing listing(const std::string& path, const std::string& from) const;
     /// Updates the rows of znodes that changed since `before`. False: there are too many changes, and merge() must do
     /// the rest.
     bool applyChanges(const tree::Tree& before);
     void applyChange(std::string_view path, const tree::Znode* now);
     void merge(Item& folder, const std::string& path);
+    void mergePart(Item& folder, const std::string& path, const std::string& from);
+    void mergeRows(Item& folder, const std::vector<Fresh>& fresh, std::size_t at, std::size_t behind);
+    void listOn();
+    void removeUnheld(Item& folder, std::size_t begin, std::size_t end);
     void insertRun(Item& folder, std::size_t at, const std::vector<Fresh>& fresh, std::size_t first, std::size_t count);
     void removeRun(Item& folder, std::size_t at, std::size_t count);
     /// Updates the row of `item` alone, not the rows below it.
     void update(Item& item, const Fresh& fresh);
     void refresh(Item& item, const Fresh& fresh);
-    void relayoutArrows();
+    void relayout();
     void announceMarks(Item& folder);
     QVariant nameData(const Item& item, int role) const;
     QVariant markData(const Item& item, int role) const;
@@ -106,7 +130,9 @@ private:
     std::string m_filterFolder;
     QString m_filterText;
     std::unique_ptr<Item> m_top;  ///< invisible root; its only child is the row of "/"
-    bool m_arrowsChanged = false;
+    bool m_needsLayout = false;
+    std::map<std::string, Pass> m_passes;  ///< by path of the folder. Invariant: empty while two trees are compared
+    QTimer m_nextPart;
 };
 
 }  // namespace qs::app

@@ -282,6 +282,38 @@ private slots:
         QCOMPARE(model.rowCount(model.index(0, 0)), 6);
     }
 
+    void a_large_folder_is_listed_in_parts_while_it_changes() {
+        constexpr int Part = ZnodeTreeModel::Part;
+        ZnodeTreeModel model;
+        Grower grower;
+        const auto path = [](int number) { return "/" + std::to_string(100'000 + number); };
+        for (int i = 0; i < Part * 5 / 2; ++i)
+            grower.create(path(i));
+        const auto children = [&grower](const QString& filter) {
+            QStringList out;
+            for (const std::string& name : grower.tree().children("/"))
+                out << QString::fromStdString(name);
+            return out.filter(filter);
+        };
+        model.setTree(grower.tree());
+        const QPersistentModelIndex top = model.index(0, 0);
+        model.fetchMore(top);
+        QCOMPARE(model.rowCount(top), Part);
+        const QPersistentModelIndex chosen = model.indexOf(path(2 * Part + 777));
+        for (int i = 0; i < 2 * Part; i += 11)
+            grower.remove(path(i));
+        model.setTree(grower.tree());
+        std::size_t round = 0;
+        for (const QString& filter : {QString(), u"7"_s, QString()}) {
+            model.setFilter("/", filter);
+            grower.create("/0" + filter.toStdString() + std::string(++round, '-'));
+            model.setTree(grower.tree());
+            QTRY_VERIFY_WITH_TIMEOUT(!model.isListing(), 60'000);
+            QCOMPARE(names(model, top), children(filter));
+            QCOMPARE(model.pathOf(chosen), path(2 * Part + 777));
+        }
+    }
+
     void clearing_leaves_no_row() {
         ZnodeTreeModel model;
         const Tester tester(model);
@@ -299,7 +331,7 @@ private slots:
             grower.create("/n" + std::to_string(1'000'000 + i));
         model.setTree(grower.tree());
         model.fetchMore(model.index(0, 0));
-        QCOMPARE(model.rowCount(model.index(0, 0)), 100'001);
+        QTRY_COMPARE_WITH_TIMEOUT(model.rowCount(model.index(0, 0)), 100'001, 60'000);
         grower.create("/n1050000a");
         grower.remove("/n1000007");
         model.setTree(grower.tree());
