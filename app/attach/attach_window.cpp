@@ -21,6 +21,7 @@
 #include "app/attach/sign_in_dialog.h"
 #include "app/widgets/elided_label.h"
 #include "app/widgets/screen_room.h"
+#include "app/znodes/acl_dialog.h"
 
 namespace qs::app {
 
@@ -61,6 +62,8 @@ AttachWindow::AttachWindow(const Connection& connection, const std::optional<Tls
     auto* tools = new QHBoxLayout;
     m_state->setObjectName(u"attachState"_s);
     tools->addWidget(m_state, 1);
+    m_lock->setObjectName(u"attachLock"_s);
+    if (!connection.shade().isValid()) tools->addWidget(m_lock);
     for (QAction* action : {m_allow, m_who}) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(action);
@@ -78,7 +81,7 @@ AttachWindow::AttachWindow(const Connection& connection, const std::optional<Tls
     const int frame = connection.shade().isValid() ? FrameWidth : 0;
     whole->setContentsMargins(frame, 0, frame, frame);
     whole->setSpacing(0);
-    whole->addWidget(makeBand());
+    if (connection.shade().isValid()) whole->addWidget(makeBand());
     whole->addWidget(inner, 1);
     m_passing.setSingleShot(true);
     connect(&m_passing, &QTimer::timeout, m_said, &QLabel::clear);
@@ -99,7 +102,7 @@ void AttachWindow::makeActions() {
     connect(m_who, &QAction::triggered, this, &AttachWindow::askWho);
 }
 
-/// The upper side of the frame, with the name of the ensemble. Hidden without a colour.
+/// The upper side of the frame, with the name of the ensemble.
 QWidget* AttachWindow::makeBand() {
     auto* band = new QWidget(this);
     band->setObjectName(u"attachBand"_s);
@@ -117,7 +120,6 @@ QWidget* AttachWindow::makeBand() {
         white.setColor(QPalette::WindowText, Qt::white);
         label->setPalette(white);
     }
-    band->setVisible(m_connection.shade().isValid());
     return band;
 }
 
@@ -162,19 +164,19 @@ QTabWidget* AttachWindow::makePages() {
 }
 
 void AttachWindow::setAllowed(bool allowed) {
-    m_lock->setText(allowed ? tr("changes allowed") : tr("read-only"));
+    m_lock->setText(allowed ? tr("\u26a0 changes allowed") : tr("read-only"));
     m_znodes->setAllowed(allowed);
 }
 
 void AttachWindow::showState() {
     m_state->setText(m_client.state());
-    const QStringList& users = m_client.users();
+    const QStringList users = usersOf(m_client.identities());
     m_who->setText(users.isEmpty() ? tr("&Sign in...") : tr("&Signed in: %1").arg(users.join(u", "_s)));
 }
 
 /// The password goes to the server with the next request, and is kept nowhere else but in the session.
 void AttachWindow::askWho() {
-    auto* dialog = new SignInDialog(m_client.users(), this);
+    auto* dialog = new SignInDialog(usersOf(m_client.identities()), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &SignInDialog::signOutAsked, this, [this] { m_client.signOut(); });
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
@@ -196,21 +198,16 @@ void AttachWindow::paintEvent(QPaintEvent* event) {
     if (m_connection.shade().isValid()) QPainter(this).fillRect(rect(), m_connection.shade());
 }
 
+/// Waits for the answer, because a refused event would also call off the end of the program.
 void AttachWindow::closeEvent(QCloseEvent* event) {
     const QString unsaved = m_znodes->unsavedInWords();
-    if (m_isLeaving || unsaved.isEmpty()) return QWidget::closeEvent(event);
-    event->ignore();
-    auto* box = new QMessageBox(QMessageBox::Question, tr("Lose the text?"),
-                                tr("Text that you typed is not saved: %1").arg(unsaved), QMessageBox::Cancel, this);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    QPushButton* lose = box->addButton(tr("&Lose it"), QMessageBox::DestructiveRole);
-    box->setDefaultButton(QMessageBox::Cancel);
-    connect(box, &QDialog::finished, this, [this, box, lose] {
-        if (box->clickedButton() != lose) return;
-        m_isLeaving = true;
-        close();
-    });
-    box->open();
+    if (unsaved.isEmpty()) return QWidget::closeEvent(event);
+    QMessageBox box(QMessageBox::Question, tr("Discard the text?"),
+                    tr("Text that you typed is not saved: %1").arg(unsaved), QMessageBox::Cancel, this);
+    const QPushButton* discard = box.addButton(tr("&Discard"), QMessageBox::DestructiveRole);
+    box.setDefaultButton(QMessageBox::Cancel);
+    box.exec();
+    event->setAccepted(box.clickedButton() == discard);
 }
 
 // --- Ways into the window ------------------------------------------------------------------------------------------

@@ -47,14 +47,13 @@ private:
     ServerTable* m_servers;
     ElidedLabel* m_state;
     ElidedLabel* m_said;
-    QLabel* m_lock;  ///< says in the frame whether changes are allowed
+    QLabel* m_lock;  ///< says in the frame, or else beside the buttons, whether changes are allowed
     QAction* m_allow;
     QAction* m_who;
     RemoteZnodes* m_znodes;
     SessionPage* m_sessions;
     QTabWidget* m_pages = nullptr;
-    QTimer m_passing;          ///< takes away what was said
-    bool m_isLeaving = false;  ///< the user lets go of unsaved text
+    QTimer m_passing;  ///< takes away what was said
 };
 
 /// Opens a window into the ensemble at this address, with the name, the colour and the files that were saved for it. If

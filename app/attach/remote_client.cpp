@@ -4,7 +4,8 @@
 #include <utility>
 
 #include "app/attach/connection.h"
-#include "app/models/znode_text.h"
+#include "app/znodes/acl_dialog.h"
+#include "app/znodes/write_run.h"
 #include "engine/base/overload.h"
 
 namespace qs::app {
@@ -27,10 +28,16 @@ client::ClientConfig configFor(const client::ConnectString& ensemble) {
 
 }  // namespace
 
-QString problemOf(const client::Answer& answer) {
+QString problemOf(const client::Answer& answer, const command::ClientRequest& request) {
     if (answer.withdrawn) return RemoteClient::tr("it was not sent, because no server answers");
     if (answer.connectionLoss) return RemoteClient::tr("the connection was lost");
-    return answer.error == tree::ErrorCode::Ok ? QString() : reasonInWords(answer.error);
+    return answer.error == tree::ErrorCode::Ok ? QString() : refusalInWords(request, answer.error);
+}
+
+QString problemOf(const client::Answer& answer) {
+    command::ClientRequest reading;
+    reading.verb = command::ClientVerb::Get;
+    return problemOf(answer, reading);
 }
 
 RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::optional<Tls>& tls, QObject* parent)
@@ -76,10 +83,10 @@ void RemoteClient::signIn(const QString& user, const QString& password, QObject*
     client::Request request;
     request.verb = client::Verb::Auth;
     request.data = (user + u':' + password).toStdString();
-    ask(request, context, [this, user, done = std::move(done)](const client::Answer& answer) {
+    ask(request, context, [this, who = request.data, done = std::move(done)](const client::Answer& answer) {
         // The client proves what it has once sent at each new connection.
         const QString problem = answer.connectionLoss ? QString() : problemOf(answer);
-        if (problem.isEmpty() && !m_users.contains(user)) m_users << user;
+        if (problem.isEmpty()) addIdentity(m_identities, who);
         emit stateChanged();
         done(problem);
     });
@@ -100,7 +107,7 @@ void RemoteClient::signOut() {
     unknown.connectionLoss = true;
     for (const auto& [number, waiting] : std::exchange(m_waiting, {}))
         if (waiting.context) waiting.done(unknown);
-    m_users.clear();
+    m_identities.clear();
     emit stateChanged();
 }
 

@@ -8,11 +8,14 @@
 
 #include "app/ensemble/client_socket.h"
 #include "engine/client/connect_string.h"
+#include "engine/command/command.h"
 
 namespace qs::app {
 
 /// The reason that a request was not carried out, or that it is unknown whether it was, as the end of a sentence;
 /// empty: it was.
+QString problemOf(const client::Answer& answer, const command::ClientRequest& request);
+/// The same for a request that creates nothing.
 QString problemOf(const client::Answer& answer);
 
 class RemoteClient : public QObject {
@@ -35,7 +38,8 @@ public:
     /// Takes all users from the session by beginning a new one, as the protocol has no other way. The ephemeral znodes
     /// of the old session go. The outcome of requests under way stays unknown.
     void signOut();
-    const QStringList& users() const { return m_users; }
+    /// The identities that the session has, as addIdentity() (acl_dialog.h) lists them.
+    const QStringList& identities() const { return m_identities; }
 
     SessionId session() const { return m_socket->machine().session(); }
     bool connected() const { return m_socket->machine().established(); }
@@ -65,7 +69,7 @@ private:
     const client::ConnectString m_ensemble;
     const std::optional<Tls> m_tls;
     ClientSocket* m_socket = nullptr;
-    QStringList m_users;                         ///< users that the session has proved to be, each once
+    QStringList m_identities;
     std::map<std::uint64_t, Waiting> m_waiting;  ///< requests without an answer, by number
     std::uint64_t m_asked = 0;                   ///< number of the last request
     NodeId m_server;                             ///< the server that answers; none: nobody does

@@ -74,7 +74,25 @@ RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWid
     connect(&m_run, &WriteRun::finished, this, [this](bool, const QString& sentence) { emit said(sentence); });
     m_view->expand(m_tree->index(0, 0));
     setFocusProxy(m_view);
+    makeKeys();
     refresh();
+}
+
+void RemoteZnodes::makeKeys() {
+    const auto toPath = [this] {
+        m_typed->selectAll();
+        m_typed->setFocus(Qt::ShortcutFocusReason);
+    };
+    addAction(QString(), QKeySequence::Save, this, [this] {
+        if (!m_isAllowed) return emit said(tr("Press Allow changes to edit."));
+        if (m_editor->path() == m_path) m_editor->save();
+    });
+    addAction(QString(), QKeySequence(Qt::CTRL | Qt::Key_L), this, toPath);
+    addAction(QString(), QKeySequence::Find, this, [this, toPath] {
+        toPath();
+        emit said(
+            tr("Type a path. There is no search here, as it would read every znode. In the data, Ctrl+F finds text."));
+    });
 }
 
 QWidget* RemoteZnodes::makeTools() {
@@ -342,10 +360,9 @@ void RemoteZnodes::save(const std::string& path, const std::string& bytes, std::
 /// Writes the text of the editor, which learns what becomes of it.
 void RemoteZnodes::write(const command::ClientRequest& request) {
     if (!m_isAllowed) return finishSave(request.path, request.data, tr("changes are not allowed any more"), true);
-    m_client.ask(client::requestOf(request), this,
-                 [this, path = request.path, bytes = request.data](const client::Answer& answer) {
-                     finishSave(path, bytes, problemOf(answer), !answer.connectionLoss);
-                 });
+    m_client.ask(client::requestOf(request), this, [this, request](const client::Answer& answer) {
+        finishSave(request.path, request.data, problemOf(answer, request), !answer.connectionLoss);
+    });
 }
 
 void RemoteZnodes::finishSave(const std::string& path, const std::string& bytes, const QString& problem, bool isKnown) {
@@ -414,7 +431,7 @@ void RemoteZnodes::step(const command::ClientRequest& request) {
 }
 
 void RemoteZnodes::askForAcl() {
-    auto* dialog = new AclDialog(m_path, *m_withAcl, m_client.users(), this);
+    auto* dialog = new AclDialog(m_path, *m_withAcl, m_client.identities(), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &AclDialog::identityGiven, this, [this](const std::string& who) {
         const QString both = QString::fromStdString(who);
@@ -436,7 +453,7 @@ void RemoteZnodes::change(const command::ClientRequest& request,
         return emit said(tr("%1: %2.").arg(spelt(request.path), problem));
     }
     m_client.ask(client::requestOf(request), this, [this, request, then](const client::Answer& answer) {
-        const QString problem = problemOf(answer);
+        const QString problem = problemOf(answer, request);
         if (then) then(problem, !answer.connectionLoss);
         if (!problem.isEmpty()) {
             if (request.path == m_path) readShown();

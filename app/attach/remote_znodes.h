@@ -48,6 +48,7 @@ signals:
     void sessionAsked(qs::SessionId session);
 
 private:
+    void makeKeys();
     QWidget* makeTools();
     QWidget* makeTree();
     QTabWidget* makeDetails();

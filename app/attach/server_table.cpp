@@ -110,7 +110,7 @@ QVariant ServerTable::headerData(int section, Qt::Orientation orientation, int r
         case Zxid:
             return tr("Last zxid");
         case Latency:
-            return tr("Answers after");
+            return tr("Latency");
         case Connections:
             return tr("Connections");
         case Waiting:

@@ -181,13 +181,13 @@ QVariant SessionTable::headerData(int section, Qt::Orientation orientation, int 
         case Session:
             return tr("Session");
         case Owns:
-            return tr("Owns");
+            return tr("Ephemerals");
         case Requests:
             return tr("Requests");
         case Last:
-            return tr("Last one");
+            return tr("Last request");
         default:
-            return tr("Answers after");
+            return tr("Latency");
     }
 }
 

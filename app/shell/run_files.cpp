@@ -383,10 +383,10 @@ void RunFiles::leavePrograms(std::function<void()> then) {
     if (m_askingForPrograms) return m_askingForPrograms->activateWindow();
     QString names = programs.mid(0, MostNamed).join(tr(", "));
     if (programs.size() > MostNamed) names += u" ..."_s;
-    auto* box = new QMessageBox(
-        QMessageBox::Question, tr("End the servers?"),
-        tr("%n program(s) will lose these servers: %1.", nullptr, static_cast<int>(programs.size())).arg(names),
-        QMessageBox::Cancel, &m_window);
+    auto* box =
+        new QMessageBox(QMessageBox::Question, tr("End the servers?"),
+                        tr("%n program(s) still connected: %1.", nullptr, static_cast<int>(programs.size())).arg(names),
+                        QMessageBox::Cancel, &m_window);
     m_askingForPrograms = box;
     box->setObjectName(u"endServers"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);

@@ -5,6 +5,7 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QTableWidget>
 #include <QVBoxLayout>
@@ -43,9 +44,27 @@ bool isWhole(const tree::Acl& entry) {
     return entry.scheme == "digest" ? isHashed(entry.id) : entry.scheme == "auth" || !entry.id.empty();
 }
 
+bool grants(const tree::Acl& entry, tree::Perm perm) {
+    return (entry.perms & static_cast<std::int32_t>(perm)) != 0;
+}
+
 }  // namespace
 
-AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringList users, QWidget* parent)
+QStringList usersOf(const QStringList& identities) {
+    QStringList out;
+    for (const QString& identity : identities)
+        out << identity.section(u':', 0, 0);
+    out.removeDuplicates();
+    return out;
+}
+
+void addIdentity(QStringList& identities, const std::string& userAndPassword) {
+    const QString identity = QString::fromStdString(tree::digestIdentity(userAndPassword));
+    identities.removeAll(identity);
+    identities << identity;
+}
+
+AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringList identities, QWidget* parent)
     : QDialog(parent),
       m_path(path),
       m_before(tree::formatAcl(*znode.acl)),
@@ -53,13 +72,14 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
       m_table(new QTableWidget(0, FirstPerm + static_cast<int>(Perms.size()), this)),
       m_user(new QLineEdit(this)),
       m_password(new QLineEdit(this)),
-      m_users(std::move(users)),
+      m_identities(std::move(identities)),
       m_who(new QLabel(this)),
       m_signOut(new QPushButton(tr("Sign ou&t"), this)),
       m_hint(new QLabel(this)),
       m_save(nullptr) {
     setWindowTitle(tr("ACL of %1").arg(QString::fromStdString(path)));
     m_hint->setObjectName(u"aclHint"_s);
+    m_hint->setTextFormat(Qt::PlainText);
     m_hint->setWordWrap(true);
     auto* note =
         new QLabel(tr("An ACL counts for this znode alone, not for those below it. The permission to delete is the "
@@ -126,7 +146,8 @@ QWidget* AclDialog::makePresets() {
     for (const auto& [words, acl] : presets) {
         auto* preset = button(words, QString::fromLatin1(acl), QString::fromLatin1(acl));
         connect(preset, &QPushButton::clicked, this, [this, text = std::string(acl)] {
-            if (const auto parsed = tree::parseAcl(text)) setEntries(*parsed);
+            if (const auto parsed = tree::parseAcl(text))
+                setEntries(parsed->front().scheme == "auth" ? onlyMe() : *parsed);
         });
     }
     return bar;
@@ -181,18 +202,33 @@ QWidget* AclDialog::makeUsers() {
     row->addWidget(m_who, 1);
     row->addWidget(m_signOut);
     connect(m_signOut, &QPushButton::clicked, this, [this] {
-        m_users.clear();
+        m_identities.clear();
         emit signOutAsked();
         showUsers();
+        validate();
     });
     showUsers();
     return bar;
 }
 
 void AclDialog::showUsers() {
-    m_who->setText(m_users.isEmpty() ? tr("You are signed in as nobody.")
-                                     : tr("You are signed in as %1.").arg(m_users.join(u", "_s)));
-    m_signOut->setEnabled(!m_users.isEmpty());
+    m_who->setText(m_identities.isEmpty() ? tr("Not signed in.")
+                                          : tr("You are signed in as %1.").arg(usersOf(m_identities).join(u", "_s)));
+    m_signOut->setEnabled(!m_identities.isEmpty());
+}
+
+/// The servers replace the scheme auth by every identity of the session, also by one with a mistyped password. If a
+/// user has signed in with several passwords, the entries therefore name the last one of each user.
+std::vector<tree::Acl> AclDialog::onlyMe() const {
+    const QStringList users = usersOf(m_identities);
+    if (users.size() == m_identities.size()) return {{tree::AllPerms, "auth", ""}};
+    std::vector<tree::Acl> out;
+    for (const QString& user : users) {
+        const auto last = std::find_if(m_identities.rbegin(), m_identities.rend(),
+                                       [&user](const QString& identity) { return identity.startsWith(user + u':'); });
+        out.push_back({tree::AllPerms, "digest", last->toStdString()});
+    }
+    return out;
 }
 
 /// Lets Enter in these fields sign in. It would press Save otherwise.
@@ -215,20 +251,21 @@ std::string AclDialog::typedUser() const {
 /// A server accepts every password, and compares its hash with the ACL later. So the answer comes from the ACL.
 void AclDialog::signIn() {
     const std::string user = m_user->text().toStdString();
-    const std::string hashed = tree::digestIdentity(typedUser());
-    emit identityGiven(typedUser());
+    const std::string typed = typedUser();
+    const std::string hashed = tree::digestIdentity(typed);
+    emit identityGiven(typed);
     m_password->clear();
     const std::vector<tree::Acl> all = entries();
     const auto names = [&](const tree::Acl& entry) {
         return entry.scheme == "digest" && entry.id.starts_with(user + ":");
     };
     const QString who = m_user->text();
-    if (!m_users.contains(who)) m_users << who;
+    addIdentity(m_identities, typed);
     showUsers();
     if (std::ranges::any_of(all, [&](const tree::Acl& entry) { return names(entry) && entry.id == hashed; })) {
         m_hint->setText(tr("The ACL names %1 with this password.").arg(who));
     } else if (std::ranges::any_of(all, names)) {
-        m_hint->setText(tr("\u26a0 The ACL names %1 with another password.").arg(who));
+        m_hint->setText(tr("\u26a0 Wrong password for %1: the ACL has another one.").arg(who));
     } else {
         m_hint->setText(tr("The ACL does not name %1.").arg(who));
     }
@@ -299,6 +336,54 @@ std::vector<tree::Acl> AclDialog::entries() const {
     return out;
 }
 
+/// Whether no entry is known to let this window read the znode or change its ACL. The address under which the servers
+/// see the window is not known.
+bool AclDialog::locksOut() const {
+    return std::ranges::none_of(entries(), [this](const tree::Acl& entry) {
+        const bool isMine = entry.scheme == "world" || entry.scheme == "auth" ||
+                            (entry.scheme == "digest" && m_identities.contains(QString::fromStdString(entry.id)));
+        return isMine && (grants(entry, tree::Perm::Read) || grants(entry, tree::Perm::Admin));
+    });
+}
+
+/// A warning about who gets in with the edited ACL, or else its text.
+QString AclDialog::outcome() const {
+    const std::vector<tree::Acl> all = entries();
+    const bool hasAuth = std::ranges::find(all, "auth", &tree::Acl::scheme) != all.end();
+    const auto world = std::ranges::find(all, "world", &tree::Acl::scheme);
+    const auto addsNothing = [&world](const tree::Acl& entry) {
+        return entry.scheme != "world" && (entry.perms & ~world->perms) == 0;
+    };
+    if (hasAuth && m_identities.isEmpty())
+        return tr("\u26a0 Sign in first: auth stands for the users who are signed in.");
+    if (hasAuth && usersOf(m_identities).size() < m_identities.size())
+        return tr(
+            "\u26a0 You gave several passwords for one user, and auth lets each of them in. Only me takes the last.");
+    if (std::ranges::none_of(all, [](const tree::Acl& entry) { return grants(entry, tree::Perm::Admin); }))
+        return tr("\u26a0 Nobody may change this ACL any more: no entry has Admin.");
+    if (world != all.end() && std::ranges::any_of(all, addsNothing))
+        return tr(
+            "\u26a0 Everybody still gets in without a password. Remove the entry world, or take permissions from it.");
+    if (locksOut())
+        return tr("\u26a0 This window may be locked out: it is not signed in as a user whom the ACL names.");
+    return QString::fromStdString(acl());
+}
+
+void AclDialog::accept() {
+    if (!locksOut()) return QDialog::accept();
+    auto* box =
+        new QMessageBox(QMessageBox::Question, tr("Lock this window out?"),
+                        tr("Only those whom the ACL names will get at this znode, and this window is not signed "
+                           "in as one of them. A mistyped password cannot be mended afterwards."),
+                        QMessageBox::Save | QMessageBox::Cancel, this);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setDefaultButton(QMessageBox::Cancel);
+    connect(box, &QDialog::finished, this, [this](int button) {
+        if (button == QMessageBox::Save) QDialog::accept();
+    });
+    box->open();
+}
+
 void AclDialog::reject() {
     if (acl() == m_before && m_password->text().isEmpty()) return QDialog::reject();
     askToDiscard(*this, tr("Discard the changes?"), tr("The ACL stays as it is."), [this] { QDialog::reject(); });
@@ -320,9 +405,6 @@ void AclDialog::validate() {
     const std::vector<tree::Acl> all = entries();
     const bool good = !all.empty() && parsed && *parsed == all;
     const bool isComplete = std::ranges::all_of(all, isWhole) && m_password->text().isEmpty();
-    const auto mayAdminister = [](const tree::Acl& entry) {
-        return (entry.perms & static_cast<std::int32_t>(tree::Perm::Admin)) != 0;
-    };
     m_save->setEnabled(good && isComplete && text != m_before);
     m_save->setToolTip(good && isComplete ? WindowClient::text(setAclRequest(m_path, text, m_aversion)) : QString());
     if (m_table->rowCount() == 0) {
@@ -334,10 +416,8 @@ void AclDialog::validate() {
         m_hint->setText(tr("Add this user to the ACL, or sign in, before you save."));
     } else if (!isComplete) {
         m_hint->setText(tr("An entry lacks its identity: an address for ip, a user and a password for digest."));
-    } else if (std::ranges::none_of(all, mayAdminister)) {
-        m_hint->setText(tr("\u26a0 Nobody may change this ACL any more: no entry has Admin."));
     } else {
-        m_hint->setText(QString::fromStdString(text));
+        m_hint->setText(outcome());
     }
 }
 

@@ -16,11 +16,16 @@ class QTableWidget;
 
 namespace qs::app {
 
+/// The users of identities in the form "user:HASH", each once.
+QStringList usersOf(const QStringList& identities);
+/// Puts the identity of "user:password" at the end of the list, where it then stands once.
+void addIdentity(QStringList& identities, const std::string& userAndPassword);
+
 class AclDialog : public QDialog {
     Q_OBJECT
 public:
-    /// `users`: the names with which the window's client is signed in.
-    AclDialog(const std::string& path, const tree::Znode& znode, QStringList users, QWidget* parent = nullptr);
+    /// `identities`: those that the session of the window has, as addIdentity() lists them.
+    AclDialog(const std::string& path, const tree::Znode& znode, QStringList identities, QWidget* parent = nullptr);
 
     /// Canonical text of the edited ACL (tree/acl_text.h).
     std::string acl() const;
@@ -33,6 +38,8 @@ signals:
     void signOutAsked();
 
 public slots:
+    /// Asks first if the ACL locks this window out.
+    void accept() override;
     void reject() override;
 
 protected:
@@ -53,6 +60,9 @@ private:
     void signIn();
     void addUser();
     void hashPassword(int row);
+    std::vector<tree::Acl> onlyMe() const;
+    bool locksOut() const;
+    QString outcome() const;
     void validate();
 
     std::string m_path;
@@ -61,7 +71,7 @@ private:
     QTableWidget* m_table;
     QLineEdit* m_user;
     QLineEdit* m_password;
-    QStringList m_users;
+    QStringList m_identities;
     QLabel* m_who;
     QPushButton* m_signOut;
     QLabel* m_hint;

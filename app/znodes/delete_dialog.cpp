@@ -17,10 +17,10 @@ namespace {
 QString howWords(const WritePlan& plan) {
     if (plan.deletes == 1) return DeleteDialog::tr("It goes only if it still has the version it has now.");
     if (plan.atomic()) {
-        return DeleteDialog::tr("One multi deletes all of them or, if one of them changed meanwhile, none.");
+        return DeleteDialog::tr("One transaction deletes all of them or, if one of them changed meanwhile, none.");
     }
     return DeleteDialog::tr(
-        "They are too many for one transaction: %n multi(s), children first. It stops at the first "
+        "They are too many to go at once: %n transaction(s), children first. It stops at the first "
         "refusal, and what is deleted by then stays deleted.",
         nullptr, static_cast<int>(plan.requests.size()));
 }

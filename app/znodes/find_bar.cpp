@@ -50,9 +50,11 @@ FindBar::FindBar(QWidget* parent)
 void FindBar::open(Mode mode, const QString& folder) {
     m_mode = mode;
     const bool search = mode == Mode::Search;
-    const QString words = search ? tr("Search all znodes") : tr("Filter the children of %1").arg(folder);
+    const QString words = search                ? tr("Search all znodes")
+                          : mode == Mode::Value ? tr("Find in this value")
+                                                : tr("Filter the children of %1").arg(folder);
     m_where->setText(words);
-    m_where->setVisible(!search);
+    m_where->setVisible(mode == Mode::Filter);
     m_edit->setAccessibleName(words);
     showWanted();
     m_data->setVisible(search);
@@ -63,9 +65,10 @@ void FindBar::open(Mode mode, const QString& folder) {
 }
 
 void FindBar::showWanted() {
-    m_edit->setPlaceholderText(m_mode != Mode::Search ? tr("part of a name")
-                               : inData()             ? tr("words of a path or of the data")
-                                                      : tr("words of a path"));
+    m_edit->setPlaceholderText(m_mode == Mode::Filter  ? tr("part of a name")
+                               : m_mode == Mode::Value ? tr("text in this value; Enter: next")
+                               : inData()              ? tr("words of a path or of the data")
+                                                       : tr("words of a path"));
 }
 
 QString FindBar::text() const {

@@ -1,5 +1,5 @@
-// Line above the tree of znodes. It either filters the children of one znode by name, or searches names and data below
-// a znode. Escape closes the line.
+// Line for the text to find. Above the tree it filters the children of one znode by name, or searches names and data of
+// all znodes. Above the editor it finds text in one value. Escape closes the line.
 #pragma once
 
 #include <QWidget>
@@ -14,7 +14,7 @@ namespace qs::app {
 class FindBar : public QWidget {
     Q_OBJECT
 public:
-    enum class Mode { Filter, Search };
+    enum class Mode { Filter, Search, Value };
 
     explicit FindBar(QWidget* parent = nullptr);
 

@@ -9,6 +9,8 @@
 #include <QVBoxLayout>
 #include <utility>
 
+#include "app/models/window_client.h"
+
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
@@ -22,9 +24,12 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
       m_words(new QLabel(this)),
       m_view(new QTreeView(this)),
       m_children(new QCheckBox(tr("&Children, too"), this)),
-      m_take(new QPushButton(tr("Into the &editor"), this)),
+      m_take(new QPushButton(tr("R&estore value…"), this)),
       m_go(new QPushButton(tr("Go to &proposal"), this)) {
-    m_model->setNames([this](SessionId session) { return shortSessionName(session, m_facts.requests); });
+    m_model->setNames([this](SessionId session) {
+        return isWindowClient(m_facts.requests.clientOf(session)) ? tr("this window")
+                                                                  : shortSessionName(session, m_facts.requests);
+    });
     m_words->setObjectName(u"historyWords"_s);
     m_words->setWordWrap(true);
     m_view->setObjectName(u"znodeHistory"_s);
@@ -32,6 +37,10 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
     m_view->setModel(m_model);
     m_view->setRootIsDecorated(false);
     m_view->setUniformRowHeights(true);
+    // The list takes the room that is left, so that the buttons below it stay in sight.
+    constexpr int LeastLines = 3;
+    m_view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_view->setMinimumHeight(LeastLines * fontMetrics().height());
     m_view->header()->resizeSection(HistoryModel::ZxidColumn, 56);
     // The time goes last, as a narrow panel shows only the first columns.
     m_view->header()->moveSection(m_view->header()->visualIndex(HistoryModel::When), HistoryModel::By);

@@ -6,6 +6,12 @@
 
 namespace qs::app {
 
+QString refusalInWords(const command::ClientRequest& request, tree::ErrorCode error) {
+    if (request.verb != command::ClientVerb::Create || error != tree::ErrorCode::NoNode) return reasonInWords(error);
+    const std::string parent(tree::parentPath(request.path));
+    return WriteRun::tr("the parent %1 does not exist").arg(QString::fromStdString(parent));
+}
+
 WriteRun::WriteRun(Ask ask, QObject* parent) : QObject(parent), m_ask(std::move(ask)) {}
 
 WriteRun::WriteRun(WindowClient& client, QObject* parent)

@@ -12,6 +12,9 @@
 
 namespace qs::app {
 
+/// The reason for which the servers refused the request, as the end of a sentence.
+QString refusalInWords(const command::ClientRequest& request, tree::ErrorCode error);
+
 class WriteRun : public QObject {
     Q_OBJECT
 public:

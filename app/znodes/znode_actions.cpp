@@ -220,12 +220,12 @@ void ZnodeActions::move() {
     m_run.start(tr("Moving %1").arg(QString::fromStdString(m_path)), dialog.plan().requests);
 }
 
-QStringList ZnodeActions::users() const {
-    return m_signedIn == windowClient(m_requests) ? m_users : QStringList();
+QStringList ZnodeActions::identities() const {
+    return m_signedIn == windowClient(m_requests) ? m_identities : QStringList();
 }
 
 void ZnodeActions::takeUsersOf(const ZnodeActions& before) {
-    m_users = before.m_users;
+    m_identities = before.m_identities;
     m_signedIn = before.m_signedIn;
 }
 
@@ -233,16 +233,15 @@ void ZnodeActions::editAcl() {
     const tree::Znode* node = znode();
     if (!node) return;
     const std::string path = m_path;
-    AclDialog dialog(path, *node, users(), m_window);
+    AclDialog dialog(path, *node, identities(), m_window);
     connect(&dialog, &AclDialog::identityGiven, this, [this](const std::string& who) {
-        const QString user = QString::fromStdString(who.substr(0, who.find(':')));
-        m_users = users();
+        m_identities = identities();
         m_signedIn = windowClient(m_requests);
-        if (!m_users.contains(user)) m_users << user;
+        addIdentity(m_identities, who);
         m_client.ask(authRequest(who));
     });
     connect(&dialog, &AclDialog::signOutAsked, this, [this] {
-        m_users.clear();
+        m_identities.clear();
         m_client.ask(closeRequest({}));
     });
     if (dialog.exec() != QDialog::Accepted) return;

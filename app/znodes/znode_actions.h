@@ -89,7 +89,7 @@ private:
     void askExport();
     void askImport();
 
-    QStringList users() const;
+    QStringList identities() const;
 
     WindowClient& m_client;
     const RequestLedger& m_requests;
@@ -97,7 +97,7 @@ private:
     std::function<const tree::Tree&()> m_tree;
     QWidget* m_window;
     QPointer<CreateZnodeDialog> m_creating;  ///< waits, hidden, for the answer to its request
-    QStringList m_users;                     ///< those as whom the client m_signedIn is signed in
+    QStringList m_identities;                ///< those of the client m_signedIn, as addIdentity() lists them
     std::string m_signedIn;                  ///< a client of the window; its users go with its session
     std::string m_path;
     std::vector<std::string> m_paths;

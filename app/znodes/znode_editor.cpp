@@ -12,7 +12,9 @@
 #include <utility>
 
 #include "app/models/window_client.h"
+#include "app/znodes/discard_question.h"
 #include "app/znodes/merge_dialog.h"
+#include "app/znodes/text_find.h"
 
 namespace qs::app {
 
@@ -38,7 +40,8 @@ ZnodeEditor::ZnodeEditor(QWidget* parent)
       m_notice(new QLabel(m_noticeBar)),
       m_merge(new QPushButton(tr("Merge…"), m_noticeBar)),
       m_theirs(new QPushButton(tr("Take theirs"), m_noticeBar)),
-      m_create(new QPushButton(tr("Create it again with this text"), m_noticeBar)),
+      m_create(new QPushButton(tr("Create it again"), m_noticeBar)),
+      m_discard(new QPushButton(tr("Discard…"), m_noticeBar)),
       m_stack(new QStackedWidget(this)),
       m_text(new DataEdit(m_stack)),
       m_prettyText(new LongLineEdit(m_stack)),
@@ -67,6 +70,7 @@ void ZnodeEditor::makeHead() {
     m_save->setAutoDefault(false);
     for (LongLineEdit* edit : std::initializer_list<LongLineEdit*>{m_text, m_prettyText}) {
         edit->setTabChangesFocus(true);
+        edit->installEventFilter(this);
         edit->setMinimumHeight(LeastLines * fontMetrics().height());
         edit->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     }
@@ -87,10 +91,13 @@ QWidget* ZnodeEditor::makeNotice() {
     m_merge->setToolTip(tr("Mine, theirs and what both began from, side by side"));
     m_theirs->setObjectName(u"znodeTheirs"_s);
     m_create->setObjectName(u"znodeCreateAgain"_s);
+    m_create->setToolTip(tr("Create it again with this text"));
+    m_discard->setObjectName(u"znodeDiscard"_s);
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(m_merge);
     buttons->addWidget(m_theirs);
     buttons->addWidget(m_create);
+    buttons->addWidget(m_discard);
     buttons->addStretch(1);
     auto* column = new QVBoxLayout(m_noticeBar);
     column->setContentsMargins(0, 0, 0, 0);
@@ -124,6 +131,8 @@ void ZnodeEditor::connectAll() {
     connect(m_merge, &QPushButton::clicked, this, &ZnodeEditor::openMerge);
     connect(m_theirs, &QPushButton::clicked, this, &ZnodeEditor::takeTheirs);
     connect(m_create, &QPushButton::clicked, this, &ZnodeEditor::createAgain);
+    connect(m_discard, &QPushButton::clicked, this,
+            [this] { askToDiscardText(tr("The znode stays as it is."), [this] { showAgain(); }); });
     connect(m_problem, &QLabel::linkActivated, this, &ZnodeEditor::goToProblem);
 }
 
@@ -137,6 +146,7 @@ std::vector<std::string> ZnodeEditor::unsaved() const {
 
 void ZnodeEditor::onText() {
     if (m_isSaved || m_mayBreak) say({});
+    if (m_base && !m_latest && !m_saving) return showGone();
     refreshState();
 }
 
@@ -149,6 +159,7 @@ void ZnodeEditor::clear() {
     m_path.clear();
     m_base.reset();
     m_latest.reset();
+    m_glanced.reset();
     m_saving.reset();
     m_next.reset();
     m_isPast = false;
@@ -170,7 +181,7 @@ void ZnodeEditor::setZnode(const std::string& path, const tree::Znode* znode) {
         if (!m_base) takeDraft(nullptr);
         if (m_latest || !m_base) showGone();
     } else if (!m_base) {
-        if (!takeDraft(znode)) load(*znode);
+        if (!showBeginning(*znode) && !takeDraft(znode)) load(*znode);
     } else {
         refresh(*znode);
     }
@@ -201,7 +212,7 @@ void ZnodeEditor::keepDraft() {
 void ZnodeEditor::showAgain() {
     if (m_path.empty() || m_isPast) return;
     const std::string path = m_path;
-    const std::optional<tree::Znode> latest = m_latest;
+    const std::optional<tree::Znode> latest = m_glanced ? m_glanced : m_latest;
     clear();
     setZnode(path, latest ? &*latest : nullptr);
 }
@@ -230,6 +241,7 @@ void ZnodeEditor::moveTexts(const std::string& from, const std::string& to) {
 
 void ZnodeEditor::showGone() {
     m_latest.reset();
+    m_glanced.reset();
     m_saving.reset();
     m_next.reset();
     if (isDirty()) {
@@ -246,6 +258,7 @@ bool ZnodeEditor::takeDraft(const tree::Znode* znode) {
     if (draft == m_drafts.end()) return false;
     const Draft kept = draft->second;
     m_drafts.erase(draft);
+    m_glanced.reset();
     m_base = m_latest = kept.base;
     m_saving = kept.saving;
     m_next = kept.next;
@@ -254,7 +267,7 @@ bool ZnodeEditor::takeDraft(const tree::Znode* znode) {
     if (m_saving) {
         saySent();
     } else {
-        say(tr("Your unsaved text is back."));
+        say(tr("Your unsaved text is back."), Offer::Discard);
     }
     if (znode) refresh(*znode);
     refreshState();
@@ -264,6 +277,7 @@ bool ZnodeEditor::takeDraft(const tree::Znode* znode) {
 void ZnodeEditor::load(const tree::Znode& znode) {
     m_base = znode;
     m_latest = znode;
+    m_glanced.reset();
     m_saving.reset();
     m_next.reset();
     const std::string bytes = bytesOf(znode);
@@ -277,6 +291,7 @@ void ZnodeEditor::load(const tree::Znode& znode) {
     setReading(isPlain ? Reading::Plain : readingFor(bytes, choice), bytes);
     say({});
     refreshState();
+    selectNext(shownEdit(), std::exchange(m_sought, {}), 0);
 }
 
 void ZnodeEditor::refresh(const tree::Znode& znode) {
@@ -361,6 +376,7 @@ void ZnodeEditor::answered(const std::string& path, const std::string& bytes, co
 
 void ZnodeEditor::setReadOnly(const QString& why) {
     if (why == m_readOnly) return;
+    if (!m_readOnly.isEmpty() && m_notice->text() == m_readOnly) say({});
     m_readOnly = why;
     refreshState();
 }
@@ -375,6 +391,7 @@ bool ZnodeEditor::isDirty() const {
 }
 
 bool ZnodeEditor::canSave() const {
+    if (m_glanced) return m_readOnly.isEmpty() && m_drafts.contains(m_path);
     if (!canEdit() || !isDirty() || isTooLong()) return false;
     return !m_text->isSettled() || (m_text->bytes() && m_text->bytes() != m_saving);
 }
@@ -382,6 +399,7 @@ bool ZnodeEditor::canSave() const {
 /// Saves the text, or notes that it is to be saved next, since the version of the znode is not known before the save
 /// that is under way has ended.
 void ZnodeEditor::save() {
+    if (canSave()) showAll();
     const std::optional<std::string> bytes = m_text->bytes();
     if (!canSave()) return refreshState();
     if (isAnother()) return sayChanged();
@@ -403,7 +421,27 @@ void ZnodeEditor::putBytes(const std::string& bytes) {
     m_text->putBytes(bytes, viewFor(bytes, formatFor(bytes)));
     m_text->settle();
     refreshState();
-    say(tr("Nothing is changed before you save. Ctrl+Z brings your text back."));
+    m_text->setFocus();
+    say(tr("Not saved yet. Ctrl+Z takes this back while you stay at this znode."));
+}
+
+void ZnodeEditor::offerBytes(const std::string& bytes) {
+    showAll();
+    if (!canEdit()) return;
+    m_text->settle();
+    if (!isDirty()) return putBytes(bytes);
+    askToDiscardText(tr("The other value takes its place."), [this, bytes] {
+        if (canEdit()) putBytes(bytes);
+    });
+}
+
+/// Calls `then` if the user agrees, and the same znode is still shown.
+void ZnodeEditor::askToDiscardText(const QString& words, const std::function<void()>& then) {
+    askToDiscard(*this, tr("Discard your text?"),
+                 tr("Your text for %1 is not saved. %2").arg(QString::fromStdString(m_path), words),
+                 [this, path = m_path, then] {
+                     if (path == m_path) then();
+                 });
 }
 
 void ZnodeEditor::createAgain() {
@@ -441,12 +479,12 @@ void ZnodeEditor::takeTheirs() {
     m_base = m_latest;
     m_saving.reset();
     putBytes(bytesOf(*m_latest));
-    say(tr("Ctrl+Z brings your text back."));
+    say(tr("Ctrl+Z brings your text back while you stay at this znode."));
 }
 
 void ZnodeEditor::refreshState() {
     const bool open = m_base.has_value() && m_latest.has_value();
-    const bool holdsText = open || isDirty();  // also after the znode was deleted
+    const bool holdsText = open || isInUse();  // also after the znode was deleted
     m_text->setReadOnly(!holdsText || m_isPast || !m_readOnly.isEmpty());
     m_text->setEnabled(holdsText);
     m_formatBox->setEnabled(open);
@@ -472,6 +510,7 @@ void ZnodeEditor::say(const QString& notice, Offer offer) {
     m_merge->setVisible(offer == Offer::Merge);
     m_theirs->setVisible(offer == Offer::Merge);
     m_create->setVisible(offer == Offer::Create);
+    m_discard->setVisible(offer == Offer::Create || offer == Offer::Discard);
 }
 
 void ZnodeEditor::saySent() {

@@ -5,6 +5,7 @@
 
 #include <QElapsedTimer>
 #include <QWidget>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -21,6 +22,8 @@ class QStackedWidget;
 class QToolButton;
 
 namespace qs::app {
+
+class FindBar;
 
 class ZnodeEditor : public QWidget {
     Q_OBJECT
@@ -46,11 +49,15 @@ public:
     void setReadOnly(const QString& why);
     /// `why`: what a save has to wait for now, as a sentence; empty: it is sent at once.
     void setWait(const QString& why);
+    /// The first of these words is selected in the data that are loaded next.
+    void setSought(const QStringList& words) { m_sought = words; }
 
     const std::string& path() const { return m_path; }
     /// Whether the text differs from the data that it began from. True also of long text that was typed just now and
     /// has not been compared yet.
     bool isDirty() const;
+    /// Whether the text is dirty, or has the keyboard and so may be dirty with the next key.
+    bool isInUse() const { return isDirty() || (m_base && m_text->hasFocus()); }
     /// The znodes whose text is not known to be saved; isDirty() decides about the shown one.
     std::vector<std::string> unsaved() const;
     /// The same for pathsInWords(), after long text was compared.
@@ -62,6 +69,8 @@ public slots:
     void save();
     /// Replaces the text by these bytes, as if the user had typed them. Requires: canEdit().
     void putBytes(const std::string& bytes);
+    /// Like putBytes(), but asks first if that would replace unsaved text. Does nothing unless the data can be edited.
+    void offerBytes(const std::string& bytes);
     /// Opens the MergeDialog. Requires: the znode changed while there was unsaved text.
     void openMerge();
 
@@ -72,6 +81,10 @@ signals:
     void createRequested(const std::string& path, const std::string& bytes);
     void stateChanged();
 
+protected:
+    bool event(QEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     struct Draft {
         tree::Znode base;
@@ -79,7 +92,7 @@ private:
         std::optional<std::string> next;
         DataEdit::Draft text;
     };
-    enum class Offer { None, Merge, Create };
+    enum class Offer { None, Merge, Create, Discard };
     /// Index in the box of formats of the first Reading. The formats in which data can be edited stand before it.
     static constexpr int FirstReading = 4;
 
@@ -89,6 +102,12 @@ private:
     void connectAll();
     void onText();
     void load(const tree::Znode& znode);
+    bool showBeginning(const tree::Znode& znode);
+    void showAll();
+    LongLineEdit& shownEdit() const;
+    void openFind();
+    void findFrom(int position);
+    void askToDiscardText(const QString& words, const std::function<void()>& then);
     void refresh(const tree::Znode& znode);
     void takeSaved(const tree::Znode& znode);
     void keepDraft();
@@ -118,17 +137,19 @@ private:
     void saveAgainst(const std::string& bytes, const tree::Znode& base);
 
     std::string m_path;
-    std::optional<tree::Znode> m_base;    ///< the znode that the user's text began from
-    std::optional<tree::Znode> m_latest;  ///< the znode as the replica holds it now; none: it is gone
-    std::optional<std::string> m_saving;  ///< data that was sent and is not yet seen in the tree
-    std::optional<std::string> m_next;    ///< data to be saved as soon as m_saving is
-    bool m_isPast = false;                ///< see setPastZnode()
-    bool m_isSaved = false;               ///< the notice says so
-    bool m_isSent = false;                ///< the notice says that the text was sent
-    bool m_mayBreak = false;              ///< the user was told that the text is no longer JSON or XML
-    QElapsedTimer m_warned;               ///< time since then
-    QString m_wait;                       ///< see setWait()
+    std::optional<tree::Znode> m_base;     ///< the znode that the user's text began from
+    std::optional<tree::Znode> m_latest;   ///< the znode as the replica holds it now; none: it is gone
+    std::optional<tree::Znode> m_glanced;  ///< a znode whose data are shown only in part. Invariant: none if m_base
+    std::optional<std::string> m_saving;   ///< data that was sent and is not yet seen in the tree
+    std::optional<std::string> m_next;     ///< data to be saved as soon as m_saving is
+    bool m_isPast = false;                 ///< see setPastZnode()
+    bool m_isSaved = false;                ///< the notice says so
+    bool m_isSent = false;                 ///< the notice says that the text was sent
+    bool m_mayBreak = false;               ///< the user was told that the text is no longer JSON or XML
+    QElapsedTimer m_warned;                ///< time since then
+    QString m_wait;                        ///< see setWait()
     QString m_readOnly;
+    QStringList m_sought;                  ///< see setSought()
     std::optional<Reading> m_reading;      ///< the way in which the data can be read, in place of the text
     std::map<std::string, int> m_formats;  ///< choices of the user in the box of formats, by path
     bool m_prettyJson = true;              ///< JSON is to be shown formatted
@@ -144,6 +165,8 @@ private:
     QPushButton* m_merge;
     QPushButton* m_theirs;
     QPushButton* m_create;
+    QPushButton* m_discard;
+    FindBar* m_find = nullptr;  ///< made when it is first needed
     QStackedWidget* m_stack;
     DataEdit* m_text;
     LongLineEdit* m_prettyText;  ///< shows what cannot be edited

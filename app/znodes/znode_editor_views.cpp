@@ -1,11 +1,17 @@
-// Part of ZnodeEditor: the forms in which it shows data, and the words below them.
+// Part of ZnodeEditor: the forms in which it shows data, the words below them, and finding text in them.
+#include <QAbstractItemView>
+#include <QApplication>
+#include <QBoxLayout>
 #include <QComboBox>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QSignalBlocker>
 #include <QStackedWidget>
 #include <QToolButton>
 #include <algorithm>
 
+#include "app/znodes/find_bar.h"
+#include "app/znodes/text_find.h"
 #include "app/znodes/znode_editor.h"
 #include "engine/codec/frame.h"
 
@@ -93,7 +99,7 @@ void ZnodeEditor::showPretty() {
     const bool isXml = !m_reading && m_text->view().format == DataFormat::Xml && m_pretty->isChecked();
     const bool pretty = isXml && m_text->isSettled() && !m_text->mistake();
     if (pretty) m_prettyText->setText(formattedXml(m_text->text()));
-    m_stack->setCurrentWidget(pretty || m_reading ? m_prettyText : m_text);
+    m_stack->setCurrentWidget(pretty || m_reading || m_glanced ? m_prettyText : m_text);
 }
 
 /// Says below the text what is wrong with it, or why it cannot be changed.
@@ -105,8 +111,15 @@ void ZnodeEditor::showProblem() {
     if (isTooLong()) {
         words = tr("\u26a0 %1 bytes: this znode can hold %2, so the text cannot be saved.")
                     .arg(locale().toString(qulonglong(length())), locale().toString(qulonglong(roomAt(m_path))));
+    } else if (m_glanced) {
+        words = tr("The beginning of %1 bytes. Click into it for all.")
+                    .arg(locale().toString(qulonglong(m_glanced->data.size())));
     } else if (m_reading == Reading::Plain) {
         words = tr("Not UTF-8, or with line ends or spaces that would not survive here: choose Hex to change it.");
+    } else if (m_reading == Reading::Unpacked) {
+        words = tr("For reading only: this editor does not pack. Hex changes the packed bytes.");
+    } else if (m_reading && m_text->view().format == DataFormat::Hex) {
+        words = tr("For reading only: choose Hex to change the data.");
     } else if (m_reading) {
         words = tr("For reading only: choose Text or Hex to change the data.");
     } else if (problem) {
@@ -124,6 +137,73 @@ void ZnodeEditor::goToProblem() {
     if (!mistake) return;
     m_text->goTo(mistake->line, mistake->column);
     m_text->setFocus();
+}
+
+/// Shows only the beginning of large data while the user goes through a list of znodes, since all of them take longer
+/// to load than a key may take. False: the data are to be loaded.
+bool ZnodeEditor::showBeginning(const tree::Znode& znode) {
+    constexpr std::size_t Large = 32 * 1024;
+    constexpr std::size_t Beginning = 2 * 1024;
+    const bool isBrowsed = m_glanced || qobject_cast<QAbstractItemView*>(QApplication::focusWidget());
+    if (znode.data.size() <= Large || !isBrowsed) return false;
+    if (m_glanced && m_glanced->data == znode.data) {
+        m_glanced = znode;
+        return true;
+    }
+    m_glanced = znode;
+    const auto draft = m_drafts.find(m_path);
+    const bool isTyped = draft != m_drafts.end();
+    m_prettyText->setText(isTyped ? draft->second.text.text.left(Beginning) : beginningOf(*znode.data, Beginning));
+    say(isTyped ? tr("Your unsaved text is back.") : QString());
+    refreshState();
+    return true;
+}
+
+void ZnodeEditor::showAll() {
+    const std::optional<tree::Znode> znode = m_glanced;
+    if (znode && !takeDraft(&*znode)) load(*znode);
+}
+
+LongLineEdit& ZnodeEditor::shownEdit() const {
+    return *static_cast<LongLineEdit*>(m_stack->currentWidget());
+}
+
+void ZnodeEditor::openFind() {
+    if (!m_find) {
+        m_find = new FindBar(this);
+        static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(m_stack), m_find);
+        connect(m_find, &FindBar::asked, this, [this] { findFrom(shownEdit().textCursor().selectionStart()); });
+        connect(m_find, &FindBar::leftDown, this, [this] { findFrom(shownEdit().textCursor().selectionEnd()); });
+        connect(m_find, &FindBar::closed, this, [this] { shownEdit().setFocus(); });
+    }
+    m_find->open(FindBar::Mode::Value, {});
+}
+
+void ZnodeEditor::findFrom(int position) {
+    showAll();
+    const bool isMissing = !m_find->text().isEmpty() && !selectNext(shownEdit(), {m_find->text()}, position);
+    m_find->setState(isMissing ? tr("Not in this value.") : QString(), false);
+}
+
+/// Takes Ctrl+F before the window does.
+bool ZnodeEditor::event(QEvent* event) {
+    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    if (!isKey || !static_cast<QKeyEvent*>(event)->matches(QKeySequence::Find)) return QWidget::event(event);
+    if (event->type() == QEvent::KeyPress) openFind();
+    event->accept();
+    return true;
+}
+
+/// Loads all data when their beginning gets the keyboard, and says why typing does nothing.
+bool ZnodeEditor::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::FocusIn && m_glanced) {
+        showAll();
+        shownEdit().setFocus();
+    } else if (event->type() == QEvent::KeyPress && !m_readOnly.isEmpty()) {
+        const QString typed = static_cast<QKeyEvent*>(event)->text();
+        if (!typed.isEmpty() && typed.front().isPrint()) say(m_readOnly);
+    }
+    return QWidget::eventFilter(watched, event);
 }
 
 }  // namespace qs::app

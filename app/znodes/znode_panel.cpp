@@ -99,11 +99,11 @@ QWidget* ZnodePanel::makeTree() {
     m_splitter->setObjectName(u"znodeSplitter"_s);
     m_splitter->addWidget(m_tree);
     m_splitter->addWidget(makeDetails());
-    m_splitter->setStretchFactor(0, 3);
-    m_splitter->setStretchFactor(1, 2);
+    m_splitter->setStretchFactor(0, 2);
+    m_splitter->setStretchFactor(1, 3);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->setHandleWidth(8);
-    m_splitter->setSizes({3000, 2000});
+    m_splitter->setSizes({2000, 2000});
     return m_splitter;
 }
 
@@ -205,7 +205,7 @@ void ZnodePanel::connectDetails() {
     connect(m_actions, &ZnodeActions::saveAsked, m_editor, &ZnodeEditor::save);
     const auto putBytes = [this](const std::string& bytes) {
         m_details->setCurrentIndex(DataTab);
-        if (m_editor->canEdit()) m_editor->putBytes(bytes);
+        m_editor->offerBytes(bytes);
     };
     connect(m_actions, &ZnodeActions::dataRead, this, putBytes);
     connect(m_history, &HistoryView::dataTaken, this, putBytes);
@@ -296,10 +296,13 @@ void ZnodePanel::refreshTrees() {
     }
     m_shown = wanted;
     const NodeId other = m_replicas->other();
-    const std::string edited = m_editor->isDirty() ? m_editor->path() : std::string();
+    const tree::Tree& here = m_index.node(wanted).tree;
+    const auto there = other ? std::optional(m_index.node(other).tree) : std::nullopt;
+    const std::string edited = m_editor->isInUse() ? m_editor->path() : std::string();
+    // The tree would choose the parent of a deleted znode, and so take the text from under the user's hands.
+    if (!edited.empty() && !here.find(edited) && !(there && there->find(edited))) m_tree->chooseNone();
     m_tree->model().setReplicas(words(wanted), words(other));
-    m_tree->setTrees(m_index.node(wanted).tree,
-                     other ? std::optional(m_index.node(other).tree) : std::optional<tree::Tree>());
+    m_tree->setTrees(here, there);
     if (!edited.empty() && !m_tree->model().find(edited) && m_tree->path() != edited) showKeptText(edited);
 }
 
@@ -368,6 +371,7 @@ void ZnodePanel::showChosen() {
     if (!path.empty()) m_state.selectZnode(QString::fromStdString(path));
     if (!edited.empty()) {
         const tree::Znode* znode = m_tree->model().tree().find(edited);
+        if (edited != m_editor->path()) m_editor->setSought(m_tree->soughtInData());
         m_index.isLive() ? m_editor->setZnode(edited, znode) : m_editor->setPastZnode(edited, znode);
     }
     m_path->showPath(QString::fromStdString(edited));
@@ -407,9 +411,10 @@ void ZnodePanel::takeAnswer(const RequestAnswer& answer) {
     const bool isSave = answer.request.verb == command::ClientVerb::Set;
     const bool inRun = m_run.running() && !isSave;
     m_run.answered(answer);
-    const QString why = refused        ? reasonInWords(answer.error)
-                        : answer.known ? QString()
-                                       : tr("the connection was lost");
+    QString why = refused        ? refusalInWords(answer.request, answer.error)
+                  : answer.known ? QString()
+                                 : tr("the connection was lost");
+    if (refused && answer.error == tree::ErrorCode::NoAuth) why = tr("%1; sign in under Znode > ACL").arg(why);
     const std::string& path = answer.request.path;
     if (isSave || answer.request.verb == command::ClientVerb::Create)
         m_editor->answered(path, answer.request.data, why, answer.known);

@@ -14,6 +14,7 @@
 
 class QAction;
 class QHBoxLayout;
+class QLabel;
 class QSplitter;
 class QTabWidget;
 

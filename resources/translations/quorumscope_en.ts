@@ -269,13 +269,6 @@
 <context>
     <name>DeleteDialog</name>
     <message numerus="yes">
-        <source>They are too many for one transaction: %n multi(s), children first. It stops at the first refusal, and what is deleted by then stays deleted.</source>
-        <translation>
-            <numerusform>They are too many for one transaction: %n multi, children first. It stops at the first refusal, and what is deleted by then stays deleted.</numerusform>
-            <numerusform>They are too many for one transaction: %n multis, children first. It stops at the first refusal, and what is deleted by then stays deleted.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 and %n more znode(s)</source>
         <translation>
             <numerusform>%1 and %n more znode</numerusform>
@@ -287,6 +280,13 @@
         <translation>
             <numerusform>Delete %1 and the %n znode below?</numerusform>
             <numerusform>Delete %1 and the %n znodes below?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>They are too many to go at once: %n transaction(s), children first. It stops at the first refusal, and what is deleted by then stays deleted.</source>
+        <translation>
+            <numerusform>They are too many to go at once: %n transaction, children first. It stops at the first refusal, and what is deleted by then stays deleted.</numerusform>
+            <numerusform>They are too many to go at once: %n transactions, children first. It stops at the first refusal, and what is deleted by then stays deleted.</numerusform>
         </translation>
     </message>
 </context>
@@ -665,10 +665,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n program(s) will lose these servers: %1.</source>
+        <source>%n program(s) still connected: %1.</source>
         <translation>
-            <numerusform>%n program will lose these servers: %1.</numerusform>
-            <numerusform>%n programs will lose these servers: %1.</numerusform>
+            <numerusform>%n program still connected: %1.</numerusform>
+            <numerusform>%n programs still connected: %1.</numerusform>
         </translation>
     </message>
 </context>

@@ -92,10 +92,6 @@
         <translation>ACL 中有 %1，密码一致。</translation>
     </message>
     <message>
-        <source>⚠ The ACL names %1 with another password.</source>
-        <translation>⚠ ACL 中有 %1，但密码不同。</translation>
-    </message>
-    <message>
         <source>An entry lacks its identity: an address for ip, a user and a password for digest.</source>
         <translation>有条目缺少身份：ip 需要地址，digest 需要用户和密码。</translation>
     </message>
@@ -124,10 +120,6 @@
         <translation>结束此窗口客户端的会话；其临时节点随之消失</translation>
     </message>
     <message>
-        <source>You are signed in as nobody.</source>
-        <translation>你尚未登录。</translation>
-    </message>
-    <message>
         <source>You are signed in as %1.</source>
         <translation>你已登录为 %1。</translation>
     </message>
@@ -146,6 +138,38 @@
     <message>
         <source>The ACL stays as it is.</source>
         <translation>ACL 保持不变。</translation>
+    </message>
+    <message>
+        <source>Not signed in.</source>
+        <translation>尚未登录。</translation>
+    </message>
+    <message>
+        <source>⚠ Wrong password for %1: the ACL has another one.</source>
+        <translation>⚠ %1 的密码不对：ACL 中是另一个密码。</translation>
+    </message>
+    <message>
+        <source>⚠ Sign in first: auth stands for the users who are signed in.</source>
+        <translation>⚠ 请先登录：auth 代表已登录的用户。</translation>
+    </message>
+    <message>
+        <source>⚠ You gave several passwords for one user, and auth lets each of them in. Only me takes the last.</source>
+        <translation>⚠ 你为同一个用户输入过多个密码，auth 会让每个密码都能访问。“仅限我”只采用最后一个。</translation>
+    </message>
+    <message>
+        <source>⚠ Everybody still gets in without a password. Remove the entry world, or take permissions from it.</source>
+        <translation>⚠ 所有人仍然不用密码就能访问。请删除 world 条目，或减少它的权限。</translation>
+    </message>
+    <message>
+        <source>⚠ This window may be locked out: it is not signed in as a user whom the ACL names.</source>
+        <translation>⚠ 本窗口可能再也无法访问：它没有以 ACL 中的用户登录。</translation>
+    </message>
+    <message>
+        <source>Lock this window out?</source>
+        <translation>让本窗口无法访问？</translation>
+    </message>
+    <message>
+        <source>Only those whom the ACL names will get at this znode, and this window is not signed in as one of them. A mistyped password cannot be mended afterwards.</source>
+        <translation>只有 ACL 写明的用户才能访问这个 znode，而本窗口没有以其中任何一个登录。密码如果输错，事后无法更正。</translation>
     </message>
 </context>
 <context>
@@ -200,14 +224,6 @@
         <translation>为会话添加用户名和密码，用于设有 ACL 的 znode。</translation>
     </message>
     <message>
-        <source>Lose the text?</source>
-        <translation>放弃文字？</translation>
-    </message>
-    <message>
-        <source>&amp;Lose it</source>
-        <translation>放弃(&amp;L)</translation>
-    </message>
-    <message>
         <source>Text that you typed is not saved: %1</source>
         <translation>您输入的文本尚未保存：%1</translation>
     </message>
@@ -224,16 +240,24 @@
         <translation>会话(&amp;E)</translation>
     </message>
     <message>
-        <source>changes allowed</source>
-        <translation>允许修改</translation>
-    </message>
-    <message>
         <source>read-only</source>
         <translation>只读</translation>
     </message>
     <message>
         <source>&amp;Signed in: %1</source>
         <translation>已登录(&amp;S)：%1</translation>
+    </message>
+    <message>
+        <source>⚠ changes allowed</source>
+        <translation>⚠ 允许修改</translation>
+    </message>
+    <message>
+        <source>Discard the text?</source>
+        <translation>放弃文本？</translation>
+    </message>
+    <message>
+        <source>&amp;Discard</source>
+        <translation>放弃(&amp;D)</translation>
     </message>
 </context>
 <context>
@@ -3922,16 +3946,6 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>仅当其版本仍与现在相同时才会删除。</translation>
     </message>
     <message>
-        <source>One multi deletes all of them or, if one of them changed meanwhile, none.</source>
-        <translation>由一个 multi 全部删除；若其中任何一个在此期间有变更，则一个也不删除。</translation>
-    </message>
-    <message numerus="yes">
-        <source>They are too many for one transaction: %n multi(s), children first. It stops at the first refusal, and what is deleted by then stays deleted.</source>
-        <translation>
-            <numerusform>数量过多，一个事务放不下：需要 %n 个 multi，先删子节点。遇到第一次拒绝即停止，此前已删除的不会恢复。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Delete %1?</source>
         <translation>删除 %1？</translation>
     </message>
@@ -3961,6 +3975,16 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <source>Delete %1 and the %n znode(s) below?</source>
         <translation>
             <numerusform>删除 %1 及其下的 %n 个 znode？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>One transaction deletes all of them or, if one of them changed meanwhile, none.</source>
+        <translation>由一个事务全部删除；若其中任何一个在此期间有变更，则一个也不删除。</translation>
+    </message>
+    <message numerus="yes">
+        <source>They are too many to go at once: %n transaction(s), children first. It stops at the first refusal, and what is deleted by then stays deleted.</source>
+        <translation>
+            <numerusform>数量过多，无法一次删除：需要 %n 个事务，先删子节点。遇到第一次拒绝即停止，此前已删除的不会恢复。</numerusform>
         </translation>
     </message>
 </context>
@@ -4897,6 +4921,14 @@ The last two entries in the menu of Cut move them.</source>
         <source>words of a path</source>
         <translation>路径中的词</translation>
     </message>
+    <message>
+        <source>Find in this value</source>
+        <translation>在此值中查找</translation>
+    </message>
+    <message>
+        <source>text in this value; Enter: next</source>
+        <translation>此值中的文本；Enter：下一处</translation>
+    </message>
 </context>
 <context>
     <name>FiredWatches</name>
@@ -5150,12 +5182,16 @@ The last two entries in the menu of Cut move them.</source>
         </translation>
     </message>
     <message>
-        <source>Into the &amp;editor</source>
-        <translation>放入编辑器(&amp;E)</translation>
-    </message>
-    <message>
         <source>Put the data of this change into the editor, to look at them or to save them again</source>
         <translation>把此次更改的数据放入编辑器，以便查看或再次保存</translation>
+    </message>
+    <message>
+        <source>R&amp;estore value…</source>
+        <translation>还原此值(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>this window</source>
+        <translation>本窗口</translation>
     </message>
 </context>
 <context>
@@ -6796,6 +6832,22 @@ token (czxid) %4</source>
         <translation>
             <numerusform>这是文件中 %n 种未来里的第一种。“文件 &gt; 打开”可以选择其他的。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Crash servers?</source>
+        <translation>让服务器崩溃？</translation>
+    </message>
+    <message>
+        <source>C&amp;rash</source>
+        <translation>崩溃(&amp;R)</translation>
+    </message>
+    <message>
+        <source>To undo %1 kills the process of at least one server.</source>
+        <translation>撤销 %1 会终止至少一台服务器的进程。</translation>
+    </message>
+    <message>
+        <source>To redo %1 kills the process of at least one server.</source>
+        <translation>重做 %1 会终止至少一台服务器的进程。</translation>
     </message>
 </context>
 <context>
@@ -11335,6 +11387,10 @@ token (czxid) %4</source>
         <source>%1: %2, so whether it happened is unknown.</source>
         <translation>%1：%2，因此不知道是否已执行。</translation>
     </message>
+    <message>
+        <source>Type a path. There is no search here, as it would read every znode. In the data, Ctrl+F finds text.</source>
+        <translation>请输入路径。这里不提供搜索，因为那要读取每个 znode。在数据中可按 Ctrl+F 查找文本。</translation>
+    </message>
 </context>
 <context>
     <name>ReplicaBar</name>
@@ -11730,12 +11786,6 @@ token (czxid) %4</source>
         <source>End the servers?</source>
         <translation>结束服务器？</translation>
     </message>
-    <message numerus="yes">
-        <source>%n program(s) will lose these servers: %1.</source>
-        <translation>
-            <numerusform>%n 个程序将失去这些服务器：%1。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;End the servers</source>
         <translation>结束服务器(&amp;E)</translation>
@@ -11743,6 +11793,12 @@ token (czxid) %4</source>
     <message>
         <source>Text that you typed is not saved: %1</source>
         <translation>您输入的文本尚未保存：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n program(s) still connected: %1.</source>
+        <translation>
+            <numerusform>仍有 %n 个程序连接着：%1。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12350,10 +12406,6 @@ token (czxid) %4</source>
         <translation>最新 zxid</translation>
     </message>
     <message>
-        <source>Answers after</source>
-        <translation>应答时间</translation>
-    </message>
-    <message>
         <source>Connections</source>
         <translation>连接</translation>
     </message>
@@ -12384,6 +12436,10 @@ token (czxid) %4</source>
     <message>
         <source>does not serve</source>
         <translation>未提供服务</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>延迟</translation>
     </message>
 </context>
 <context>
@@ -12540,20 +12596,20 @@ token (czxid) %4</source>
         <translation>会话</translation>
     </message>
     <message>
-        <source>Owns</source>
-        <translation>拥有</translation>
-    </message>
-    <message>
         <source>Requests</source>
         <translation>请求</translation>
     </message>
     <message>
-        <source>Last one</source>
-        <translation>最近一个</translation>
+        <source>Ephemerals</source>
+        <translation>临时 znode</translation>
     </message>
     <message>
-        <source>Answers after</source>
-        <translation>应答时间</translation>
+        <source>Last request</source>
+        <translation>最近的请求</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>延迟</translation>
     </message>
 </context>
 <context>
@@ -14334,6 +14390,10 @@ token (czxid) %4</source>
         <source>%1: stopped. %2 of %3 steps are done; the one under way may still happen.</source>
         <translation>%1：已停止。%3 步中完成了 %2 步；进行中的一步仍可能发生。</translation>
     </message>
+    <message>
+        <source>the parent %1 does not exist</source>
+        <translation>父节点 %1 不存在</translation>
+    </message>
 </context>
 <context>
     <name>Writer</name>
@@ -14746,16 +14806,8 @@ token (czxid) %4</source>
         <translation>⚠ %1 字节：此 znode 最多容纳 %2 字节，因此无法保存。</translation>
     </message>
     <message>
-        <source>Nothing is changed before you save. Ctrl+Z brings your text back.</source>
-        <translation>保存之前不会有任何改变。Ctrl+Z 可恢复您的文本。</translation>
-    </message>
-    <message>
         <source>The text is broken, see below. Save again to save it all the same.</source>
         <translation>文本格式有误，见下方。再次保存则仍按原样保存。</translation>
-    </message>
-    <message>
-        <source>Ctrl+Z brings your text back.</source>
-        <translation>Ctrl+Z 可恢复您的文本。</translation>
     </message>
     <message>
         <source>Show the data in this form; remembered for this znode</source>
@@ -14804,6 +14856,54 @@ token (czxid) %4</source>
     <message>
         <source>Perhaps not saved: %1</source>
         <translation>可能未保存：%1</translation>
+    </message>
+    <message>
+        <source>Create it again</source>
+        <translation>重新创建</translation>
+    </message>
+    <message>
+        <source>Discard…</source>
+        <translation>放弃…</translation>
+    </message>
+    <message>
+        <source>The znode stays as it is.</source>
+        <translation>znode 保持不变。</translation>
+    </message>
+    <message>
+        <source>Not saved yet. Ctrl+Z takes this back while you stay at this znode.</source>
+        <translation>尚未保存。离开这个 znode 之前，可按 Ctrl+Z 撤销。</translation>
+    </message>
+    <message>
+        <source>The other value takes its place.</source>
+        <translation>它将被另一个值取代。</translation>
+    </message>
+    <message>
+        <source>Discard your text?</source>
+        <translation>放弃你的文本？</translation>
+    </message>
+    <message>
+        <source>Your text for %1 is not saved. %2</source>
+        <translation>你为 %1 输入的文本尚未保存。%2</translation>
+    </message>
+    <message>
+        <source>Ctrl+Z brings your text back while you stay at this znode.</source>
+        <translation>离开这个 znode 之前，可按 Ctrl+Z 找回你的文本。</translation>
+    </message>
+    <message>
+        <source>The beginning of %1 bytes. Click into it for all.</source>
+        <translation>这是 %1 字节的开头。单击即显示全部。</translation>
+    </message>
+    <message>
+        <source>For reading only: this editor does not pack. Hex changes the packed bytes.</source>
+        <translation>仅供阅读：此编辑器不做压缩。用十六进制可修改压缩后的字节。</translation>
+    </message>
+    <message>
+        <source>For reading only: choose Hex to change the data.</source>
+        <translation>仅供阅读：要修改数据，请选择十六进制。</translation>
+    </message>
+    <message>
+        <source>Not in this value.</source>
+        <translation>此值中没有。</translation>
     </message>
 </context>
 <context>
@@ -14891,6 +14991,14 @@ token (czxid) %4</source>
     <message>
         <source>the connection was lost</source>
         <translation>连接中断</translation>
+    </message>
+    <message>
+        <source>%1; sign in under Znode &gt; ACL</source>
+        <translation>%1；请在“Znode &gt; ACL”中登录</translation>
+    </message>
+    <message>
+        <source>A write to a znode cannot be undone. History has its earlier values.</source>
+        <translation>对 znode 的写入无法撤销。“历史”里有它以前的值。</translation>
     </message>
 </context>
 <context>
@@ -15106,6 +15214,10 @@ token (czxid) %4</source>
     <message>
         <source>Difference</source>
         <translation>差异</translation>
+    </message>
+    <message>
+        <source>%1  (protected)</source>
+        <translation>%1（受保护）</translation>
     </message>
 </context>
 </TS>

@@ -6,6 +6,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTest>
+#include <QTimer>
 #include <QTreeView>
 
 #include "app/attach/attach_window.h"
@@ -98,6 +99,42 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(editor().unsavedNow().empty(), PatienceMs);
     }
 
+    void keysSaveOrSayWhyNot() {
+        QVERIFY(QTest::qWaitForWindowActive(m_window));
+        choose("/app");
+        auto* text = part<QPlainTextEdit>("znodeData");
+        text->setFocus();
+        QTest::keyClick(text, Qt::Key_A);
+        QVERIFY(part<QLabel>("znodeNotice")->text().contains(u"Allow changes"_s));
+        QTest::keyClick(text, Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(said().contains(u"Allow changes"_s));
+        allow();
+        QVERIFY(!part<QLabel>("znodeNotice")->isVisible());
+        QVERIFY(part<QLabel>("attachLock")->isVisible());
+        QTest::keyClick(text, Qt::Key_A);
+        QTest::keyClick(text, Qt::Key_S, Qt::ControlModifier);
+        QTRY_VERIFY_WITH_TIMEOUT(editor().unsavedNow().empty(), PatienceMs);
+        QTest::keyClick(text, Qt::Key_F, Qt::ControlModifier);
+        QVERIFY(part<QLineEdit>("znodeFind")->hasFocus());
+        m_tree->setFocus();
+        QTest::keyClick(m_tree, Qt::Key_F, Qt::ControlModifier);
+        QVERIFY(part<QLineEdit>("attachPath")->hasFocus());
+    }
+
+    /// The end of the program goes on only if the window closes at the first request.
+    void discardedTextLetsTheWindowCloseAtOnce() {
+        allow();
+        choose("/app");
+        QTest::keyClick(part<QPlainTextEdit>("znodeData"), Qt::Key_A);
+        m_window->setAttribute(Qt::WA_DeleteOnClose, false);
+        QTimer::singleShot(0, m_window, [this] {
+            const auto* question = m_window->findChild<QMessageBox*>();
+            for (QAbstractButton* button : question->buttons())
+                if (question->buttonRole(button) == QMessageBox::DestructiveRole) button->click();
+        });
+        QVERIFY(m_window->close());
+    }
+
     /// A znode that was created again can have the version of the old one.
     void aSaveIsForTheZnodeThatTheTextBeganFrom() {
         allow();
@@ -149,10 +186,13 @@ private slots:
         auto* name = window.findChild<QLineEdit*>(u"newZnodeName"_s);
         name->setText(u"new"_s);
         QTest::keyClick(name, Qt::Key_Return);
+        QString asked;
+        QTimer::singleShot(0, &window, [&] {
+            asked = window.findChild<QMessageBox*>()->text();
+            window.findChild<QMessageBox*>()->close();
+        });
         QVERIFY(!window.close());  // the new znode still waits
-        auto* question = window.findChild<QMessageBox*>();
-        QVERIFY(question && question->text().contains(u"/new"_s));
-        question->close();
+        QVERIFY(asked.contains(u"/new"_s));
         const QModelIndex top = tree.index(0, 1);
         QTRY_VERIFY_WITH_TIMEOUT(top.data().toString().contains(u"no server"_s), PatienceMs);
         EnsembleHandle late(std::make_unique<LabEnsemble>(options));

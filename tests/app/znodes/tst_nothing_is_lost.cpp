@@ -8,11 +8,14 @@
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QTabWidget>
 #include <QTest>
 #include <QTimer>
 #include <QToolButton>
+#include <QTreeView>
 
 #include "app/znodes/znode_editor.h"
 #include "app/znodes/znode_panel.h"
@@ -74,6 +77,8 @@ public:
             {16, "waits", &Typist::wait},
             {8, "others write", &Typist::othersWrite},
             {4, "others delete", &Typist::othersDelete},
+            {3, "types while others delete", &Typist::typeWhileOthersDelete},
+            {3, "restores a value", &Typist::restore},
             {6, "breaks", &Typist::breakSomething},
             {3, "changes the format", &Typist::changeFormat},
             {2, "changes the layout", &Typist::changePretty},
@@ -223,6 +228,10 @@ private:
     void choose() { goTo(anyPath()); }
 
     void type() {
+        typeAround([] {});
+    }
+    /// Types a word, and lets `meanwhile` happen in the middle of it. The keys go wherever the keyboard is.
+    void typeAround(const std::function<void()>& meanwhile) {
         QPlainTextEdit* edit = text();
         if (!edit->isEnabled() || edit->isReadOnly() || !edit->isVisible()) return;
         const std::string word = "w" + std::to_string(++m_count) + ".";
@@ -233,9 +242,33 @@ private:
         edit->moveCursor(Places[m_rng.below(isHex ? 2 : std::size(Places))]);
         const QString keys =
             isHex ? QString::fromLatin1(QByteArray::fromStdString(word).toHex()) : QString::fromStdString(word);
-        QTest::keyClicks(edit, u' ' + keys + u' ');
         m_words.push_back({editor().path(), word});
         ++m_typed;
+        edit->setFocus();
+        QTest::keyClicks(edit, u' ' + keys.first(2));
+        meanwhile();
+        QTest::keyClicks(m_panel->focusWidget(), keys.sliced(2) + u' ');
+    }
+    void typeWhileOthersDelete() {
+        typeAround([this] {
+            m_ensemble.tryTo("client other: delete " + editor().path());
+            pass(300);
+        });
+    }
+    /// Takes a value of the history into the editor. Words may go only if he is asked, and agrees.
+    void restore() {
+        auto* tabs = find<QTabWidget>("znodeDetails");
+        auto* history = find<QTreeView>("znodeHistory");
+        tabs->setCurrentIndex(2);
+        QCoreApplication::processEvents();
+        history->setCurrentIndex(history->model()->index(static_cast<int>(m_rng.below(2)), 0));
+        find<QPushButton>("historyTake")->click();
+        tabs->setCurrentIndex(0);
+        auto* question = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
+        if (!question) return;
+        const bool agrees = m_rng.chance(1, 3);
+        if (agrees) std::erase_if(m_words, [this](const Word& word) { return isShown(word.path); });
+        question->button(agrees ? QMessageBox::Discard : QMessageBox::Cancel)->click();
     }
     void save() {
         auto* button = find<QPushButton>("znodeSave");

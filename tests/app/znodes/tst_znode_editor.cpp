@@ -466,6 +466,13 @@ private slots:
         QCOMPARE(read->toPlainText().section(u'\n', 0, 0), u"00000  63 61 66 e9 20 61 75 20  caf· au "_s);
     }
 
+    void the_hint_below_a_reading_names_only_forms_that_work() {
+        Bench b;
+        b.open(std::string("\x00\xff", 2), 0);
+        b.format->setCurrentIndex(4);
+        QCOMPARE(b.problem->text(), u"For reading only: choose Hex to change the data."_s);
+    }
+
     /// The conversion of long text may take longer than a key may.
     void long_text_is_converted_in_a_pause_and_before_a_save() {
         Bench b;

@@ -489,13 +489,148 @@ private slots:
                 QTest::mouseClick(in<QPushButton>(d, "aclSignIn"), Qt::LeftButton);
             };
             prove(u"wrong"_s);
-            QVERIFY2(hint->text().contains(u"another password"_s), qPrintable(hint->text()));
+            QVERIFY2(hint->text().contains(u"Wrong password for bob"_s), qPrintable(hint->text()));
             prove(u"pw"_s);
             QVERIFY2(hint->text().contains(u"with this password"_s), qPrintable(hint->text()));
             QTest::mouseClick(save, Qt::LeftButton);
         });
         QCOMPARE(b.last(),
                  u"client window: setacl /a world:anyone:cdrwa,digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:r 0"_s);
+    }
+
+    void only_me_leaves_out_a_mistyped_password() {
+        Bench b;
+        b.e.create("/a", "x");
+        b.settle();
+        b.choose("/a");
+        for (const QString& password : {u"wrong"_s, u"pw"_s}) {
+            b.inDialog("znodeAcl", [&password](QWidget& d) {
+                in<QLineEdit>(d, "aclUser")->setText(u"bob"_s);
+                in<QLineEdit>(d, "aclPassword")->setText(password);
+                in<QPushButton>(d, "aclSignIn")->click();
+            });
+        }
+        b.inDialog("znodeAcl", [](QWidget& d) {
+            in<QPushButton>(d, "auth::cdrwa")->click();
+            in<QPushButton>(d, "aclSave")->click();
+        });
+        QCOMPARE(b.last(), u"client window: setacl /a digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:cdrwa 0"_s);
+    }
+
+    void an_acl_that_protects_nothing_or_locks_out_says_so() {
+        Bench b;
+        b.e.create("/a", "x");
+        b.settle();
+        b.choose("/a");
+        b.inDialog("znodeAcl", [](QWidget& d) {
+            in<QLineEdit>(d, "aclUser")->setText(u"bob"_s);
+            in<QLineEdit>(d, "aclPassword")->setText(u"pw"_s);
+            in<QPushButton>(d, "aclAddUser")->click();
+            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"Everybody"_s));
+            in<QTableWidget>(d, "aclTable")->setCurrentCell(0, 0);
+            in<QPushButton>(d, "aclRemove")->click();
+            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"locked out"_s));
+            in<QPushButton>(d, "aclSave")->click();
+            QVERIFY(d.isVisible());
+            d.findChild<QMessageBox*>()->button(QMessageBox::Save)->click();
+        });
+        QVERIFY(b.last().startsWith(u"client window: setacl /a digest:bob:"_s));
+        b.e.apply(tree::SetAclTxn{"/a", tree::makeAcl({{tree::AllPerms, "digest", "bob:x"}}), 2});
+        b.settle();
+        QCOMPARE(b.tree->currentIndex().data().toString(), u"a  (protected)"_s);
+    }
+
+    void the_undo_keys_do_not_reach_the_window() {
+        Bench b;
+        b.settle();
+        int reached = 0;
+        for (const auto keys : {QKeySequence::Undo, QKeySequence::Redo})
+            b.panel.addAction(QString(), keys, &b.panel, [&reached] { ++reached; });
+        b.tree->setFocus();
+        QTest::keyClick(b.tree, Qt::Key_Z, Qt::ControlModifier);
+        QTest::keyClick(b.tree, Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
+        QCOMPARE(reached, 0);
+        QVERIFY(b.lastSaid().contains(u"History"_s));
+    }
+
+    void the_keyboard_stays_in_a_znode_that_is_deleted_and_its_text_can_be_discarded() {
+        Bench b;
+        b.e.create("/a", "x");
+        b.settle();
+        b.choose("/a");
+        auto* text = b.find<QPlainTextEdit>("znodeData");
+        text->setFocus();
+        b.e.remove("/a");
+        b.settle();
+        QTest::keyClicks(QApplication::focusWidget(), u"my "_s);
+        b.settle();
+        QCOMPARE(text->toPlainText(), u"my x"_s);
+        QVERIFY(text->hasFocus() && b.find<QPushButton>("znodeCreateAgain")->isVisible());
+        b.find<QPushButton>("znodeDiscard")->click();
+        b.panel.findChild<QMessageBox*>()->button(QMessageBox::Discard)->click();
+        QCOMPARE(b.panel.unsavedTexts(), QString());
+    }
+
+    void a_missing_parent_is_named() {
+        QCOMPARE(refusalInWords(createRequest("/a/b", "", CreateMode::Persistent), tree::ErrorCode::NoNode),
+                 u"the parent /a does not exist"_s);
+    }
+
+    /// The first hit lies across the end of a piece of the long line.
+    void a_hit_in_a_large_value_is_shown_and_the_next_one_found() {
+        Bench b;
+        b.e.create("/a", std::string(49'997, 'x') + "needle" + std::string(5000, 'x') + "NEEDLE");
+        b.settle();
+        b.tree->setFocus();
+        QTest::keyClick(b.tree, Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
+        b.find<QAbstractButton>("znodeFindData")->click();
+        QTest::keyClicks(QApplication::focusWidget(), u"needle"_s);
+        QTRY_COMPARE(b.find<QTreeView>("znodeResults")->model()->rowCount(), 1);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
+        auto* text = b.find<QPlainTextEdit>("znodeData");
+        auto* beginning = b.find<QPlainTextEdit>("znodePrettyData");
+        QVERIFY(beginning->isVisible() && text->toPlainText().isEmpty());
+        beginning->setFocus();
+        QVERIFY(text->hasFocus());
+        QVERIFY(text->textCursor().selectedText().startsWith(u"nee"_s));
+        QVERIFY(text->textCursor().selectedText().endsWith(u"dle"_s));
+        QTest::keyClick(text, Qt::Key_F, Qt::ControlModifier);
+        QTest::keyClicks(QApplication::focusWidget(), u"needle"_s);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        QCOMPARE(text->textCursor().selectedText(), u"NEEDLE"_s);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
+        QVERIFY(text->hasFocus());
+    }
+
+    void large_unsaved_text_is_saved_while_only_its_beginning_is_shown() {
+        Bench b;
+        b.e.create("/a", std::string(50'000, 'x'));
+        b.settle();
+        b.tree->setFocus();
+        b.choose("/a");
+        b.find<QPlainTextEdit>("znodePrettyData")->setFocus();
+        QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"my "_s);
+        b.tree->setFocus();
+        b.choose("/");
+        b.choose("/a");
+        QVERIFY(b.find<QPlainTextEdit>("znodePrettyData")->toPlainText().startsWith(u"my x"_s));
+        QCOMPARE(b.panel.unsavedTexts(), u"/a"_s);
+        b.action("znodeSaveAction")->trigger();
+        QCOMPARE(std::string(*b.e.tree().find("/a")->data), "my " + std::string(50'000, 'x'));
+    }
+
+    void a_low_panel_shows_the_buttons_of_the_history_and_a_wide_one_the_names() {
+        Bench b;
+        b.e.create("/a", "x");
+        b.settle();
+        b.choose("/a");
+        b.panel.resize(360, 420);
+        b.action("znodeHistoryAction")->trigger();
+        auto* restore = b.find<QPushButton>("historyTake");
+        QTRY_COMPARE(restore->visibleRegion().boundingRect(), restore->rect());
+        b.panel.resize(1000, 600);
+        b.find<QSplitter>("znodeSplitter")->setSizes({1, 1000});
+        QVERIFY(b.tree->width() >= 200);
     }
 
     void a_double_click_adds_a_user_once_and_never_without_a_password() {
