@@ -15,6 +15,17 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// A list that asks for little height, so that the buttons below it stay in sight in a page that scrolls.
+class LowList : public QTreeView {
+public:
+    using QTreeView::QTreeView;
+    QSize sizeHint() const override { return minimumSizeHint(); }
+};
+
+}  // namespace
+
 HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, ViewState& state, QWidget* parent)
     : QWidget(parent),
       m_records(index.records()),
@@ -22,7 +33,7 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
       m_state(state),
       m_model(new HistoryModel(index.tables(), this)),
       m_words(new QLabel(this)),
-      m_view(new QTreeView(this)),
+      m_view(new LowList(this)),
       m_children(new QCheckBox(tr("&Children, too"), this)),
       m_take(new QPushButton(tr("R&estore value…"), this)),
       m_go(new QPushButton(tr("Go to &proposal"), this)) {
@@ -37,10 +48,6 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
     m_view->setModel(m_model);
     m_view->setRootIsDecorated(false);
     m_view->setUniformRowHeights(true);
-    // The list takes the room that is left, so that the buttons below it stay in sight.
-    constexpr int LeastLines = 3;
-    m_view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-    m_view->setMinimumHeight(LeastLines * fontMetrics().height());
     m_view->header()->resizeSection(HistoryModel::ZxidColumn, 56);
     // The time goes last, as a narrow panel shows only the first columns.
     m_view->header()->moveSection(m_view->header()->visualIndex(HistoryModel::When), HistoryModel::By);

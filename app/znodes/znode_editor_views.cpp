@@ -112,8 +112,7 @@ void ZnodeEditor::showProblem() {
         words = tr("\u26a0 %1 bytes: this znode can hold %2, so the text cannot be saved.")
                     .arg(locale().toString(qulonglong(length())), locale().toString(qulonglong(roomAt(m_path))));
     } else if (m_glanced) {
-        words = tr("The beginning of %1 bytes. Click into it for all.")
-                    .arg(locale().toString(qulonglong(m_glanced->data.size())));
+        words = tr("Start of %1 bytes: click for all.").arg(locale().toString(qulonglong(m_glanced->data.size())));
     } else if (m_reading == Reading::Plain) {
         words = tr("Not UTF-8, or with line ends or spaces that would not survive here: choose Hex to change it.");
     } else if (m_reading == Reading::Unpacked) {

@@ -37,10 +37,8 @@ namespace {
 /// change costs the view a layout.
 constexpr std::size_t MaxRuns = 200;
 
-/// Number of runs for which one insertion or removal counts. It moves all rows behind it.
-std::size_t runsAmong(std::size_t rows) {
-    return 1 + rows / 60'000;
-}
+/// An insertion or removal moves all rows behind it, so it counts once more for each of this many rows in its folder.
+constexpr std::size_t RowsPerRun = 60'000;
 
 std::string childPath(const std::string& parent, const std::string& name) {
     if (parent.empty()) return "/";
@@ -90,7 +88,7 @@ bool ZnodeTreeModel::applyChanges(const tree::Tree& before) {
         const bool same = then && now && then->mzxid == now->mzxid && then->childCount == now->childCount;
         if (same) return true;
         const Item* folder = then && now ? nullptr : loadedItem(tree::parentPath(path));
-        changes += runsAmong(folder ? folder->children.size() : 0);
+        changes += 1 + (folder ? folder->children.size() / RowsPerRun : 0);
         if (changes > MaxRuns) return false;
         applyChange(path, now);
         return true;
@@ -308,7 +306,8 @@ void ZnodeTreeModel::removeUnheld(Item& folder, std::size_t begin, std::size_t e
     if (begin < end) removeRun(folder, begin, end - begin);
 }
 
-/// Makes the rows from `at` on those of `fresh`. The last `behind` rows stay as they are.
+/// Makes the rows from `at` on those of `fresh`. The last `behind` rows stay as they are. In a large folder a few runs
+/// cost as much as replacing the whole part.
 void ZnodeTreeModel::mergeRows(Item& folder, const std::vector<Fresh>& fresh, std::size_t at, std::size_t behind) {
     Items& rows = folder.children;
     std::size_t runs = 0;
@@ -331,7 +330,7 @@ void ZnodeTreeModel::mergeRows(Item& folder, const std::vector<Fresh>& fresh, st
                 ++end;
             }
             removeRun(folder, at, end - at);
-            runs += runsAmong(rows.size());
+            runs += 1 + rows.size() / Part;
         } else {
             std::size_t end = next + 1;
             while (end < fresh.size() && (onlyNew || fresh[end].name < rows[at]->name)) {
@@ -340,7 +339,7 @@ void ZnodeTreeModel::mergeRows(Item& folder, const std::vector<Fresh>& fresh, st
             insertRun(folder, at, fresh, next, end - next);
             at += end - next;
             next = end;
-            runs += runsAmong(rows.size());
+            runs += 1 + rows.size() / Part;
         }
     }
 }

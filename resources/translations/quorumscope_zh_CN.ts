@@ -14890,7 +14890,7 @@ token (czxid) %4</source>
         <translation>离开这个 znode 之前，可按 Ctrl+Z 找回你的文本。</translation>
     </message>
     <message>
-        <source>The beginning of %1 bytes. Click into it for all.</source>
+        <source>Start of %1 bytes: click for all.</source>
         <translation>这是 %1 字节的开头。单击即显示全部。</translation>
     </message>
     <message>
