@@ -65,6 +65,7 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
     bar->addWidget(m_go);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 4, 0, 0);
+    column->setSpacing(2);
     column->addLayout(head);
     column->addWidget(m_view, 1);
     column->addLayout(bar);

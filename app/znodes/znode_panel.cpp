@@ -103,7 +103,7 @@ QWidget* ZnodePanel::makeTree() {
     m_splitter->setStretchFactor(1, 3);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->setHandleWidth(8);
-    m_splitter->setSizes({2000, 3000});
+    m_splitter->setSizes({2000, 2000});
     return m_splitter;
 }
 
