@@ -9,9 +9,22 @@
 #include <QVBoxLayout>
 #include <utility>
 
+#include "app/models/window_client.h"
+
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A list that asks for little height, so that the buttons below it stay in sight in a page that scrolls.
+class LowList : public QTreeView {
+public:
+    using QTreeView::QTreeView;
+    QSize sizeHint() const override { return minimumSizeHint(); }
+};
+
+}  // namespace
 
 HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, ViewState& state, QWidget* parent)
     : QWidget(parent),
@@ -20,11 +33,14 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
       m_state(state),
       m_model(new HistoryModel(index.tables(), this)),
       m_words(new QLabel(this)),
-      m_view(new QTreeView(this)),
+      m_view(new LowList(this)),
       m_children(new QCheckBox(tr("&Children, too"), this)),
-      m_take(new QPushButton(tr("Into the &editor"), this)),
+      m_take(new QPushButton(tr("R&estore value…"), this)),
       m_go(new QPushButton(tr("Go to &proposal"), this)) {
-    m_model->setNames([this](SessionId session) { return shortSessionName(session, m_facts.requests); });
+    m_model->setNames([this](SessionId session) {
+        return isWindowClient(m_facts.requests.clientOf(session)) ? tr("this window")
+                                                                  : shortSessionName(session, m_facts.requests);
+    });
     m_words->setObjectName(u"historyWords"_s);
     m_words->setWordWrap(true);
     m_view->setObjectName(u"znodeHistory"_s);
@@ -49,6 +65,7 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
     bar->addWidget(m_go);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 4, 0, 0);
+    column->setSpacing(2);
     column->addLayout(head);
     column->addWidget(m_view, 1);
     column->addLayout(bar);
