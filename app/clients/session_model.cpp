@@ -27,7 +27,7 @@ SessionModel::Session SessionModel::sessionNow(SessionId id, std::int32_t timeou
     out.id = id;
     out.name = listedName(id, m_facts.requests);
     out.timeoutMs = timeoutMs;
-    out.life = lifeOf(id, timeoutMs, m_index, m_facts.sessions);
+    out.life = lifeOf(id, timeoutMs, m_index, m_facts);
     const std::string& client = m_facts.requests.nameOf(id);
     const VirtualTime now = m_index.now();
     for (const auto& [connection, view] : m_index.clients()) {
@@ -209,9 +209,7 @@ QVariant SessionModel::sessionData(const Session& session, int column, int role)
         const auto more = static_cast<int>(paths.size()) - 1;
         return more > 0 ? tr("%1 and %n more", nullptr, more).arg(paths.first()) : paths.value(0);
     }
-    // A connection that is cut off stays open for a while.
     const bool isConnected = session.life.state == SessionLife::State::Renewed;
-    if (column == Life && isConnected && session.link == ClientLink::Cut) return tr("cut off", "a client");
     if (column == Life && isConnected && session.link == ClientLink::Delayed) return tr("delayed", "a client");
     if (column == Life) return lifeInWords(session.life);
     if (role == Qt::DisplayRole) return session.name;
@@ -253,7 +251,7 @@ QVariant SessionModel::headerData(int section, Qt::Orientation orientation, int 
         case What:
             return tr("Client");
         case Life:
-            return tr("Life");
+            return tr("State");
         case At:
             return tr("At", "a node");
         case Owns:

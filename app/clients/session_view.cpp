@@ -1,6 +1,7 @@
 #include "app/clients/session_view.h"
 
 #include <QAction>
+#include <QEvent>
 #include <QHeaderView>
 #include <QLabel>
 #include <QMenu>
@@ -68,9 +69,7 @@ SessionView::SessionView(const TraceIndex& index, const ClientFacts& facts, View
     m_view->setContextMenuPolicy(Qt::CustomContextMenu);
     m_view->header()->setStretchLastSection(false);
     m_view->header()->setSectionResizeMode(SessionModel::What, QHeaderView::Stretch);
-    // Wide enough for a time that runs out, so that the column does not move with it.
-    const QString widest = lifeInWords({SessionLife::State::RunningOut, VirtualTime::ofMs(99'900)});
-    m_view->header()->resizeSection(SessionModel::Life, m_view->fontMetrics().horizontalAdvance(widest) + 16);
+    fitColumns();
     makeActions();
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(16, 8, 16, 16);
@@ -91,6 +90,27 @@ SessionView::SessionView(const TraceIndex& index, const ClientFacts& facts, View
     });
     connect(&m_state, &ViewState::changed, this, &SessionView::followState);
     refreshActions();
+}
+
+/// The state has room for all its words, so that the column does not move with them.
+void SessionView::fitColumns() {
+    using enum SessionLife::State;
+    constexpr VirtualTime Long = VirtualTime::ofMs(39'900);
+    const QFontMetrics metrics = fontMetrics();
+    int widest = 0;
+    for (const SessionLife& life : std::initializer_list<SessionLife>{
+             {RunningOut, Long}, {RunningOut, Long, true}, {RunningOut, {}}, {NoLeader, {}}})
+        widest = std::max(widest, metrics.horizontalAdvance(lifeInWords(life)));
+    QHeaderView& header = *m_view->header();
+    header.resizeSection(SessionModel::Life, widest + 16);
+    if (m_whenEmpty.isEmpty()) return;
+    header.resizeSection(SessionModel::What, 14 * metrics.averageCharWidth());
+    header.resizeSection(SessionModel::At, 10 * metrics.averageCharWidth());
+}
+
+void SessionView::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange) fitColumns();
 }
 
 void SessionView::makeActions() {
@@ -119,11 +139,8 @@ void SessionView::showWide(const QString& whenEmpty) {
     m_view->setAllColumnsShowFocus(true);
     QHeaderView& header = *m_view->header();
     header.moveSection(header.visualIndex(SessionModel::Life), SessionModel::ColumnCount - 1);
-    const int letter = m_view->fontMetrics().averageCharWidth();
-    for (const auto& [column, letters] : {std::pair(SessionModel::What, 14), {SessionModel::At, 10}}) {
-        header.setSectionResizeMode(column, QHeaderView::Interactive);
-        header.resizeSection(column, letters * letter);
-    }
+    header.setSectionResizeMode(SessionModel::What, QHeaderView::Interactive);
+    fitColumns();
     for (const int column : {SessionModel::At, SessionModel::Owns, SessionModel::Watches})
         m_view->showColumn(column);
     for (const int column : {SessionModel::Owns, SessionModel::Watches})

@@ -32,7 +32,11 @@ public:
 signals:
     void znodeChosen(const std::string& path);
 
+protected:
+    void changeEvent(QEvent* event) override;
+
 private:
+    void fitColumns();
     void makeActions();
     void activate(const QModelIndex& index);
     void addPaths(QMenu& menu);

@@ -22,7 +22,6 @@ constexpr int BarHeight = 44;
 
 AddressBar::AddressBar(const Context& context, const QString& host, QWidget* parent)
     : QWidget(parent), m_context(context), m_host(host), m_address(new CodeText(this)), m_count(new QLabel(this)) {
-    setFixedHeight(scaled(BarHeight));
     auto* words = new QLabel(tr("Your program connects to"), this);
     words->setForegroundRole(QPalette::PlaceholderText);
     m_address->setObjectName(u"debugAddress"_s);
@@ -42,6 +41,7 @@ AddressBar::AddressBar(const Context& context, const QString& host, QWidget* par
 }
 
 void AddressBar::refresh() {
+    setFixedHeight(scaled(BarHeight));
     m_endpoints = withEarlierPorts(m_context.live.endpoints(), m_endpoints);
     const QString address = connectString(m_endpoints, m_host);
     if (m_address->toPlainText() != address) m_address->setPlainText(address);

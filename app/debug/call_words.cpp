@@ -5,6 +5,7 @@
 #include "app/models/text.h"
 #include "app/models/znode_text.h"
 #include "engine/base/overload.h"
+#include "engine/base/phrases.h"
 #include "engine/command/words.h"
 
 namespace qs::app {
@@ -85,7 +86,13 @@ const tree::Tree& CallReader::treeAfter(trace::TxnRef txn) {
     return *m_tree;
 }
 
+std::string CallReader::clientOf(const Call& call) const {
+    const auto* fault = trace::as<trace::ClientLinkChanged>(m_run.index.records().at(call.begin));
+    return fault ? m_run.index.tables().text(fault->client) : m_run.clients.requests.nameOf(sessionOf(call));
+}
+
 SessionId CallReader::sessionOf(const Call& call) const {
+    if (const SessionId refused = m_run.clients.expiries.refusedBy(call.begin)) return refused;
     return std::visit(
         [](const auto& event) {
             if constexpr (requires { event.session; }) return SessionId{event.session};
@@ -156,6 +163,55 @@ void CallReader::readRequest(const Call& call, const trace::ClientCall& asked, C
     out.answer = isGood ? goodAnswer(call, asked, *answer) : errorInWords(error);
 }
 
+/// The trace holds no pings, so it does not tell when the leader heard of the session last.
+void CallReader::readExpiry(const Call& call, const trace::SessionExpired& expired, CallWords& out) {
+    const RecordStore& records = m_run.index.records();
+    const std::uint64_t cause = records.at(call.begin).cause;
+    const bool isOrdered = records.contains(cause) && trace::as<trace::CommandIssued>(records.at(cause));
+    const tree::SessionInfo* session = treeAfter(call.seen).sessions().find(expired.session);
+    out.object = CallTexts::tr("the leader ended its session");
+    out.sign = AnswerSign::Bad;
+    out.answer = isOrdered ? CallTexts::tr("by a command")
+                 : session ? CallTexts::tr("silent for over %1").arg(spanInWords(VirtualTime::ofMs(session->timeoutMs)))
+                           : CallTexts::tr("silent for too long");
+}
+
+/// A connection that never got its session was an attempt to connect.
+void CallReader::readEnd(const Call& call, const trace::ClientDisconnected& gone, CallWords& out) const {
+    const Text& why = m_run.index.tables().said(gone.reason);
+    const ConnectionSpan* span = m_run.clients.sessions.connection(gone.connection);
+    const bool isAttempt = !gone.session || (span && !span->session);
+    out.verb = isAttempt ? QStringLiteral("connect") : QStringLiteral("disconnect");
+    out.sign = gone.session ? AnswerSign::Past : AnswerSign::Bad;
+    if (!sessionOf(call)) out.client = CallTexts::tr("a program");
+    if (const auto* broken =
+            call.end != 0 ? trace::as<trace::CommandIssued>(m_run.index.records().at(call.end)) : nullptr) {
+        out.answer = broken->source == trace::CommandSource::User ? CallTexts::tr("you broke it")
+                                                                  : CallTexts::tr("the scenario broke it");
+    } else if (!gone.session) {
+        out.answer = why.phrase == Phrase::SessionExpired
+                         ? CallTexts::tr("told: session expired")
+                         : CallTexts::tr("refused, start it anew: %1").arg(inWindowLanguage(why));
+    } else if (isAttempt && (why.phrase == Phrase::SessionCameBack || why.phrase == Phrase::ClientClosed)) {
+        out.answer = CallTexts::tr("it had given up this try");
+    } else {
+        out.answer = inWindowLanguage(why);
+    }
+}
+
+void CallReader::readFault(const trace::ClientLinkChanged& fault, CallWords& out) const {
+    const NodeSet cut{fault.cutFrom};
+    const bool isOver = cut.empty() && fault.delay.us == 0;
+    out.client = listedName(m_run.index.tables().text(fault.client));
+    out.object = isOver ? CallTexts::tr("its fault ends") : CallTexts::tr("a fault", "of a client");
+    out.sign = isOver ? AnswerSign::Good : AnswerSign::Bad;
+    const bool isAlone = m_run.index.membership().all().without(cut).empty();
+    out.answer = isOver        ? CallTexts::tr("it reaches all servers")
+                 : isAlone     ? CallTexts::tr("cut off from all servers")
+                 : cut.empty() ? CallTexts::tr("delayed by %1").arg(spanInWords(fault.delay))
+                               : CallTexts::tr("cut off from %1").arg(listed(cut));
+}
+
 CallWords CallReader::read(const Call& call) {
     const trace::Record& record = m_run.index.records().at(call.begin);
     const trace::Tables& tables = m_run.index.tables();
@@ -176,23 +232,12 @@ CallWords CallReader::read(const Call& call) {
         out.object = node;
         out.answer = opened->resumed ? CallTexts::tr("same session") : CallTexts::tr("new session");
     } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
-        out.verb = QStringLiteral("expire");
-        out.sign = AnswerSign::Bad;
-        const ConnectionSpan* last = m_run.clients.sessions.connectionOf(expired->session, record.at);
-        const bool wasSilent = last && last->to < record.at;
-        out.answer = wasSilent ? CallTexts::tr("session lost, silent for %1").arg(spanInWords(record.at - last->to))
-                               : CallTexts::tr("session lost, its ephemerals go");
+        readExpiry(call, *expired, out);
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
-        out.verb = gone->session ? QStringLiteral("disconnect") : QStringLiteral("connect");
         out.object = node;
-        out.sign = gone->session ? AnswerSign::Past : AnswerSign::Bad;
-        const QString why = inWindowLanguage(tables.said(gone->reason));
-        out.answer = gone->session ? why : CallTexts::tr("refused, start it anew: %1").arg(why);
-        if (!gone->session) out.client = CallTexts::tr("a program");
-        if (const auto* broken =
-                call.end != 0 ? trace::as<trace::CommandIssued>(m_run.index.records().at(call.end)) : nullptr)
-            out.answer = broken->source == trace::CommandSource::User ? CallTexts::tr("you broke it")
-                                                                      : CallTexts::tr("the scenario broke it");
+        readEnd(call, *gone, out);
+    } else if (const auto* fault = trace::as<trace::ClientLinkChanged>(record)) {
+        readFault(*fault, out);
     }
     return out;
 }

@@ -31,19 +31,17 @@ ClientFaults::ClientFaults(const Context& context, QWidget* parent)
       m_column(new QVBoxLayout(this)),
       m_commands(PlaceCount) {
     m_title->setObjectName(u"testedClient"_s);
-    m_title->setFont(typeFont(Type::Text, true));
     m_place->setForegroundRole(QPalette::PlaceholderText);
     auto* head = new QHBoxLayout;
     head->addWidget(m_title, 1);
     head->addWidget(m_place);
     m_column->setContentsMargins(16, 8, 16, 8);
     m_column->addLayout(head);
-    for (const QString& name :
-         {u"faultBreak"_s, u"faultExpire"_s, u"faultDelay"_s, u"faultCut"_s, u"faultCrash"_s, u"faultHeal"_s})
+    for (const QString& name : {u"faultBreak"_s, u"faultExpire"_s, u"faultDelay"_s, u"faultCut"_s, u"faultCutAll"_s,
+                                u"faultCrash"_s, u"faultHeal"_s})
         m_buttons.append(add(name));
     m_column->addStretch(1);
-    setLow(false);
-    refresh();
+    dress(false);
 }
 
 PageButton* ClientFaults::add(const QString& name) {
@@ -56,10 +54,19 @@ PageButton* ClientFaults::add(const QString& name) {
     return button;
 }
 
-void ClientFaults::setLow(bool low) {
-    m_column->setSpacing(scaled(low ? 6 : 10));
-    for (PageButton* button : m_buttons)
+void ClientFaults::dress(bool low) {
+    m_title->setFont(typeFont(Type::Text, true));
+    m_column->setSpacing(scaled(low ? 4 : 8));
+    for (PageButton* button : m_buttons) {
+        button->setFont(typeFont(Type::Text));
         button->setLow(low);
+    }
+    refresh();
+}
+
+void ClientFaults::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    refresh();
 }
 
 void ClientFaults::press(Place place) {
@@ -71,7 +78,11 @@ void ClientFaults::offer(Place place, const ClientDeed& deed, const QString& why
     PageButton& button = *m_buttons.at(place);
     button.setWords(deed.words);
     button.setLineIcon(deed.icon);
-    button.setNote(deed.note);
+    // A note gives way to the words. A blank one keeps them at the left, below those of the other buttons.
+    constexpr int BesideTexts = 66;  // padding, icon and gaps of a button
+    const int needed = scaled(BesideTexts) + QFontMetrics(typeFont(Type::Text)).horizontalAdvance(deed.words) +
+                       QFontMetrics(typeFont(Type::Small)).horizontalAdvance(deed.note);
+    button.setNote(needed + 4 <= button.width() ? deed.note : u" "_s);
     button.setEnabled(whyNot.isEmpty());
     button.setToolTip(whyNot.isEmpty() ? commandText(deed.command) : whyNot);
     m_commands[place] = whyNot.isEmpty() ? std::optional(deed.command) : std::nullopt;
@@ -80,9 +91,11 @@ void ClientFaults::offer(Place place, const ClientDeed& deed, const QString& why
 void ClientFaults::showClient(const PlacedClient* client) {
     const Picture& now = m_context.run.index.shown();
     const bool isNameless = client && !command::isClientName(client->name);
-    const std::string name = client && !isNameless ? client->name : std::string("client");
+    // A client that is cut off loses its session, and can still be connected again.
+    const std::string& selected = m_context.run.state.selectedClient();
+    const std::string name = command::isClientName(selected) ? selected : std::string("client");
     const ConnectionId outside = client && client->outside ? client->connection : ConnectionId();
-    const bool isAny = !m_context.run.state.selectedClient().empty();
+    const bool isAny = !selected.empty();
     const QString gone =
         isAny ? tr("This client has no session now.") : tr("Choose a client among the sessions first.");
     const QString nobody = client ? QString() : gone;
@@ -112,7 +125,11 @@ void ClientFaults::showClient(const PlacedClient* client) {
     const NodeId node = client ? client->node : now.nodes().begin()->first;
     const ClientDeed cut = cutFromNode(name, node, now);
     const bool isCut = std::holds_alternative<command::HealClient>(cut.command);
-    offer(Cut, cut, whyNot(cut.command, isNameless ? nameless : isCut ? nobody : away));
+    const QString alone = isCutFromAll(name, now) ? tr("This client is cut off from all servers.") : away;
+    offer(Cut, cut, whyNot(cut.command, isNameless ? nameless : isCut ? nobody : alone));
+    const ClientDeed all = cutFromAll(name, now);
+    const bool heals = std::holds_alternative<command::HealClient>(all.command);
+    offer(CutAll, all, whyNot(all.command, isNameless ? nameless : heals ? QString() : nobody));
 }
 
 void ClientFaults::showEnsemble() {

@@ -21,11 +21,14 @@ public:
     explicit ClientFaults(const Context& context, QWidget* parent = nullptr);
 
     void refresh();
-    /// `low`: the buttons are lower, for a low window.
-    void setLow(bool low);
+    /// Gives the buttons their type and height. `low`: they are lower, for a low window.
+    void dress(bool low);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
-    enum Place { Break, Expire, Delay, Cut, Crash, Heal, PlaceCount };
+    enum Place { Break, Expire, Delay, Cut, CutAll, Crash, Heal, PlaceCount };
 
     PageButton* add(const QString& name);
     void offer(Place place, const ClientDeed& deed, const QString& whyNot);

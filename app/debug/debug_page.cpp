@@ -1,7 +1,9 @@
 #include "app/debug/debug_page.h"
 
 #include <QElapsedTimer>
+#include <QEvent>
 #include <QLabel>
+#include <QResizeEvent>
 #include <QSplitter>
 #include <QVBoxLayout>
 #include <algorithm>
@@ -11,6 +13,7 @@
 #include "app/debug/address_bar.h"
 #include "app/debug/client_faults.h"
 #include "app/debug/ensemble_sketch.h"
+#include "app/debug/lock_line.h"
 #include "app/debug/request_view.h"
 #include "app/widgets/type.h"
 
@@ -23,14 +26,14 @@ namespace {
 constexpr int RefreshMs = 100;
 /// After an update the page waits this many times as long as the update took.
 constexpr int RestFactor = 8;
-constexpr int LowPage = 560;  ///< a page of less height has lower buttons and a smaller picture
+constexpr int LowPage = 620;  ///< a page of less height has lower buttons and a smaller picture
 constexpr int SketchHeight = 250;
 constexpr int LowSketchHeight = 180;
 constexpr int LeastSketchHeight = 100;
 constexpr int DataWidth = 340;
 constexpr int LeastDataWidth = 280;
 constexpr int TestsWidth = 372;
-constexpr int LeastTestsWidth = 272;
+constexpr int LeastTestsWidth = 288;
 constexpr int SessionsHeight = 190;
 
 void makeThin(QSplitter& splitter) {
@@ -54,7 +57,9 @@ DebugPage::DebugPage(const Context& context, DebugDesk desk, QWidget* parent)
       m_desk(std::move(desk)),
       m_client(context.sink, context.run.clients.requests),
       m_address(new AddressBar(context, m_desk.host)),
+      m_title(new QLabel(tr("Sessions"))),
       m_sessions(new SessionView(context.run.index, context.run.clients, context.run.state, m_client)),
+      m_lock(new LockLine(context, m_desk.showLock)),
       m_requests(new RequestView(context)),
       m_sketch(new EnsembleSketch(context)),
       m_faults(new ClientFaults(context)),
@@ -92,18 +97,17 @@ DebugPage::DebugPage(const Context& context, DebugDesk desk, QWidget* parent)
 
 QWidget* DebugPage::makeSessions() {
     QWidget* area = makeSurface();
-    auto* title = new QLabel(tr("Sessions"), area);
-    title->setFont(typeFont(Type::Text, true));
-    title->setContentsMargins(16, 0, 16, 0);
-    title->setFixedHeight(scaled(36));
+    m_title->setContentsMargins(16, 0, 16, 0);
+    dress();
     m_sessions->showWide(
         tr("No program has connected yet: start yours with the address above. Each session then stands here, with the "
            "znodes that it owns and watches."));
     auto* column = new QVBoxLayout(area);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(title);
+    column->addWidget(m_title);
     column->addWidget(m_sessions, 1);
+    column->addWidget(m_lock);
     return area;
 }
 
@@ -131,12 +135,34 @@ void DebugPage::showEvent(QShowEvent* event) {
 
 void DebugPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
+    fitTests();
+    if (event->oldSize().width() != width()) fitColumns();
+}
+
+void DebugPage::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() != QEvent::FontChange) return;
+    dress();
+    m_address->refresh();
+    fitTests();
+    fitColumns();
+}
+
+void DebugPage::dress() {
+    m_title->setFont(typeFont(Type::Text, true));
+    m_title->setFixedHeight(scaled(36));
+}
+
+/// The small picture has the room that the buttons leave, and is left out if that is too little.
+void DebugPage::fitTests() {
     const bool isLow = height() < scaled(LowPage);
-    m_faults->setLow(isLow);
+    m_faults->dress(isLow);
     const int room = height() - m_address->height() - m_faults->minimumSizeHint().height();
-    m_sketch->setFixedHeight(
-        std::clamp(room, scaled(LeastSketchHeight), scaled(isLow ? LowSketchHeight : SketchHeight)));
-    if (event->oldSize().width() == width()) return;
+    m_sketch->setVisible(room >= scaled(LeastSketchHeight));
+    m_sketch->setFixedHeight(std::clamp(room, 0, scaled(isLow ? LowSketchHeight : SketchHeight)));
+}
+
+void DebugPage::fitColumns() {
     const int left = std::clamp(width() / 4, scaled(LeastDataWidth), scaled(DataWidth));
     const int right = std::clamp(width() / 4, scaled(LeastTestsWidth), scaled(TestsWidth));
     m_columns->setSizes({left, width() - left - right, right});
@@ -154,6 +180,7 @@ void DebugPage::refresh() {
     m_replica = replicaToList(index, m_replica);
     m_sessions->setReadOnly(m_context.sink.whyNot(command::ClientRequest{}));
     m_sessions->refresh(m_replica);
+    m_lock->refresh();
     m_requests->refresh();
     m_sketch->refresh();
     m_address->refresh();

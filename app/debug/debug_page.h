@@ -9,6 +9,7 @@
 #include "app/models/window_client.h"
 #include "app/widgets/find_here.h"
 
+class QLabel;
 class QSplitter;
 class QVBoxLayout;
 
@@ -17,6 +18,7 @@ namespace qs::app {
 class AddressBar;
 class ClientFaults;
 class EnsembleSketch;
+class LockLine;
 class RequestView;
 class SessionView;
 
@@ -25,6 +27,7 @@ struct DebugDesk {
     QString host;                            ///< address at which the ensemble listens for programs
     std::function<QWidget*()> borrowZnodes;  ///< gives the panel of znodes, which the page takes as its child
     std::function<void(const std::string&)> goToZnode;  ///< chooses the znode in that panel
+    std::function<void(const std::string&)> showLock;   ///< opens the picture of the lock at that path
 };
 
 class DebugPage : public QWidget, public FindHere {
@@ -37,10 +40,14 @@ public:
 protected:
     void showEvent(QShowEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
+    void changeEvent(QEvent* event) override;
 
 private:
     QWidget* makeSessions();
     QWidget* makeTests();
+    void dress();
+    void fitTests();
+    void fitColumns();
     void refreshLater();
     void refresh();
     void chooseFirst();
@@ -49,7 +56,9 @@ private:
     const DebugDesk m_desk;
     WindowClient m_client;
     AddressBar* m_address;
+    QLabel* m_title;  ///< above the sessions
     SessionView* m_sessions;
+    LockLine* m_lock;
     RequestView* m_requests;
     EnsembleSketch* m_sketch;
     ClientFaults* m_faults;

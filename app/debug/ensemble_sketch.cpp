@@ -21,6 +21,8 @@ namespace {
 constexpr int NameGap = 8;    ///< between a node and the names of its clients
 constexpr int MostNames = 2;  ///< names beside a node; further ones are counted
 constexpr int MostNameWidth = 110;
+/// Room beside a node, as part of the room for its label in the large picture. With all of it no ring would fit.
+constexpr qreal LabelPart = 0.55;
 
 }  // namespace
 
@@ -51,7 +53,9 @@ void EnsembleSketch::place() {
     std::vector<NodeSet> sides;
     for (const IslandItem& island : m_scene.islands)
         sides.push_back(island.nodes);
-    m_layout = layoutOf(m_context.run.index.membership(), sides, size(), typeScale());
+    const qreal labels = sides.empty() ? LabelPart : 1;  // islands need the room for their titles
+    m_layout = layoutOf(m_context.run.index.membership(), sides, size(), labels * typeScale());
+    m_layout.scale = typeScale();
     m_names.clear();
     for (const auto& [node, clients] : m_clients)
         placeNames(node, clients);
@@ -64,6 +68,10 @@ void EnsembleSketch::placeNames(NodeId node, const std::vector<std::string>& cli
     const LabelSide side = m_layout.labels.at(node);
     const qreal away = m_layout.nodeRadius + scaled(NameGap);
     const qreal line = metrics.height();
+    const qreal beside = side == LabelSide::Right  ? width() - centre.x() - away
+                         : side == LabelSide::Left ? centre.x() - away
+                                                   : width();
+    const qreal room = std::min<qreal>(beside - NameGap / 2, scaled(MostNameWidth));
     const int count = static_cast<int>(clients.size());
     const int lines = std::min(count, MostNames);
     qreal top = side == LabelSide::Below   ? centre.y() + away
@@ -73,7 +81,7 @@ void EnsembleSketch::placeNames(NodeId node, const std::vector<std::string>& cli
         const bool isRest = i + 1 == MostNames && count > MostNames;
         const std::string& client = clients[static_cast<std::size_t>(i)];
         const QString words = isRest ? tr("and %n more", nullptr, count - i)
-                                     : metrics.elidedText(listedName(client), Qt::ElideMiddle, scaled(MostNameWidth));
+                                     : metrics.elidedText(listedName(client), Qt::ElideMiddle, room);
         const qreal width = metrics.horizontalAdvance(words) + 2;
         const qreal left = side == LabelSide::Right  ? centre.x() + away
                            : side == LabelSide::Left ? centre.x() - away - width

@@ -66,8 +66,7 @@ void RequestModel::setFilter(const QString& text) {
 
 bool RequestModel::passes(const Call& call) {
     const CallWords words = m_reader.read(call);
-    const QString request = words.verb + u' ' + words.object;
-    return std::ranges::any_of(std::initializer_list<QString>{words.client, request, words.answer},
+    return std::ranges::any_of(std::initializer_list<QString>{words.client, words.request(), words.answer},
                                [this](const QString& text) { return text.contains(m_filter, Qt::CaseInsensitive); });
 }
 
@@ -141,7 +140,7 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
     const bool isNumber = index.column() == Time || index.column() == Took;
     if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     if (role == SeqRole) return QVariant::fromValue<quint64>(callAt(index.row()).begin);
-    if (role == NameRole) return spelt(m_run.clients.requests.nameOf(m_reader.sessionOf(callAt(index.row()))));
+    if (role == NameRole) return spelt(m_reader.clientOf(callAt(index.row())));
     const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole;
     if (!isText && role != SignRole && role != VerbRole) return {};
     const CallWords& words = wordsAt(index.row());
@@ -153,7 +152,7 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
         case Client:
             return words.client;
         case Request:
-            return words.object.isEmpty() ? words.verb : words.verb + u' ' + words.object;
+            return words.request();
         case Answer:
             return words.answer;
         case Took:

@@ -1,6 +1,7 @@
 #include "app/debug/request_view.h"
 
 #include <QAction>
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
@@ -16,6 +17,7 @@
 #include "app/widgets/icons.h"
 #include "app/widgets/theme.h"
 #include "app/widgets/type.h"
+#include "app/widgets/wrapped_label.h"
 
 namespace qs::app {
 
@@ -109,7 +111,9 @@ RequestView::RequestView(const Context& context, QWidget* parent)
       m_model(new RequestModel(context.run, this)),
       m_search(new QLineEdit(this)),
       m_table(new QTableView(this)),
-      m_empty(new QLabel(m_table)) {
+      m_empty(new QLabel(m_table)),
+      m_title(new QLabel(tr("Requests"))),
+      m_omitted(new WrappedLabel(this)) {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     makeTable();
@@ -118,25 +122,45 @@ RequestView::RequestView(const Context& context, QWidget* parent)
     column->setSpacing(0);
     column->addWidget(makeHead());
     column->addWidget(m_table, 1);
+    m_omitted->setObjectName(u"omittedRequests"_s);
+    m_omitted->setText(tr("Server processes do not record reads that set no watch. A Lab does."));
+    m_omitted->setForegroundRole(QPalette::PlaceholderText);
+    m_omitted->setContentsMargins(16, 2, 8, 4);
+    m_omitted->hide();
+    column->addWidget(m_omitted);
     connectTable();
+    dress();
     showWhyEmpty();
+}
+
+void RequestView::dress() {
+    m_title->setFont(typeFont(Type::Text, true));
+    m_title->parentWidget()->setFixedHeight(scaled(HeadHeight));
+    m_omitted->setFont(typeFont(Type::Small));
+    m_search->setFixedWidth(scaled(SearchWidth));
+    m_table->verticalHeader()->setDefaultSectionSize(scaled(RowHeight));
+    const int letter = fontMetrics().averageCharWidth();
+    for (const auto& [column, letters] :
+         {std::pair(RequestModel::Time, 13), {RequestModel::Client, 13}, {RequestModel::Took, 10}})
+        m_table->horizontalHeader()->resizeSection(column, letters * letter);
+}
+
+void RequestView::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange) dress();
 }
 
 QWidget* RequestView::makeHead() {
     auto* head = new QWidget(this);
-    head->setFixedHeight(scaled(HeadHeight));
-    auto* title = new QLabel(tr("Requests"), head);
-    title->setFont(typeFont(Type::Text, true));
     m_search->setObjectName(u"requestSearch"_s);
     m_search->setPlaceholderText(tr("Client, path or answer"));
     m_search->setAccessibleName(tr("Search the requests"));
     m_search->setToolTip(tr("Search the requests (Ctrl+F)"));
     m_search->setClearButtonEnabled(true);
     m_search->addAction(lineIcon(Icon::Search), QLineEdit::LeadingPosition);
-    m_search->setFixedWidth(scaled(SearchWidth));
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(16, 0, 8, 0);
-    row->addWidget(title, 1);
+    row->addWidget(m_title, 1);
     row->addWidget(m_search);
     auto* delay = new QTimer(this);
     delay->setSingleShot(true);
@@ -161,14 +185,9 @@ void RequestView::makeTable() {
     m_table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);  // the columns keep their widths
     m_table->verticalHeader()->hide();
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    m_table->verticalHeader()->setDefaultSectionSize(scaled(RowHeight));
     QHeaderView& header = *m_table->horizontalHeader();
     header.setHighlightSections(false);
     header.setMinimumSectionSize(scaled(40));
-    const int letter = m_table->fontMetrics().averageCharWidth();
-    for (const auto& [column, letters] :
-         {std::pair(RequestModel::Time, 13), {RequestModel::Client, 13}, {RequestModel::Took, 10}})
-        header.resizeSection(column, letters * letter);
     for (const int column : {RequestModel::Request, RequestModel::Answer})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
     m_empty->setObjectName(u"noRequests"_s);
@@ -218,6 +237,7 @@ void RequestView::refresh() {
     m_model->refresh();
     if (m_model->rowCount() < rows) m_table->setCurrentIndex({});  // the chosen row may lie in the future now
     m_refreshing = false;
+    m_omitted->setVisible(m_context.live.isRealTime());
     showWhyEmpty();
 }
 

@@ -25,8 +25,10 @@ public:
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
+    void changeEvent(QEvent* event) override;
 
 private:
+    void dress();
     QWidget* makeHead();
     void makeTable();
     void connectTable();
@@ -38,6 +40,8 @@ private:
     QLineEdit* m_search;
     QTableView* m_table;
     QLabel* m_empty;
+    QLabel* m_title;
+    QLabel* m_omitted;          ///< says which requests the list lacks
     bool m_follows = true;      ///< the newest request stays in view
     bool m_refreshing = false;  ///< the current row may change without the user
 };

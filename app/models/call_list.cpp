@@ -52,12 +52,14 @@ void CallList::onCommand(const trace::Record& record, const std::string& text) {
         m_breakingConnection[close->connection] = seqOf(record);
 }
 
-/// A client that finds no session tries again and again. It is listed only if it has seen more than the node, once.
+/// A client that finds no session tries again and again. It is listed only if it is told that its session has expired
+/// or, once, if it has seen more than the node.
 void CallList::onEnd(const trace::Record& record, const trace::ClientDisconnected& gone, const Text& why,
                      const RequestLedger& requests) {
     lose(record, [&gone](const auto& open) { return open.first.first == gone.connection; });
     const bool isBehind = why.phrase == Phrase::ClientHasSeenMore;
-    if (!gone.session && !(isBehind && m_refused.insert(why.english).second)) return;
+    const bool isNews = why.phrase == Phrase::SessionExpired || (isBehind && m_refused.insert(why.english).second);
+    if (!gone.session && !isNews) return;
     add(record);
     if (why.phrase != Phrase::ClientClosed) return;
     if (const auto client = m_breaking.extract(requests.nameOf(gone.session))) m_calls.back().end = client.mapped();
@@ -90,6 +92,8 @@ void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& 
 void CallList::onFault(const trace::Record& record, const trace::ClientLinkChanged& changed, const std::string& client,
                        const RequestLedger& requests) {
     const Fault fault{NodeSet{changed.cutFrom}, changed.delay};
+    const auto before = m_faults.find(client);
+    if (fault != (before == m_faults.end() ? Fault{} : before->second)) add(record);
     if (fault.cutFrom.empty() && fault.delay.us == 0) {
         m_faults.erase(client);
     } else {

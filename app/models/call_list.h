@@ -1,6 +1,6 @@
 // List of what passed between clients and nodes during the whole run: each request with its answer, each event of a
-// watch, and each begin and end of a connection. An entry has 20 bytes and no text, because a run may have millions of
-// them; the records that it names have the rest.
+// watch, each begin and end of a connection, and each fault of a client. An entry has 20 bytes and no text, because a
+// run may have millions of them; the records that it names have the rest.
 #pragma once
 
 #include <map>
@@ -15,7 +15,8 @@
 namespace qs::app {
 
 struct Call {
-    /// Seq of the record that began it: ClientCall, WatchFired, SessionOpened, SessionExpired or ClientDisconnected.
+    /// Seq of the record that began it: ClientCall, WatchFired, SessionOpened, SessionExpired, ClientDisconnected or
+    /// ClientLinkChanged.
     std::uint32_t begin = 0;
     /// For a ClientCall, seq of its ClientReturn, or of the record with which the connection ended before the client
     /// had the answer. 0: the client has none yet. For a ClientDisconnected, seq of the command that broke the
@@ -45,6 +46,7 @@ private:
     struct Fault {
         NodeSet cutFrom;
         VirtualTime delay;
+        bool operator==(const Fault&) const = default;
     };
 
     void add(const trace::Record& record);

@@ -26,11 +26,12 @@ public:
         switch (e.recipe) {
             case command::Recipe::Registry:
                 return {tr("%1 has read who is listed", "a client").arg(client),
-                        what.isEmpty() ? tr("Nobody is.") : tr("It takes these for there: %1.").arg(what),
+                        what.isEmpty() ? tr("Nobody was when it read.") : tr("It takes these for there: %1.").arg(what),
                         tr("A watch tells it when the list changes, and then it reads again.")};
             case command::Recipe::Config:
                 return {tr("%1 has read the value", "a client").arg(client),
-                        what.isEmpty() ? tr("There is none yet.") : tr("It works with %1 from here on.").arg(what),
+                        what.isEmpty() ? tr("There was none when it read.")
+                                       : tr("It works with %1 from here on.").arg(what),
                         tr("A watch tells it that the value has changed, and not to what. So it reads again.")};
             default:
                 break;

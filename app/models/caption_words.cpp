@@ -384,9 +384,9 @@ private:
             return {tr("A command took the session from %1", "a client")
                         .arg(shortSessionName(m_c.event<trace::SessionExpired>().session, m_requests)),
                     tr("Node %1, the leader, ended it as if the client had been silent for too long.").arg(node()),
-                    tr("The client may live: what has no answer yet is unknown.")};
+                    tr("The program may still be running, and may not know.")};
         return {tr("%1 was silent for too long", "a client").arg(client(m_c.event<trace::SessionExpired>().session)),
-                whySilent(), tr("Clocks decided this. The client may live: what has no answer yet is unknown.")};
+                whySilent(), tr("Clocks decided this. The program may still be running, and may not know.")};
     }
 
     CaptionText moved() const {

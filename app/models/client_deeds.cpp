@@ -1,6 +1,7 @@
 #include "app/models/client_deeds.h"
 
 #include <QCoreApplication>
+#include <algorithm>
 
 #include "app/models/text.h"
 #include "app/models/window_client.h"
@@ -33,11 +34,7 @@ std::vector<ClientDeed> clientDeeds(const std::string& client, ConnectionId outs
                                  ClientDeeds::tr("it reconnects")}};
     if (!command::isClientName(client)) return out;
     const trace::ClientLinkChanged fault = faultOf(client, now);
-    if (fault.cutFrom != 0) {
-        out.push_back(connecting(client, NodeSet{fault.cutFrom}));
-    } else {
-        out.push_back({Icon::Split, ClientDeeds::tr("Cut it off"), command::CutClient{client, {}}});
-    }
+    out.push_back(fault.cutFrom != 0 ? connecting(client, NodeSet{fault.cutFrom}) : cutFromAll(client, now));
     const bool isLate = fault.delay.us != 0;
     const VirtualTime delay = isLate ? fault.delay : Delay;
     out.push_back({Icon::Slow, isLate ? ClientDeeds::tr("End its delay") : ClientDeeds::tr("Delay its messages"),
@@ -48,9 +45,20 @@ std::vector<ClientDeed> clientDeeds(const std::string& client, ConnectionId outs
     return out;
 }
 
+bool isCutFromAll(const std::string& client, const Picture& now) {
+    const NodeSet cutFrom{faultOf(client, now).cutFrom};
+    return std::ranges::all_of(now.nodes(), [cutFrom](const auto& node) { return cutFrom.contains(node.first); });
+}
+
+ClientDeed cutFromAll(const std::string& client, const Picture& now) {
+    if (isCutFromAll(client, now)) return connecting(client, NodeSet{faultOf(client, now).cutFrom});
+    return {Icon::Split, ClientDeeds::tr("Cut it off from all servers"), command::CutClient{client, {}},
+            ClientDeeds::tr("silence", "what a client hears")};
+}
+
 ClientDeed cutFromNode(const std::string& client, NodeId node, const Picture& now) {
     const NodeSet cutFrom{faultOf(client, now).cutFrom};
-    if (!cutFrom.empty()) return connecting(client, cutFrom);
+    if (!cutFrom.empty() && !isCutFromAll(client, now)) return connecting(client, cutFrom);
     return {Icon::Split, ClientDeeds::tr("Cut it off from node %1").arg(node.value),
             command::CutClient{client, command::only(node)}, ClientDeeds::tr("it moves on")};
 }

@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <algorithm>
+#include <cmath>
 
 #include "app/models/text.h"
 #include "app/models/window_client.h"
@@ -15,6 +16,20 @@ struct SessionWords {
     Q_DECLARE_TR_FUNCTIONS(SessionLife)
 };
 
+/// The time since which the connection is closed, or one of its ends stands still; never(): neither is the case.
+VirtualTime silentSince(const ConnectionSpan& span, const TraceIndex& index, const SessionLedger& ledger) {
+    const VirtualTime now = index.now();
+    if (!span.at(now)) return span.to;
+    const auto server = index.nodes().find(span.node);
+    const bool isServed = server == index.nodes().end() || !server->second.frozen;
+    // A frozen client of this program keeps its connection, and renews nothing.
+    const RecipeClient* client = index.shown().recipes().clientOf(span.session);
+    const bool stands = client && client->state == trace::ClientState::Frozen;
+    if (isServed && !stands) return VirtualTime::never();
+    const VirtualTime frozen = isServed ? client->since : ledger.frozenSince(span.node);
+    return std::max(std::min(frozen, now), ledger.closedLast(span.session, now));
+}
+
 }  // namespace
 
 void ClientFacts::observe(const trace::Batch& batch, const trace::Tables& tables) {
@@ -22,33 +37,34 @@ void ClientFacts::observe(const trace::Batch& batch, const trace::Tables& tables
     sessions.observe(batch, tables);
     for (const RequestAnswer& answer : requests.observe(batch, tables))
         emit answered(answer);
+    expiries.observe(batch, tables, sessions, requests);
+    locks.observe(batch, tables, sessions);
     calls.observe(batch, tables, requests);
     if (sessions.fired().size() > fired) emit watchesFired(fired);
 }
 
-SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& index, const SessionLedger& ledger) {
+SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& index, const ClientFacts& clients) {
     using enum SessionLife::State;
+    const SessionLedger& ledger = clients.sessions;
     const VirtualTime now = index.now();
     const VirtualTime timeout = VirtualTime::ofMs(timeoutMs);
     if (ledger.expiredAt(session) <= now) return {Expired, {}};
     if (!index.leader()) return {NoLeader, timeout};
     const ConnectionSpan* span = ledger.connectionOf(session, now);
+    SessionLife out{Renewed, timeout};
     VirtualTime since;
-    if (span && span->at(now)) {
-        const auto server = index.nodes().find(span->node);
-        const bool isServed = server == index.nodes().end() || !server->second.frozen;
-        // A frozen client of this program keeps its connection, and renews nothing.
-        const RecipeClient* client = index.shown().recipes().clientOf(session);
-        const bool stands = client && client->state == trace::ClientState::Frozen;
-        if (isServed && !stands) return {Renewed, timeout};
-        const VirtualTime frozen = isServed ? client->since : ledger.frozenSince(span->node);
-        since = std::max(frozen <= now ? frozen : now, ledger.closedLast(session, now));
-    } else if (span) {
-        since = span->to;
+    if (span) {
+        const VirtualTime cut = ledger.cutSince(clients.requests.nameOf(session), span->node, now);
+        out.isCutOff = !cut.isNever();
+        out.isOutside = span->outside;
+        since = std::min(silentSince(*span, index, ledger), std::max(cut, span->from));
     }
+    if (since.isNever()) return out;
     const VirtualTime leading = ledger.leaderSince(now);
     if (!leading.isNever()) since = std::max(since, leading);
-    return {RunningOut, std::max(since + timeout - now, VirtualTime{})};
+    out.state = RunningOut;
+    out.left = std::max(since + timeout - now, VirtualTime{});
+    return out;
 }
 
 NodeId replicaToList(const TraceIndex& index, NodeId last) {
@@ -61,13 +77,15 @@ NodeId replicaToList(const TraceIndex& index, NodeId last) {
 }
 
 QString lifeInWords(const SessionLife& life) {
-    const QString seconds = QString::number(static_cast<double>(life.left.us) / 1e6, 'f', 1);
+    const double left = static_cast<double>(life.left.us) / 1e6;
+    const QString seconds = life.isOutside ? u'~' + QString::number(std::ceil(left)) : QString::number(left, 'f', 1);
     switch (life.state) {
         case SessionLife::State::Renewed:
             return SessionWords::tr("connected");
         case SessionLife::State::RunningOut:
-            return life.left.us == 0 ? SessionWords::tr("expires any moment")
-                                     : SessionWords::tr("%1 s left, silent").arg(seconds);
+            if (life.left.us == 0) return SessionWords::tr("expires any moment");
+            return (life.isCutOff ? SessionWords::tr("cut off, %1 s left") : SessionWords::tr("%1 s left, silent"))
+                .arg(seconds);
         case SessionLife::State::NoLeader:
             return SessionWords::tr("paused: no leader");
         case SessionLife::State::Expired:

@@ -6,6 +6,8 @@
 #include <QObject>
 
 #include "app/models/call_list.h"
+#include "app/models/expiry_ledger.h"
+#include "app/models/lock_ledger.h"
 #include "app/models/request_ledger.h"
 #include "app/models/session_ledger.h"
 #include "app/models/trace_index.h"
@@ -17,6 +19,8 @@ class ClientFacts : public QObject {
 public:
     RequestLedger requests;
     SessionLedger sessions;
+    ExpiryLedger expiries;
+    LockLedger locks;
     CallList calls;
 
     /// Requires: called for every batch of the run, in order; `tables` hold the batch's entries.
@@ -37,7 +41,7 @@ NodeId replicaToList(const TraceIndex& index, NodeId last);
 struct SessionLife {
     enum class State {
         Renewed,     ///< the session has a connection, so pings renew it
-        RunningOut,  ///< the session has no connection, or its server is frozen, so nothing renews it
+        RunningOut,  ///< nothing renews the session: it has no connection, is cut off, or its server is frozen
         NoLeader,    ///< no leader counts the session's timeout; the next leader starts it anew
         Expired,     ///< a leader found the session silent for too long; the transaction that closes it is under way
     };
@@ -45,8 +49,12 @@ struct SessionLife {
     /// Time until the session expires. RunningOut: a leader expires sessions at its ticks, so it can take up to one
     /// tick longer. Renewed and NoLeader: the whole timeout. Expired: 0.
     VirtualTime left;
+    bool isCutOff = false;  ///< a cut between the client and its node has made the session silent
+    /// The client is another program, whose pings the trace does not hold. It may have been silent for longer than
+    /// `left` tells, even in the state Renewed.
+    bool isOutside = false;
 };
-SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& index, const SessionLedger& ledger);
+SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& index, const ClientFacts& clients);
 QString lifeInWords(const SessionLife& life);
 
 /// Name of the session: "client ada (0x1000...)", for an outside client "python3 (0x1000...)", or "0x1000..." if the

@@ -1,5 +1,6 @@
 #include "app/models/lock_picture.h"
 
+#include <QCoreApplication>
 #include <algorithm>
 #include <map>
 #include <set>
@@ -16,6 +17,11 @@ namespace {
 /// Number of newest watches of a client that are looked at. A client of a lock has one.
 constexpr std::ptrdiff_t MostWatches = 32;
 constexpr std::size_t LongestName = 24;  ///< a longer text in a znode is no name of a client
+constexpr std::size_t MostLost = 8;
+
+struct LossWords {
+    Q_DECLARE_TR_FUNCTIONS(LossWords)
+};
 
 struct Found {
     std::int64_t number = 0;
@@ -38,26 +44,11 @@ std::vector<Found> contendersIn(const tree::Tree& tree, const std::string& path)
 }
 
 /// The client by its name, else by the text that it wrote into its znode, as kazoo does, else by its session.
-QString whoIs(const tree::Znode& znode, const RequestLedger& requests) {
-    const std::string& own = requests.clientOf(znode.owner);
+QString whoIs(SessionId session, std::string_view written, const RequestLedger& requests) {
+    const std::string& own = requests.clientOf(session);
     if (!own.empty()) return QString::fromStdString(own);
-    const std::string_view written = *znode.data;
     const bool isName = !written.empty() && written.size() <= LongestName && isPlainText(written);
-    return isName ? QString::fromUtf8(written) : shortSessionName(znode.owner, requests);
-}
-
-/// The client of another program that lost the lock a short time ago, and does not stand in the queue again.
-std::optional<LostPlace> lostPlaceOf(const LockPicture& lock, const TraceIndex& index, const RequestLedger& requests) {
-    constexpr VirtualTime ShownFor = VirtualTime::ofMs(600'000);  // a program may work on for long
-    for (const LostLock& each : index.shown().recipes().lost()) {
-        if (each.path != lock.path) continue;
-        const QString who = whoIs(each.znode, requests);
-        const bool isBack = std::ranges::any_of(
-            lock.queue, [&](const LockPlace& place) { return place.session == each.znode.owner || place.who == who; });
-        if (isBack || index.now() - each.at > ShownFor) return {};
-        return LostPlace{who, each.znode.czxid, each.at};
-    }
-    return {};
+    return isName ? QString::fromUtf8(written) : shortSessionName(session, requests);
 }
 
 /// Counts the events of the last znode that went from the lock. Looks at the newest events alone, as each client has
@@ -108,17 +99,54 @@ void findWatch(LockPicture& picture, std::size_t place, const std::map<std::stri
 
 }  // namespace
 
-bool holdsLock(const tree::Tree& tree, const std::string& path) {
-    const auto own = recipe::contenderOf(tree::baseName(path));
-    if (!own) return false;
-    bool out = true;
-    tree.forEachChild(tree::parentPath(path), [&](std::string_view name, const tree::Znode& znode) {
-        const auto other = recipe::contenderOf(name);
-        const bool isRival = other && other->family == own->family && znode.kind == tree::ZnodeKind::Ephemeral;
-        out = !isRival || other->number >= own->number;
-        return out;
-    });
+QString holderOf(const Tenure& tenure, const RequestLedger& requests) {
+    return whoIs(tenure.session, *tenure.written, requests);
+}
+
+std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {
+    const VirtualTime now = index.now();
+    const std::vector<Tenure>& tenures = clients.locks.tenures();
+    std::vector<LostPlace> out;
+    for (auto each = tenures.rbegin(); each != tenures.rend() && out.size() < MostLost; ++each) {
+        if (!each->isLost || each->until > now || now - each->until > ExpiryLedger::AwaitedFor) continue;
+        if ((!path.empty() && each->path != path) || index.shown().recipes().clientOf(each->session)) continue;
+        LostPlace lost{each->path, holderOf(*each, clients.requests), each->token, each->until,
+                       clients.expiries.newsOf(each->session, now)};
+        lost.isLock = each->isLock;
+        const auto next = std::find_if(each.base(), tenures.end(), [&](const Tenure& later) {
+            return later.path == lost.path && later.from >= lost.at && later.session != each->session;
+        });
+        if (next != tenures.end() && next->from <= std::min(now, lost.news.at)) {
+            lost.next = holderOf(*next, clients.requests);
+            if (next->from == lost.at) lost.nextToken = next->token;
+        }
+        out.push_back(std::move(lost));
+    }
+    std::ranges::stable_sort(out, std::greater{}, &LostPlace::at);
     return out;
+}
+
+QString lossInWords(const LostPlace& lost) {
+    const auto time = [](VirtualTime at) {
+        return LossWords::tr("%1 s").arg(static_cast<double>(at.ms()) / 1000, 0, 'f', 1);
+    };
+    QString news;
+    switch (lost.news.kind) {
+        case ExpiryNews::Kind::None:
+            news = LossWords::tr("It has not been told, and may still be working.");
+            break;
+        case ExpiryNews::Kind::Perhaps:
+            news = LossWords::tr("It may not know, and may still be working.");
+            break;
+        case ExpiryNews::Kind::Told:
+            news = LossWords::tr("It was told at %1.").arg(time(lost.news.at));
+            break;
+        case ExpiryNews::Kind::Back:
+            news = LossWords::tr("It came back with a new session at %1.").arg(time(lost.news.at));
+            break;
+    }
+    const QString story = LossWords::tr("Its session expired at %1. %2").arg(time(lost.at), news);
+    return lost.next.isEmpty() ? story : LossWords::tr("%1 Meanwhile %2 took over.").arg(story, lost.next);
 }
 
 LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {
@@ -138,7 +166,8 @@ LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, cons
     std::map<recipe::Contender::Family, Before> families;
     for (const Found& each : contenders) {
         if (out.queue.size() == LockPicture::MostPlaces) break;
-        LockPlace place{each.name, each.znode->owner, each.znode->czxid, whoIs(*each.znode, clients.requests)};
+        LockPlace place{each.name, each.znode->owner, each.znode->czxid,
+                        whoIs(each.znode->owner, *each.znode->data, clients.requests)};
         place.reads = each.kind == recipe::Contender::Kind::Reader;
         // A client that holds the lock as a writer may read besides.
         auto& [isNobody, writers] = families[each.family];
@@ -147,7 +176,7 @@ LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, cons
         isNobody = false;
         const tree::SessionInfo* session = tree->sessions().find(place.session);
         place.timeoutMs = session ? session->timeoutMs : 0;
-        place.life = lifeOf(place.session, place.timeoutMs, index, clients.sessions);
+        place.life = lifeOf(place.session, place.timeoutMs, index, clients);
         if (!place.reads) writers.insert(place.session);
         out.isLock = out.isLock || each.kind != recipe::Contender::Kind::Unknown;
         places.emplace(each.name, out.queue.size());
@@ -160,7 +189,8 @@ LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, cons
     out.isLock =
         out.isLock || std::ranges::any_of(out.queue, [](const auto& place) { return place.watches.has_value(); });
     out.told = toldOf(path, index, clients.sessions);
-    out.lost = lostPlaceOf(out, index, clients.requests);
+    out.lost = lostPlacesOf(path, index, clients);
+    out.isLock = out.isLock || std::ranges::any_of(out.lost, &LostPlace::isLock);
     return out;
 }
 

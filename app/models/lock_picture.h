@@ -3,7 +3,6 @@
 #pragma once
 
 #include <QString>
-#include <deque>
 #include <optional>
 #include <string>
 #include <vector>
@@ -29,9 +28,14 @@ struct LockPlace {
 
 /// A client of another program that lost the lock with its session.
 struct LostPlace {
+    std::string path;  ///< parent of its znode
     QString who;
     Zxid token;
-    VirtualTime at;  ///< time at which its session expired
+    VirtualTime at;  ///< time at which its znode went
+    ExpiryNews news;
+    QString next = {};    ///< the first client that held the lock before `who` had the news; empty: none did
+    Zxid nextToken = {};  ///< token of `next`; 0: the lock did not pass to it at once
+    bool isLock = false;  ///< its znode had a name that only locks give
 };
 
 struct LockPicture {
@@ -51,14 +55,20 @@ struct LockPicture {
     bool isSplit = false;
     /// Number of clients that got an event when the last znode of the queue went; 0: that is long ago.
     int told = 0;
-    /// The last holder that was not heard of since its session expired; none: there is none, or its time is over.
-    std::optional<LostPlace> lost = {};
+    std::vector<LostPlace> lost = {};  ///< as lostPlacesOf() has them
 };
 
 /// The queue below `path` at the moment that the index shows. Empty: no ephemeral sequential znode is there.
 LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients);
 
-/// Whether the ephemeral znode at `path` has the lowest number of those beside it that wait for each other.
-bool holdsLock(const tree::Tree& tree, const std::string& path);
+/// The holders that lost the lock at `path` in the last ten minutes before the moment shown, the newest first. Only
+/// clients of other programs count, and only the last few. An empty `path` stands for all locks.
+std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients);
+/// The story of the loss in two or three short sentences: its time, when the client was told, and who held the lock
+/// meanwhile.
+QString lossInWords(const LostPlace& lost);
+
+/// The client of a tenure by the name that the picture gives it.
+QString holderOf(const Tenure& tenure, const RequestLedger& requests);
 
 }  // namespace qs::app

@@ -171,7 +171,7 @@ void Picture::fold(const trace::Record& r, const trace::Tables& tables, TreeHist
                        it->second.timeoutMs = e.timeoutMs;
                        it->second.since = r.at;
                    },
-                   [&](const trace::SessionExpired& e) { m_recipes.expire(e.session, node.tree, r.at); },
+                   [&](const trace::SessionExpired& e) { m_recipes.expire(e.session); },
                    [](const trace::AnswerArrived&) {},
                    [](const trace::RequestGivenUp&) {},
                    [&](const trace::Of<trace::PaxosEvents> auto&) { m_paxos.fold(r); },

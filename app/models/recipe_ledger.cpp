@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "app/models/lock_picture.h"
-
 namespace qs::app {
 
 void RecipeLedger::fold(const trace::Record& r, const trace::Tables& tables) {
@@ -34,17 +32,11 @@ void RecipeLedger::fold(const trace::Record& r, const trace::Tables& tables) {
     }
 }
 
-void RecipeLedger::expire(SessionId session, const tree::Tree& tree, VirtualTime at) {
-    if (const auto own = m_bySession.find(session); own != m_bySession.end()) {
-        RecipeClient& client = m_clients.at(own->second);
-        client.hasExpired = client.hasExpired || client.session == session;
-        return;
-    }
-    for (const std::string& path : tree.ephemeralsOf(session)) {
-        if (!holdsLock(tree, path)) continue;
-        m_lost.push_front({std::string(tree::parentPath(path)), *tree.find(path), at});
-        if (m_lost.size() > MostLost) m_lost.pop_back();
-    }
+void RecipeLedger::expire(SessionId session) {
+    const auto own = m_bySession.find(session);
+    if (own == m_bySession.end()) return;
+    RecipeClient& client = m_clients.at(own->second);
+    client.hasExpired = client.hasExpired || client.session == session;
 }
 
 const trace::RecipeChanged* RecipeLedger::group(command::Recipe recipe) const {

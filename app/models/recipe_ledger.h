@@ -1,15 +1,13 @@
 // The clients of this program that run recipes, at one moment, as their own records tell: who takes itself for the
-// holder of a lock, and what the file that they write to has seen. Besides, the locks that clients of other programs
-// lost with their sessions. Part of the picture; LockPicture and its like tell what the ensemble knows.
+// holder of a lock, and what the file that they write to has seen. Part of the picture; LockPicture and its like tell
+// what the ensemble knows.
 #pragma once
 
-#include <deque>
 #include <map>
 #include <optional>
 #include <string>
 
 #include "engine/trace/tables.h"
-#include "engine/tree/tree.h"
 
 namespace qs::app {
 
@@ -34,20 +32,11 @@ struct FileWriteView {
     VirtualTime at;
 };
 
-/// A lock whose holder lost it, because its session expired.
-struct LostLock {
-    std::string path;     ///< parent of the znode
-    tree::Znode znode;    ///< the znode by which the client held the lock
-    VirtualTime at = {};  ///< time at which the session expired
-};
-
 class RecipeLedger {
 public:
-    static constexpr std::size_t MostLost = 8;
-
     void fold(const trace::Record& r, const trace::Tables& tables);
-    /// Takes in that a session has expired. `tree`: the tree of the leader, which still has the session's znodes.
-    void expire(SessionId session, const tree::Tree& tree, VirtualTime at);
+    /// Takes in that a session has expired.
+    void expire(SessionId session);
 
     /// How the clients run the recipe; null: no command has asked for it.
     const trace::RecipeChanged* group(command::Recipe recipe) const;
@@ -63,8 +52,6 @@ public:
     /// The newest write with a token that was not the newest any more, or by a client whose session had expired; none:
     /// there was none.
     const std::optional<FileWriteView>& late() const { return m_late; }
-    /// The locks that clients of other programs lost, the newest first, at most MostLost.
-    const std::deque<LostLock>& lost() const { return m_lost; }
 
 private:
     std::map<command::Recipe, trace::RecipeChanged> m_groups;
@@ -72,7 +59,6 @@ private:
     std::map<SessionId, std::string> m_bySession;
     Zxid m_highest;
     std::optional<FileWriteView> m_late;
-    std::deque<LostLock> m_lost;
 };
 
 }  // namespace qs::app

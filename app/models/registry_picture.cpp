@@ -36,7 +36,7 @@ ListedService serviceOf(std::string_view name, const tree::Znode& znode, const N
     out.session = znode.owner;
     const tree::SessionInfo* session = node.tree.sessions().find(znode.owner);
     out.timeoutMs = session ? session->timeoutMs : 0;
-    out.life = lifeOf(znode.owner, out.timeoutMs, index, clients.sessions);
+    out.life = lifeOf(znode.owner, out.timeoutMs, index, clients);
     if (const RecipeClient* own = index.shown().recipes().clientOf(znode.owner)) out.state = own->state;
     if (out.life.state != SessionLife::State::Renewed) out.silentFor = VirtualTime::ofMs(out.timeoutMs) - out.life.left;
     return out;

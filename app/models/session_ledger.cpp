@@ -33,6 +33,8 @@ void SessionLedger::observe(const trace::Batch& batch, const trace::Tables& tabl
         onNode(record);
         onSession(record);
         onWatch(record, tables);
+        if (const auto* link = trace::as<trace::ClientLinkChanged>(record))
+            m_cuts[tables.text(link->client)].emplace_back(record.at, NodeSet{link->cutFrom});
     }
 }
 
@@ -166,6 +168,15 @@ VirtualTime SessionLedger::expiredAt(SessionId session) const {
 VirtualTime SessionLedger::leaderSince(VirtualTime t) const {
     const auto after = std::upper_bound(m_leaderStarts.begin(), m_leaderStarts.end(), t);
     return after == m_leaderStarts.begin() ? VirtualTime::never() : *std::prev(after);
+}
+
+VirtualTime SessionLedger::cutSince(const std::string& client, NodeId node, VirtualTime t) const {
+    VirtualTime out = VirtualTime::never();
+    const auto changes = m_cuts.find(client);
+    if (changes == m_cuts.end()) return out;
+    for (const auto& [at, cutFrom] : changes->second)
+        if (at <= t) out = cutFrom.contains(node) ? std::min(out, at) : VirtualTime::never();
+    return out;
 }
 
 VirtualTime SessionLedger::frozenSince(NodeId node) const {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "app/models/applied_txns.h"
+#include "engine/base/membership.h"
 #include "engine/trace/batch.h"
 
 namespace qs::app {
@@ -71,6 +72,8 @@ public:
     VirtualTime leaderSince(VirtualTime t) const;
     /// The time at which the node was last frozen, even if it runs again; never(): it was not frozen so far.
     VirtualTime frozenSince(NodeId node) const;
+    /// The time since which the client of that name is cut off from the node at `t`; never(): it is not cut off then.
+    VirtualTime cutSince(const std::string& client, NodeId node, VirtualTime t) const;
     /// All events of watches that have fired, in order.
     const std::vector<WatchEvent>& fired() const { return m_fired; }
 
@@ -86,6 +89,8 @@ private:
     std::map<NodeId, trace::Role> m_roles;
     AppliedTxns m_applied;
     std::map<NodeId, VirtualTime> m_frozen;
+    /// For each client, the times at which its faults changed, with the nodes from which it was cut off afterwards.
+    std::map<std::string, std::vector<std::pair<VirtualTime, NodeSet>>> m_cuts;
     std::vector<VirtualTime> m_leaderStarts;
     std::vector<WatchEvent> m_fired;
 };

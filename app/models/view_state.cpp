@@ -33,6 +33,12 @@ void ViewState::selectClient(const std::string& name) {
     emit changed();
 }
 
+void ViewState::selectLock(const std::string& path) {
+    if (path == m_lock) return;
+    m_lock = path;
+    emit changed();
+}
+
 void ViewState::setCursor(const std::optional<Cursor>& cursor) {
     // An unchanged "none" is announced, too: a view that has scrolled away from the present must return to it.
     if (cursor && cursor == m_cursor) return;

@@ -33,11 +33,14 @@ public:
     QString znodePath() const { return m_path; }
     /// The selected client, by the name that commands know; empty: no client is selected.
     const std::string& selectedClient() const { return m_client; }
+    /// Path of the lock whose holders the timeline shows; empty: none.
+    const std::string& selectedLock() const { return m_lock; }
     /// The moment of the past that is shown; none: the newest moment is shown, and followed as it moves.
     const std::optional<Cursor>& cursor() const { return m_cursor; }
     /// True: messages of this kind are drawn and listed one by one.
     bool shows(MessageKind kind) const { return !m_hidden.test(static_cast<std::size_t>(kind)); }
 
+    void selectLock(const std::string& path);
     void selectNode(NodeId node);
     void selectRecord(quint64 seq);
     void selectZnode(const QString& path);
@@ -59,6 +62,7 @@ private:
     quint64 m_record = 0;
     QString m_path;
     std::string m_client;
+    std::string m_lock;
     std::optional<Cursor> m_cursor;
     std::bitset<64> m_hidden;  ///< kinds of messages that are not shown, by MessageKind
 };

@@ -50,7 +50,6 @@ CodePanel::CodePanel(const LiveFacts& live, QWidget* parent)
     m_code->setAccessibleName(tr("Program"));
     m_code->setReadOnly(true);
     m_code->setTabChangesFocus(true);
-    m_code->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_noPorts->setObjectName(u"recipeNoPorts"_s);
     m_noPorts->setWords(tr("No program can connect to this ensemble. The addresses are an example."));
     auto* copy = new QPushButton(tr("Copy"), this);

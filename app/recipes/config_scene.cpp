@@ -69,7 +69,7 @@ private:
         out.who = reader.who;
         if (reader.isFrozen) out.place = tr("frozen", "a client");
         out.state = !reader.value ? tr("has an older value")
-                    : isRight     ? tr("has the value of now")
+                    : isRight     ? tr("is up to date")
                                   : tr("still has %1").arg(wordsOf(m_config.values[*reader.value]));
         return out;
     }

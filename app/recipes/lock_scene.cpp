@@ -21,8 +21,10 @@ constexpr VirtualTime ShowsLateWrite =
 struct Measures {
     explicit Measures(QSizeF room, qreal factor) : scale(factor), size(room / factor) {
         const bool low = size.height() < 480;
-        holder = low ? QSizeF(212, 142) : QSizeF(224, 170);
-        card = low ? QSizeF(168, 122) : QSizeF(176, 144);
+        const bool lowest = size.height() < 360;
+        top = lowest ? 60 : 72;
+        holder = low ? QSizeF(212, lowest ? 124 : 142) : QSizeF(224, 170);
+        card = low ? QSizeF(168, lowest ? 112 : 122) : QSizeF(176, 144);
         file = low ? 96 : 116;
         margin = size.width() < 900 ? 24 : 32;
     }
@@ -32,13 +34,13 @@ struct Measures {
     }
     qreal right() const { return size.width() - margin; }
     /// Upper edge of the file. Between it and the cards there is room for an arrow with a plate.
-    qreal fileTop() const { return std::min(Top + holder.height() + 128, size.height() - file - 16); }
+    qreal fileTop() const { return std::min(top + holder.height() + 128, size.height() - file - 16); }
 
-    static constexpr qreal Top = 72;   ///< upper edge of the holder's card
     static constexpr qreal Gap = 64;   ///< between two cards, with room for an arrow
     static constexpr qreal Rest = 52;  ///< width of the number of clients without a card
     qreal scale;
     QSizeF size;
+    qreal top = 0;  ///< upper edge of the holder's card
     QSizeF holder;
     QSizeF card;
     qreal file = 0;
@@ -59,6 +61,11 @@ public:
 
     RecipeScene make() {
         m_out.path = spelt(m_lock.path);
+        if (m_lock.queue.empty() && !m_lock.lost.empty()) {
+            m_out.rule = isElection() ? tr("nobody leads now") : tr("nobody holds the lock now");
+            addLost(m_at.margin, m_at.top);
+            return m_out;
+        }
         if (m_lock.queue.empty()) {
             m_out.empty = m_isOwn ? (isElection() ? tr("The candidates are on their way.")
                                                   : tr("The clients are on their way to the lock."))
@@ -73,6 +80,11 @@ public:
         addFile();
         addLate();
         if (m_lock.told > 0) m_out.rule = tr("%n client(s) were told that a place is free", nullptr, m_lock.told);
+        if (const auto lost = std::ranges::find(m_lock.lost, m_lock.queue.front().token, &LostPlace::nextToken);
+            lost != m_lock.lost.end())
+            m_out.rule = (isElection() ? tr("%1 leads because the session of %2 expired")
+                                       : tr("%1 got the lock because the session of %2 expired"))
+                             .arg(lost->next, lost->who);
         m_out.warns = m_lock.isSplit;
         if (m_out.warns)
             m_out.rule =
@@ -112,13 +124,13 @@ private:
         qreal x = m_at.margin;
         for (std::size_t i = 0; i < shown; ++i) {
             const QSizeF size = i == 0 ? m_at.holder : m_at.card;
-            const qreal y = Measures::Top + (m_at.holder.height() - size.height()) / 2;
+            const qreal y = m_at.top + (m_at.holder.height() - size.height()) / 2;
             m_out.cards.push_back(cardOf(m_places[i], m_at.box(x, y, size)));
             x += size.width() + Measures::Gap;
         }
         if (shown == m_lock.length) return;
         const qreal left = x - Measures::Gap + 16;
-        const QRectF rest = m_at.box(left, Measures::Top, {Measures::Rest, m_at.holder.height()});
+        const QRectF rest = m_at.box(left, m_at.top, {Measures::Rest, m_at.holder.height()});
         m_out.rests.push_back({rest, m_lock.length - shown});
     }
 
@@ -141,13 +153,15 @@ private:
                     : place.reads  ? tr("reads, with others")
                     : isElection() ? tr("leads")
                                    : tr("holds the lock");
+        if (place.life.isCutOff)
+            out.state = !place.holds   ? tr("waits, cut off")
+                        : isElection() ? tr("leads, cut off")
+                                       : tr("holds it, cut off");
         if (own && own->state == trace::ClientState::Frozen) out.state = tr("is frozen");
         if (own && own->state == trace::ClientState::Dead) out.state = tr("has crashed");
         if (own && place.holds && isTold) out.since = secondsSince(own->heldSince);
         const qreal timeout = std::max(1, place.timeoutMs);
-        out.life = std::clamp(static_cast<qreal>(place.life.left.ms()) / timeout, 0.0, 1.0);
-        out.runsOut = place.life.state != SessionLife::State::Renewed;
-        out.lifeWords = out.runsOut ? lifeInWords(place.life) : tr("session");
+        out.showLife(place.life, place.timeoutMs);
         out.tip = tr("%1\nsession %2, timeout %3 s\ntoken (czxid) %4")
                       .arg(out.znode, toText(place.session), QString::number(timeout / 1000), toText(place.token));
         return out;
@@ -190,19 +204,20 @@ private:
     }
     QString token(Zxid zxid) const { return zxid == Zxid{} ? tr("none", "a token") : toText(zxid); }
 
-    qreal fileWidth() const { return std::min(472.0, m_at.right() - m_at.margin - LateWidth - WriteWidth); }
+    bool hasFile() const { return m_isOwn && !isElection(); }
+    qreal fileWidth() const {
+        return hasFile() ? std::min(472.0, m_at.right() - m_at.margin - LateWidth - WriteWidth) : TokenWidth;
+    }
 
     void addFile() {
         LockedFile file;
         file.box = m_at.box(m_at.margin, m_at.fileTop(), {fileWidth(), m_at.file});
         const LockPlace& holder = m_lock.queue.front();
-        if (!m_isOwn || isElection()) {
+        if (!hasFile()) {
             file.isFile = false;
-            file.title = tr("A token for a fence");
-            file.token = (isElection() ? tr("Czxid of the leader's znode: %1") : tr("Czxid of the holder's znode: %1"))
-                             .arg(toText(holder.token));
-            file.rule = isElection() ? tr("Refuse lower ones where the leader writes.")
-                                     : tr("Refuse lower ones where the holder writes.");
+            file.title = tr("Token %1").arg(toText(holder.token));
+            file.token = tr("czxid 0x%1").arg(holder.token.value, 0, 16);
+            file.rule = tr("Send this number with each write. Your database must refuse smaller ones.");
             m_out.file = file;
             return;
         }
@@ -220,34 +235,54 @@ private:
         m_out.arrows.push_back({RecipeArrow::Look::Written, {x, card.bottom(), x, file.box.top()}, plate, {}});
     }
 
-    /// A client that takes itself for the holder, and is not; or whose last write came too late.
-    void addLate() {
+    void addLateCard(const QRectF& box, const QString& who, Zxid token, const QString& state) {
         RecipeCard card;
         card.look = RecipeCard::Look::Late;
-        card.box = m_at.box(m_at.right() - LateWidth, m_at.fileTop(), {LateWidth, m_at.file});
-        const auto tell = [&](const QString& who, Zxid token, const QString& state) {
-            card.who = who;
-            card.isText = true;
-            card.place = (isElection() ? tr("led before, token %1") : tr("lost it, token %1")).arg(toText(token));
-            card.state = state;
-            m_out.cards.push_back(card);
+        card.box = box;
+        card.who = who;
+        card.isText = true;
+        card.place = (isElection() ? tr("led before, token %1") : tr("lost it, token %1")).arg(toText(token));
+        card.tip = card.state = state;
+        m_out.cards.push_back(card);
+    }
+
+    /// A row of the clients of other programs that lost the lock, from `left` to the right edge, the newest first.
+    void addLost(qreal left, qreal top) {
+        constexpr qreal Gap = 16;
+        const std::size_t all = m_lock.lost.size();
+        const auto fit = [](qreal room) {
+            return static_cast<std::size_t>(std::max(1.0, (room + Gap) / (LostWidth + Gap)));
         };
+        qreal room = m_at.right() - left;
+        if (fit(room) < all) room -= Measures::Rest;
+        const std::size_t shown = std::min(all, fit(room));
+        for (std::size_t i = 0; i < shown; ++i) {
+            const qreal width = std::min(LostWidth * 1.25, (room + Gap) / static_cast<qreal>(shown) - Gap);
+            const LostPlace& lost = m_lock.lost[i];
+            addLateCard(m_at.box(left, top, {width, m_at.file}), lost.who, lost.token, lossInWords(lost));
+            left += width + Gap;
+        }
+        if (shown < all)
+            m_out.rests.push_back({m_at.box(left - Gap + 1, top, {Measures::Rest - 1, m_at.file}), all - shown});
+    }
+
+    /// A client that takes itself for the holder, and is not; or whose last write came too late.
+    void addLate() {
+        const QRectF box = m_at.box(m_at.right() - LateWidth, m_at.fileTop(), {LateWidth, m_at.file});
         const Zxid first = m_lock.queue.front().token;
         const auto& late = m_ledger.late();
-        const bool isNewest = late && (!m_lock.lost || late->at > m_lock.lost->at);
+        const bool isNewest = late && (m_lock.lost.empty() || late->at > m_lock.lost.front().at);
         const bool isLate = isNewest && late->token < first && m_index.now() - late->at < ShowsLateWrite;
-        if (m_isOwn && !isElection() && isLate) {
-            tell(spelt(late->client), late->token, lateWords(*late));
-            return addLateWrite(*late, card.box);
+        if (hasFile() && isLate) {
+            addLateCard(box, spelt(late->client), late->token, lateWords(*late));
+            return addLateWrite(*late, box);
         }
         const auto believer = std::ranges::find_if(m_ledger.clients(), [&](const auto& client) {
             return client.second.recipe == m_recipe && client.second.token != Zxid{} && client.second.token < first;
         });
         if (m_isOwn && believer != m_ledger.clients().end())
-            return tell(spelt(believer->first), believer->second.token, beliefOf(believer->second));
-        if (m_lock.lost)
-            tell(m_lock.lost->who, m_lock.lost->token,
-                 tr("Silent for longer than its session lasts. Does the program know?"));
+            return addLateCard(box, spelt(believer->first), believer->second.token, beliefOf(believer->second));
+        addLost(m_at.margin + fileWidth() + 24, m_at.fileTop());
     }
 
     static QString lateWords(const FileWriteView& late) {
@@ -281,6 +316,8 @@ private:
 
     static constexpr qreal PlateHeight = 34;  ///< room that the text beside the arrow to the file needs
     static constexpr qreal LateWidth = 272;
+    static constexpr qreal TokenWidth = 328;
+    static constexpr qreal LostWidth = 380;   ///< usual width of the card of a client that lost the lock
     static constexpr qreal WriteWidth = 204;  ///< room between the file and the client that writes too late
 
     const LockPicture& m_lock;

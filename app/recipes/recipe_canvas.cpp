@@ -40,13 +40,18 @@ void RecipeCanvas::showScene(Maker make, const QString& whyNoSwitch) {
     refresh();
 }
 
+qreal RecipeCanvas::zoom() const {
+    return std::clamp(height() / (RecipeScene::LeastHeight * typeScale()), 0.5, 1.0);
+}
+
 void RecipeCanvas::refresh() {
     if (!m_make) return;
-    RecipeScene scene = m_make(size(), typeScale());
+    RecipeScene scene = m_make(room(), typeScale());
     const bool hasSwitch = scene.file && scene.file->isFile;
     m_fence->setVisible(hasSwitch);
     if (hasSwitch) {
-        m_fence->setGeometry(scene.file->fenceBox.toRect());
+        m_fence->setGeometry(QTransform::fromScale(zoom(), zoom()).mapRect(scene.file->fenceBox).toRect());
+        m_fence->setFont(resized(font(), zoom()));
         m_fence->setChecked(scene.file->hasFence);
     }
     const bool isSame = scene == m_scene;
@@ -60,6 +65,7 @@ void RecipeCanvas::refresh() {
 
 /// Below the words in an empty picture, else at the right end of the first line.
 void RecipeCanvas::place(QPushButton& button, bool isShown) {
+    if (!isShown && button.hasFocus()) setFocus(Qt::OtherFocusReason);  // else it jumps to some other button
     button.setVisible(isShown);
     const QSize size = button.sizeHint() + QSize(scaled(20), 0);
     const bool isEmpty = !m_scene.empty.isEmpty();
@@ -80,8 +86,8 @@ bool RecipeCanvas::event(QEvent* event) {
     if (event->type() == QEvent::FontChange) refresh();
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
-    const auto card =
-        std::ranges::find_if(m_scene.cards, [&](const RecipeCard& each) { return each.box.contains(help->pos()); });
+    const auto card = std::ranges::find_if(
+        m_scene.cards, [&](const RecipeCard& each) { return each.box.contains(QPointF(help->pos()) / zoom()); });
     const bool any = card != m_scene.cards.end() && !card->tip.isEmpty();
     QToolTip::showText(help->globalPos(), any ? card->tip : QString(), this);
     return true;
@@ -91,7 +97,9 @@ void RecipeCanvas::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     const Theme theme = themeOf(palette());
     painter.fillRect(rect(), theme.surface);
-    paintScene(painter, m_scene, theme, rect());
+    painter.scale(zoom(), zoom());
+    paintScene(painter, m_scene, theme, QRectF({}, room()));
+    painter.resetTransform();
     if (!hasFocus() || !m_hasRing) return;
     painter.setPen(QPen(theme.accent, 2));
     painter.setBrush(Qt::NoBrush);

@@ -25,6 +25,8 @@ public:
     /// switched; empty: it can.
     void showScene(Maker make, const QString& whyNoSwitch);
     const RecipeScene& scene() const { return m_scene; }
+    /// Size of the scene. It is larger than the canvas if that is too low for a picture, and is drawn smaller then.
+    QSizeF room() const { return QSizeF(size()) / zoom(); }
     /// The picture in words, for readers of the screen.
     QString inWords() const;
 
@@ -42,6 +44,7 @@ protected:
 
 private:
     void refresh();
+    qreal zoom() const;
 
     Maker m_make;
     RecipeScene m_scene;

@@ -2,6 +2,7 @@
 
 #include <QComboBox>
 #include <QElapsedTimer>
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QPainter>
 #include <QSignalBlocker>
@@ -29,6 +30,8 @@ constexpr int RefreshMs = 100;
 /// After an update the page waits this many times as long as the update took, as a lock of strangers may have any
 /// number of clients.
 constexpr int RestFactor = 8;
+constexpr int HeadHeight = 48;
+constexpr int HeightWithPanel = 420;  ///< a lower page has no panel about wakes
 constexpr int WidthWithPanel = 1100;  ///< a narrower page has no panel beside the picture
 
 }  // namespace
@@ -67,7 +70,8 @@ RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> show
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(makeHead());
+    column->addWidget(m_head = makeHead());
+    fitHead();
     auto* row = new QHBoxLayout;
     row->addWidget(m_canvas, 1);
     row->addWidget(m_wake);
@@ -79,7 +83,10 @@ RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> show
         m_context.sink.submit(lock);
     });
     connect(m_canvas, &RecipeCanvas::goOnAsked, this, m_desk.goOn);
-    connect(m_canvas, &RecipeCanvas::beginAsked, this, [this] { m_context.sink.submit(usualRun(m_shown->recipe)); });
+    connect(m_canvas, &RecipeCanvas::beginAsked, this, [this] {
+        m_context.sink.submit(usualRun(m_shown->recipe));
+        m_desk.hurry(m_shown->recipe);
+    });
     choosePanel();
     m_soon.setSingleShot(true);
     connect(&m_soon, &QTimer::timeout, this, &RecipePage::refresh);
@@ -98,15 +105,14 @@ RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> show
 QWidget* RecipePage::makeHead() {
     auto* head = new QWidget(this);
     head->setObjectName(u"recipeHead"_s);
-    head->setFixedHeight(scaled(48));
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(16, 0, 16, 0);
     row->setSpacing(12);
-    addChoice(*row, Recipe::Lock, tr("Distributed lock"));
-    addChoice(*row, Recipe::Registry, tr("Service registry"));
-    addChoice(*row, Recipe::Config, tr("Configuration centre"));
-    addChoice(*row, Recipe::Names, tr("Unique names"));
-    addChoice(*row, Recipe::Election, tr("Leader election"));
+    addChoice(*row, Recipe::Lock, tr("Distributed lock"), tr("Lock", "a recipe"));
+    addChoice(*row, Recipe::Registry, tr("Service registry"), tr("Registry", "a recipe"));
+    addChoice(*row, Recipe::Config, tr("Configuration centre"), tr("Config", "a recipe"));
+    addChoice(*row, Recipe::Names, tr("Unique names"), tr("Names", "a recipe"));
+    addChoice(*row, Recipe::Election, tr("Leader election"), tr("Election", "a recipe"));
     m_places->setObjectName(u"recipePaths"_s);
     m_places->setAccessibleName(tr("Path"));
     m_places->hide();
@@ -129,15 +135,32 @@ QWidget* RecipePage::makeHead() {
     return head;
 }
 
-void RecipePage::addChoice(QHBoxLayout& row, Recipe recipe, const QString& text) {
+void RecipePage::addChoice(QHBoxLayout& row, Recipe recipe, const QString& text, const QString& brief) {
     auto* button = new QToolButton(row.parentWidget());
     button->setObjectName(u"recipe-"_s + spelt(recipe));
-    button->setText(text);
+    button->setAccessibleName(text);
+    m_choices.emplace(recipe, Choice{button, text, brief});
     button->setCheckable(true);
     button->setAutoExclusive(true);
     button->setChecked(recipe == m_shown->recipe);
     connect(button, &QToolButton::clicked, this, [this, recipe] { choose(recipe); });
     row.addWidget(button);
+}
+
+/// The recipes have their brief names where the whole ones have no room.
+void RecipePage::fitHead() {
+    m_head->setFixedHeight(scaled(HeadHeight));
+    for (const auto& [recipe, choice] : m_choices)
+        choice.button->setText(choice.text);
+    if (m_head->layout()->sizeHint().width() <= width()) return;
+    for (const auto& [recipe, choice] : m_choices)
+        choice.button->setText(choice.brief);
+}
+
+void RecipePage::showLock(const std::string& path) {
+    m_chosen[Recipe::Lock] = path;
+    m_choices.at(Recipe::Lock).button->click();
+    emit m_context.live.refreshAsked();
 }
 
 void RecipePage::choose(Recipe recipe) {
@@ -157,7 +180,8 @@ bool RecipePage::isQueue() const {
 void RecipePage::choosePanel() {
     const bool showsCode = m_showsCode->isChecked();
     m_code->setVisible(showsCode);
-    m_wake->setVisible(!showsCode && isQueue() && width() >= scaled(WidthWithPanel));
+    const bool hasRoom = width() >= scaled(WidthWithPanel) && height() >= scaled(HeightWithPanel);
+    m_wake->setVisible(!showsCode && isQueue() && hasRoom);
 }
 
 std::string RecipePage::ownPath(Recipe recipe) const {
@@ -210,7 +234,9 @@ void RecipePage::listPaths(const std::vector<std::string>& paths) {
         m_places->addItems(names);
     }
     m_places->setCurrentText(spelt(m_shown->path));
+    if (m_places->isVisible() == (names.size() > 1)) return;
     m_places->setVisible(names.size() > 1);
+    fitHead();
 }
 
 // --- The picture ---------------------------------------------------------------------------------------------------
@@ -230,6 +256,7 @@ void RecipePage::refresh() {
                          [this](const std::string& path) { return isRunAt(path); });
     m_shown->path = pathAmong(paths);
     listPaths(paths);
+    m_context.run.state.selectLock(m_shown->recipe == Recipe::Lock ? m_shown->path : std::string());
     const QString offer =
         canBegin() && isBusyRun()
             ? tr("Here, clients would join your run and write below %1.").arg(spelt(usualRun(m_shown->recipe).path))
@@ -328,6 +355,15 @@ bool RecipePage::isBusyRun() const {
 
 void RecipePage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
+    fitHead();
+    choosePanel();
+}
+
+void RecipePage::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() != QEvent::FontChange) return;
+    // The buttons get their new font after the page.
+    QTimer::singleShot(0, this, &RecipePage::fitHead);
     choosePanel();
 }
 
@@ -335,7 +371,7 @@ void RecipePage::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const Theme theme = themeOf(palette());
     p.fillRect(rect(), theme.surface);
-    p.fillRect(0, scaled(48) - 1, width(), 1, theme.border);
+    p.fillRect(0, m_head->height() - 1, width(), 1, theme.border);
 }
 
 }  // namespace qs::app

@@ -32,6 +32,8 @@ struct RecipeDesk {
     std::function<void(const command::RunRecipe&)> begin;
     std::function<void()> explore;  ///< opens the workspace Explore
     std::function<void()> goOn;     ///< ends a pause
+    /// Lets the run hurry to the moment at which clients that have just begun the recipe have something to show.
+    std::function<void(command::Recipe)> hurry;
 };
 
 class RecipePage : public QWidget {
@@ -39,14 +41,19 @@ class RecipePage : public QWidget {
 public:
     RecipePage(const Context& context, std::shared_ptr<ShownRecipe> shown, RecipeDesk desk, QWidget* parent = nullptr);
 
+    /// Chooses the picture of the lock at `path`.
+    void showLock(const std::string& path);
+
 protected:
     void showEvent(QShowEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
+    void changeEvent(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:
     QWidget* makeHead();
-    void addChoice(QHBoxLayout& row, command::Recipe recipe, const QString& text);
+    void addChoice(QHBoxLayout& row, command::Recipe recipe, const QString& text, const QString& brief);
+    void fitHead();
     void choose(command::Recipe recipe);
     void refreshLater();
     void refresh();
@@ -79,6 +86,14 @@ private:
     bool m_stands = false;  ///< time stood still when the pace was last looked at
     RecipePaths m_paths;
     std::map<command::Recipe, std::string> m_chosen;  ///< paths that the user has chosen
+    /// A button of the head, with its text and the one for a narrow page.
+    struct Choice {
+        QToolButton* button;
+        QString text;
+        QString brief;
+    };
+    std::map<command::Recipe, Choice> m_choices;
+    QWidget* m_head = nullptr;
     QComboBox* m_places;
     RecipeCanvas* m_canvas;
     WakePanel* m_wake;

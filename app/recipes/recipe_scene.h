@@ -28,15 +28,17 @@ struct RecipeCard {
     QRectF box;
     std::optional<Icon> icon;  ///< before `who`
     QString who;
-    QString place;         ///< beside `who`
-    QString znode;         ///< may be empty
-    QString state;         ///< in a card that `isText` a sentence, which may take several lines
-    bool isText = false;   ///< there is no znode, and no life
-    QString since;         ///< time for which the client has held the lock; may be empty
-    qreal life = 1;        ///< part of the session's timeout that is left, 0 to 1
-    QString lifeWords;     ///< text beside that part; empty: the card shows no session
-    bool runsOut = false;  ///< nothing renews the session
+    QString place;              ///< beside `who`
+    QString znode;              ///< may be empty
+    QString state;              ///< in a card that `isText` a sentence, which may take several lines
+    bool isText = false;        ///< there is no znode, and no life
+    QString since;              ///< time for which the client has held the lock; may be empty
+    std::optional<qreal> life;  ///< part of the session's timeout that is left, 0 to 1; none: not known
+    QString lifeWords;          ///< text beside that part; empty: the card shows no session
+    bool runsOut = false;       ///< nothing renews the session
     QString tip;
+    /// Sets `life`, `lifeWords` and `runsOut`.
+    void showLife(const SessionLife& session, std::int32_t timeoutMs);
     bool operator==(const RecipeCard&) const = default;
 };
 
@@ -53,7 +55,7 @@ struct RecipeArrow {
 struct LockedFile {
     QRectF box;
     QString title;
-    QString token;         ///< with its label
+    QString token;         ///< with its label; for the word on the token, the same token as programs print it
     QString rule;          ///< for the word on the token alone
     QRectF fenceBox = {};  ///< place of the switch for the fence
     bool hasFence = false;
@@ -76,6 +78,8 @@ struct RecipeRest {
 };
 
 struct RecipeScene {
+    static constexpr qreal LeastHeight = 320;  ///< height that every picture fits into, in pixels, to be scaled
+
     QString path;
     QString rule;         ///< what the znodes mean, in a few words, or what is wrong with them
     bool warns = false;   ///< `rule` says what is wrong

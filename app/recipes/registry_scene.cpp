@@ -41,7 +41,7 @@ private:
         RecipeCard out;
         out.box = box;
         out.who = service.name;
-        out.runsOut = service.life.state != SessionLife::State::Renewed;
+        out.showLife(service.life, service.timeoutMs);
         out.look = out.runsOut ? RecipeCard::Look::Late : RecipeCard::Look::Good;
         const QString silent = tr("%1 s", "how long a service is silent").arg(service.silentFor.ms() / 1000);
         out.state = service.state == Dead     ? tr("crashed, still listed")
@@ -50,8 +50,6 @@ private:
                                               : tr("is listed");
         if (out.runsOut) out.place = silent;
         const qreal timeout = std::max(1, service.timeoutMs);
-        out.life = std::clamp(static_cast<qreal>(service.life.left.ms()) / timeout, 0.0, 1.0);
-        out.lifeWords = out.runsOut ? lifeInWords(service.life) : tr("session");
         out.tip = tr("session %1, timeout %2 s").arg(toText(service.session), QString::number(timeout / 1000));
         return out;
     }

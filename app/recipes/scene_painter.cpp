@@ -82,11 +82,14 @@ public:
         const Icon icon = file.isFile ? Icon::Disk : Icon::Key;
         paintIcon(m_p, icon, QRectF(line.left(), line.top() + 1, side, side), m_theme.following);
         const QRectF besideIcon = line.adjusted(side + scaled(10), 0, 0, 0);
-        text(besideIcon, file.title, typeFont(Type::Sentence, true), m_theme.text);
-        line.translate(0, step);
-        text(line, file.token, typeFont(Type::Text, true), m_theme.text);
-        line.translate(0, step);
-        if (!file.isFile) text(line, file.rule, typeFont(Type::Text), m_theme.muted);
+        const qreal end = text(besideIcon, file.title, typeFont(Type::Sentence, true), m_theme.text);
+        if (file.isFile) {
+            text(line.translated(0, step), file.token, typeFont(Type::Text, true), m_theme.text);
+            return;
+        }
+        text(line.adjusted(end - line.left() + scaled(10), 0, 0, 0), file.token, typeFont(Type::Small), m_theme.muted);
+        m_p.setFont(typeFont(Type::Text));
+        m_p.drawText(line.adjusted(0, step + scaled(4), 0, 2 * step), Qt::TextWordWrap, file.rule);
     }
 
     void rest(const RecipeRest& rest) {
@@ -143,6 +146,7 @@ private:
     void life(const RecipeCard& card, const QRectF& line, const QColor& colour) {
         const QFont small = typeFont(Type::Small);
         const qreal end = text(line, card.lifeWords, small, card.runsOut ? m_theme.looking : m_theme.muted);
+        if (!card.life) return;
         const qreal height = scaled(6);
         QRectF bar(line.left(), line.bottom() - height / 2, line.width(), height);
         if (!card.runsOut) {
@@ -152,7 +156,7 @@ private:
         m_p.setPen(Qt::NoPen);
         m_p.setBrush(m_theme.border);
         m_p.drawRoundedRect(bar, 2, 2);
-        bar.setWidth(bar.width() * card.life);
+        bar.setWidth(bar.width() * *card.life);
         m_p.setBrush(card.runsOut ? m_theme.looking : colour);
         m_p.drawRoundedRect(bar, 2, 2);
     }
@@ -163,7 +167,8 @@ private:
         line.setLeft(text(line, card.who, typeFont(Type::Sentence, true), m_theme.text) + scaled(10));
         text(line, card.place, typeFont(Type::Table), m_theme.muted);
         inside.setTop(line.bottom() + scaled(4));
-        m_p.setFont(typeFont(Type::Text));
+        const QRectF needed = QFontMetricsF(typeFont(Type::Text)).boundingRect(inside, Qt::TextWordWrap, card.state);
+        m_p.setFont(typeFont(needed.height() <= inside.height() ? Type::Text : Type::Small));
         m_p.setPen(m_theme.text);
         m_p.drawText(inside, Qt::TextWordWrap, card.state);
     }

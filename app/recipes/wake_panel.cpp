@@ -164,8 +164,9 @@ void WakePanel::speak() {
     m_all->setNote(elects ? tr("all watch the leader, and ask again") : tr("all watch the holder, and ask again"));
     m_question->setWords(elects ? tr("Who is told of a resignation?") : tr("Who is woken by a release?"));
     m_compared->setWords(elects ? tr("Notifications of a resignation") : tr("Notifications that a release has sent"));
-    m_herd->setWords(elects ? tr("Let the leader resign with either answer, and compare. Many at once are the herd.")
-                            : tr("Release the lock with either answer, and compare. Many at once are the herd."));
+    m_herd->setWords(
+        elects ? tr("Let the leader resign with either answer, and compare. Waking all is the \"herd effect\".")
+               : tr("Release the lock with either answer, and compare. Waking all is the \"herd effect\"."));
 }
 
 /// A command that changes nothing yet. Requires: group() is not null.

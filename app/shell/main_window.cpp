@@ -44,6 +44,12 @@ namespace {
 constexpr QSize UsualSize{1440, 900};
 constexpr QSize LeastSize{1024, 640};
 
+/// The moment at which the first client of the recipe holds the lock, leads or has learned something.
+RunGoal firstResultOf(command::Recipe recipe) {
+    const bool isQueue = recipe == command::Recipe::Lock || recipe == command::Recipe::Election;
+    return isQueue ? next<trace::LockBelieved>() : next<trace::ClientLearned>();
+}
+
 }  // namespace
 
 MainWindow::MainWindow(const WindowFacts& facts, const Context& context, ThemeChoice& theme, LanguageChoice& language,
@@ -149,9 +155,10 @@ void MainWindow::addWorkspaces() {
     };
     m_frame->addWorkspace({u"start"_s, tr("Start"), 1, makeStart, {}, false, false});
     const Workspace explore = exploreWorkspace(m_context, *m_writer, *m_proposing, m_facts.challenge);
-    const Workspace recipes = recipesWorkspace(
-        m_context, {[this](const command::RunRecipe& recipe) { beginRecipe(recipe); },
-                    [this] { m_frame->open(u"explore"_s); }, [this] { m_transport->setPaused(false); }});
+    const Workspace recipes =
+        recipesWorkspace(m_context, {[this](const command::RunRecipe& recipe) { beginRecipe(recipe); },
+                                     [this] { m_frame->open(u"explore"_s); }, [this] { m_transport->setPaused(false); },
+                                     [this](command::Recipe recipe) { m_transport->hurryTo(firstResultOf(recipe)); }});
     m_frame->addWorkspace(learnWorkspace(m_context, m_facts.lesson.get(), learnDesk(*m_files, explore.make, recipes)));
     m_frame->addWorkspace(explore);
     m_frame->addWorkspace(compareWorkspace(m_live, m_facts.comparison,
@@ -161,23 +168,26 @@ void MainWindow::addWorkspaces() {
     const auto beginZab = [this] { m_files->beginLab(UsualVoters); };
     m_frame->addWorkspace(isZab ? recipes : noRecipesWorkspace(beginZab));
     const DebugDesk debug{hostFor(m_facts.listen), [this] { return m_frame->panels().lend(u"znodes"_s); },
-                          [this](const std::string& path) { znodes().expandTo(path); }};
+                          [this](const std::string& path) { znodes().expandTo(path); },
+                          [this](const std::string& path) {
+                              m_frame->open(u"recipes"_s);
+                              qobject_cast<RecipePage*>(m_frame->currentPicture())->showLock(path);
+                          }};
     m_frame->addWorkspace(isZab ? debugWorkspace(m_context, debug) : noDebugWorkspace(beginZab));
     connect(m_frame, &WindowFrame::opened, this, [this](const Workspace& workspace) {
-        findChild<TimeBand*>()->setShowsLock(workspace.name == u"recipes"_s);
+        const bool hasLocks = workspace.name == u"recipes"_s || workspace.name == u"debug"_s;
+        findChild<TimeBand*>()->showHolders(hasLocks ? &m_run.clients : nullptr);
         m_narrator->dropOlderNotice();
     });
     m_frame->open(u"explore"_s);
 }
 
-/// Lets clients begin a recipe, and the run hurry to the moment at which the first one holds the lock, leads or has
-/// learned something. A scenario is left as it is.
+/// Lets clients begin a recipe, and the run hurry to their first result. A scenario is left as it is.
 void MainWindow::beginRecipe(const command::RunRecipe& recipe) {
     if (!m_facts.title.text.empty()) return;
     m_run.excuse(recipe);
     m_context.sink.submit(recipe);
-    const bool isQueue = recipe.recipe == command::Recipe::Lock || recipe.recipe == command::Recipe::Election;
-    m_transport->hurryTo(isQueue ? next<trace::LockBelieved>() : next<trace::ClientLearned>());
+    m_transport->hurryTo(firstResultOf(recipe.recipe));
 }
 
 TopologyCanvas* MainWindow::picture() const {

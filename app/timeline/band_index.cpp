@@ -224,7 +224,6 @@ void BandIndex::endBallot(NodeId proposer, const trace::Record& r) {
 
 // --- Locks ---------------------------------------------------------------------------------------------------------
 
-/// A new holder has the line of the last one, unless that one still takes the lock for its own.
 void BandIndex::takeHolding(const trace::Record& r) {
     const auto* changed = trace::as<trace::ClientChanged>(r);
     if (changed && changed->state == trace::ClientState::Dead) endHolding(changed->client, r);
@@ -232,10 +231,7 @@ void BandIndex::takeHolding(const trace::Record& r) {
     if (!believed || believed->recipe != command::Recipe::Lock) return;
     endHolding(believed->client, r);
     if (believed->token == Zxid{}) return;
-    Holding next{believed->client, believed->token, r.seq, r.at};
-    const auto open = std::ranges::find(m_holdings.rbegin(), m_holdings.rend(), std::uint64_t{0}, &Holding::last);
-    if (open != m_holdings.rend()) next.lane = 1 - open->lane;
-    m_holdings.push_back(next);
+    m_holdings.push_back({believed->client, believed->token, r.seq, r.at});
     m_changed = true;
 }
 

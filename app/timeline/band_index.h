@@ -67,7 +67,6 @@ struct Holding {
     VirtualTime from;
     std::uint64_t last = 0;  ///< seq of the record with which it ended; 0: it has not ended
     VirtualTime until = VirtualTime::never();
-    int lane = 0;  ///< line of its bar: 0 or 1
 };
 
 class BandIndex {

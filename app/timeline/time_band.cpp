@@ -31,11 +31,16 @@ TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
     setAccessibleDescription(tr("Who led, what was decided, and the faults. Arrow keys go from mark to mark"));
     connect(&index, &TraceIndex::updated, this, &TimeBand::takeRecords);
     connect(&index, &TraceIndex::momentChanged, this, &TimeBand::showCursor);
+    connect(&state, &ViewState::changed, this, qOverload<>(&QWidget::update));  // the selected lock
     takeRecords();
 }
 
-void TimeBand::setShowsLock(bool on) {
-    if (std::exchange(m_showsLock, on) != on) update();
+void TimeBand::showHolders(const ClientFacts* clients) {
+    if (std::exchange(m_clients, clients) != clients) update();
+}
+
+std::vector<HolderBar> TimeBand::holders() const {
+    return m_clients ? holderBarsOf(m_state.selectedLock(), m_band, m_index, *m_clients) : std::vector<HolderBar>();
 }
 
 // --- Places --------------------------------------------------------------------------------------------------------
@@ -93,6 +98,8 @@ void TimeBand::takeRecords() {
 /// While the user looks at the past, what is in view stays where it is.
 void TimeBand::readRecords() {
     const double before = m_band.length();
+    const std::size_t informed = m_clients ? m_clients->expiries.informed() : 0;
+    if (std::exchange(m_informed, informed) != informed) update();  // the bar of a client that was told ends
     if (!m_band.follow()) return;
     if (!m_index.isLive()) m_back += m_band.length() - before;
     update();
@@ -313,16 +320,11 @@ QString TimeBand::reignWords(const Reign& reign) const {
     return reign.leader ? tr("node %1 leads, epoch %2").arg(spelt(reign.leader), spelt(reign.epoch)) : tr("no leader");
 }
 
-QString TimeBand::holdingWords(const Holding& holding) const {
-    return tr("%1 holds it, token %2", "a client, the lock")
-        .arg(spelt(m_index.tables().text(holding.client)), spelt(holding.token));
-}
-
 QString TimeBand::tipAt(QPointF point) const {
     const auto at = [](VirtualTime moment) { return spelt(moment); };
     if (const BandStop* mark = markAt(point.x()); mark && point.y() < rows().bar.top())
         return tr("%1, at %2").arg(wordsOf(*mark), at(mark->at));
-    if (showsHoldings()) return tr("Who took the lock for its own. Where two bars overlap, one of them was wrong.");
+    if (!holders().empty()) return tr("Who took the lock for its own. Where two bars overlap, one of them was wrong.");
     const Reign* reign = reignAt(point);
     if (!reign) return {};
     return tr("%1, since %2").arg(reignWords(*reign), at(m_band.stops()[reign->stop].at)) + u'\n' +

@@ -11,6 +11,7 @@
 #include "app/models/trace_index.h"
 #include "app/models/view_state.h"
 #include "app/timeline/band_index.h"
+#include "app/timeline/holder_bars.h"
 #include "app/widgets/icons.h"
 #include "app/widgets/theme.h"
 
@@ -22,8 +23,10 @@ public:
     TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
 
     const BandIndex& band() const { return m_band; }
-    /// Whether the band shows the clients that held a lock, in place of the nodes that led.
-    void setShowsLock(bool on);
+    /// Lets the band show the clients that held the selected lock, in place of the nodes that led. Null: it does not.
+    void showHolders(const ClientFacts* clients);
+    /// The bars of the holders, in the order of their tokens; empty: the band shows none.
+    std::vector<HolderBar> holders() const;
     /// Horizontal position of the moment in the widget; may lie outside of it.
     double pixelOf(VirtualTime moment) const;
 
@@ -83,15 +86,12 @@ private:
     const Reign* reignAt(QPointF point) const;
     void paintReigns(QPainter& p, const Theme& theme) const;
     void paintBallots(QPainter& p, const Theme& theme) const;
-    void paintHoldings(QPainter& p, const Theme& theme) const;
+    void paintHolders(QPainter& p, const Theme& theme, const std::vector<HolderBar>& bars) const;
     void paintThinFolds(QPainter& p, const Theme& theme) const;
     void paintBallot(QPainter& p, const Theme& theme, const Reign& reign) const;
     /// Paints a thin bar with the first of the texts that fits.
     void paintThin(QPainter& p, const QRectF& bar, const QColor& line, const QColor& fill,
                    const QStringList& texts) const;
-    QString holdingWords(const Holding& holding) const;
-    /// Whether holders are shown: a lock is wanted, and somebody held it.
-    bool showsHoldings() const { return m_showsLock && !m_band.holdings().empty(); }
     void paintReign(QPainter& p, const Theme& theme, const Reign& reign, const std::vector<QLineF>& pieces) const;
     void paintFold(QPainter& p, const Theme& theme, const Fold& fold) const;
     void paintMarks(QPainter& p, const Theme& theme) const;
@@ -102,9 +102,10 @@ private:
     ViewState& m_state;
     BandIndex m_band;
     double m_back = 0;  ///< distance in places between the present and the right end of what is shown
-    bool m_showsLock = false;
-    bool m_showsFocus = false;       ///< the keyboard came here by a key, not by a click
-    std::optional<Cursor> m_before;  ///< the cursor before the last click
+    const ClientFacts* m_clients = nullptr;  ///< null: no holders are shown
+    std::size_t m_informed = 0;              ///< ExpiryLedger::informed() when the records were last read
+    bool m_showsFocus = false;               ///< the keyboard came here by a key, not by a click
+    std::optional<Cursor> m_before;          ///< the cursor before the last click
 };
 
 }  // namespace qs::app

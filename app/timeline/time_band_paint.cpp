@@ -58,8 +58,8 @@ void TimeBand::paintEvent(QPaintEvent*) {
     p.setFont(typeFont(Type::Small));
     if (m_band.reigns().back().ballot) {
         paintBallots(p, theme);
-    } else if (showsHoldings()) {
-        paintHoldings(p, theme);
+    } else if (const std::vector<HolderBar> bars = holders(); !bars.empty()) {
+        paintHolders(p, theme, bars);
     } else {
         paintReigns(p, theme);
     }
@@ -132,20 +132,22 @@ void TimeBand::paintBallot(QPainter& p, const Theme& theme, const Reign& reign) 
               isOpen ? theme.followingSoft : valueFill(number, theme), {reignWords(reign), spelt(reign.ballot)});
 }
 
-/// Paints who held the lock. Of two clients that take it for their own, the one with the older token is wrong.
-void TimeBand::paintHoldings(QPainter& p, const Theme& theme) const {
-    const auto& holdings = m_band.holdings();
-    for (auto each = holdings.begin(); each != holdings.end(); ++each) {
-        const double left = toView(m_band.placeOf(each->from, end(), each->first));
-        const double right = toView(each->last == 0 ? m_band.length() : m_band.placeOf(each->until, end(), each->last));
-        const QRectF line = rows().thin(each->lane);
-        const auto next = std::next(each);
-        const bool isWrong = next != holdings.end() && next->from < each->until;
-        paintThin(p, {left, line.top(), right - left, line.height()}, isWrong ? theme.looking : theme.good,
-                  isWrong ? fillOf(theme.looking, theme) : theme.goodSoft,
-                  {holdingWords(*each), spelt(m_index.tables().text(each->client))});
+/// Paints who held the lock, and who led before the first one did.
+void TimeBand::paintHolders(QPainter& p, const Theme& theme, const std::vector<HolderBar>& bars) const {
+    const double first = std::clamp<double>(toView(bars.front().left), 0, width());
+    p.save();
+    p.setClipRect(QRectF(0, 0, first, height()));
+    paintReigns(p, theme);
+    p.setClipRect(QRectF(first, 0, width(), height()));
+    for (const HolderBar& bar : bars) {
+        const double left = toView(bar.left);
+        const QRectF line = rows().thin(bar.lane);
+        paintThin(p, {left, line.top(), toView(bar.right) - left, line.height()},
+                  bar.isWrong ? theme.looking : theme.good, bar.isWrong ? fillOf(theme.looking, theme) : theme.goodSoft,
+                  {bar.words, bar.who});
     }
     paintThinFolds(p, theme);
+    p.restore();
 }
 
 void TimeBand::paintThin(QPainter& p, const QRectF& bar, const QColor& line, const QColor& fill,

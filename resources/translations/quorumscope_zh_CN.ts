@@ -362,10 +362,6 @@
         <translation>新会话</translation>
     </message>
     <message>
-        <source>session lost, its ephemerals go</source>
-        <translation>会话丢失，临时节点随之消失</translation>
-    </message>
-    <message>
         <source>refused, start it anew: %1</source>
         <translation>被拒绝，请重新启动它：%1</translation>
     </message>
@@ -382,8 +378,53 @@
         <translation>场景断开了它</translation>
     </message>
     <message>
-        <source>session lost, silent for %1</source>
-        <translation>会话丢失，已沉默 %1</translation>
+        <source>the leader ended its session</source>
+        <translation>领导者结束了它的会话</translation>
+    </message>
+    <message>
+        <source>by a command</source>
+        <translation>由命令结束</translation>
+    </message>
+    <message>
+        <source>silent for over %1</source>
+        <translation>沉默超过 %1</translation>
+    </message>
+    <message>
+        <source>silent for too long</source>
+        <translation>沉默太久</translation>
+    </message>
+    <message>
+        <source>told: session expired</source>
+        <translation>得知：会话已过期</translation>
+    </message>
+    <message>
+        <source>it had given up this try</source>
+        <translation>它早已放弃这次尝试</translation>
+    </message>
+    <message>
+        <source>its fault ends</source>
+        <translation>它的故障结束</translation>
+    </message>
+    <message>
+        <source>a fault</source>
+        <comment>of a client</comment>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>it reaches all servers</source>
+        <translation>能连通所有服务器</translation>
+    </message>
+    <message>
+        <source>cut off from all servers</source>
+        <translation>已与所有服务器切断</translation>
+    </message>
+    <message>
+        <source>delayed by %1</source>
+        <translation>延迟 %1</translation>
+    </message>
+    <message>
+        <source>cut off from %1</source>
+        <translation>已与 %1 切断</translation>
     </message>
 </context>
 <context>
@@ -1071,12 +1112,8 @@
         <translation>%1 沉默太久</translation>
     </message>
     <message>
-        <source>Clocks decided this. The client may live: what has no answer yet is unknown.</source>
-        <translation>这由时钟决定。客户端可能还在：没有答复的请求结果未知。</translation>
-    </message>
-    <message>
         <source>A session outlives its connection, with its watches and ephemeral znodes.</source>
-        <translation>会话比连接更长久，监视和临时节点也随它保留。</translation>
+        <translation>会话比连接更长久，监听和临时节点也随它保留。</translation>
     </message>
     <message numerus="yes">
         <source>%n client(s) are now at other nodes</source>
@@ -1091,7 +1128,7 @@
     </message>
     <message>
         <source>A watch fires at %1</source>
-        <translation>%1 的监视触发</translation>
+        <translation>%1 的监听触发</translation>
     </message>
     <message>
         <source>%1 is told by node %2 (%3).</source>
@@ -1287,10 +1324,6 @@
         <translation>领导者节点 %1 结束了它，就像客户端沉默太久一样。</translation>
     </message>
     <message>
-        <source>The client may live: what has no answer yet is unknown.</source>
-        <translation>客户端可能还在：没有答复的请求结果未知。</translation>
-    </message>
-    <message>
         <source>Writes do not wait for it; its own clients do.</source>
         <translation>写入不必等它，它自己的客户端要等。</translation>
     </message>
@@ -1361,6 +1394,25 @@
     <message>
         <source>It no longer hears from a quorum.</source>
         <translation>它不再听到法定人数的节点。</translation>
+    </message>
+    <message>
+        <source>The program may still be running, and may not know.</source>
+        <translation>程序可能还在运行，而且可能并不知情。</translation>
+    </message>
+    <message>
+        <source>Clocks decided this. The program may still be running, and may not know.</source>
+        <translation>这是时钟决定的。程序可能还在运行，而且可能并不知情。</translation>
+    </message>
+</context>
+<context>
+    <name>CardLife</name>
+    <message>
+        <source>session</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>session timeout %1 s</source>
+        <translation>会话超时 %1 秒</translation>
     </message>
 </context>
 <context>
@@ -2409,10 +2461,6 @@
         <translation>重新接通</translation>
     </message>
     <message>
-        <source>Cut it off</source>
-        <translation>切断它</translation>
-    </message>
-    <message>
         <source>End its delay</source>
         <translation>结束延迟</translation>
     </message>
@@ -2447,6 +2495,15 @@
     <message>
         <source>%1 each</source>
         <translation>每条 %1</translation>
+    </message>
+    <message>
+        <source>Cut it off from all servers</source>
+        <translation>把它与所有服务器切断</translation>
+    </message>
+    <message>
+        <source>silence</source>
+        <comment>what a client hears</comment>
+        <translation>一片沉默</translation>
     </message>
 </context>
 <context>
@@ -2513,6 +2570,10 @@
     <message>
         <source>Commands cannot name this client yet: give it a name, with a double click among the sessions.</source>
         <translation>命令还无法指明这个客户端：请在会话列表中双击它，给它起个名字。</translation>
+    </message>
+    <message>
+        <source>This client is cut off from all servers.</source>
+        <translation>这个客户端已与所有服务器切断。</translation>
     </message>
 </context>
 <context>
@@ -3544,12 +3605,12 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>还是更旧的值</translation>
     </message>
     <message>
-        <source>has the value of now</source>
-        <translation>已是当前值</translation>
-    </message>
-    <message>
         <source>still has %1</source>
         <translation>还在用 %1</translation>
+    </message>
+    <message>
+        <source>is up to date</source>
+        <translation>已是最新</translation>
     </message>
 </context>
 <context>
@@ -3912,7 +3973,7 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
     </message>
     <message>
         <source>No program has connected yet: start yours with the address above. Each session then stands here, with the znodes that it owns and watches.</source>
-        <translation>还没有程序连接。用上面的地址启动你的程序，它的会话就会出现在这里，并列出它拥有和监视的 znode。</translation>
+        <translation>还没有程序连接。用上面的地址启动你的程序，它的会话就会出现在这里，并列出它拥有和监听的 znode。</translation>
     </message>
 </context>
 <context>
@@ -5159,6 +5220,19 @@ The last two entries in the menu of Cut move them.</source>
     </message>
 </context>
 <context>
+    <name>HolderBars</name>
+    <message>
+        <source>%1 holds it, token %2</source>
+        <comment>a client, the lock</comment>
+        <translation>%1 持有锁，令牌 %2</translation>
+    </message>
+    <message>
+        <source>%1 may not know</source>
+        <comment>a client, that it has lost the lock</comment>
+        <translation>%1 可能不知情</translation>
+    </message>
+</context>
+<context>
     <name>ImportDialog</name>
     <message>
         <source>&amp;Overwrite the data of znodes that exist</source>
@@ -5932,6 +6006,25 @@ The last two entries in the menu of Cut move them.</source>
     </message>
 </context>
 <context>
+    <name>LockLine</name>
+    <message>
+        <source>Show the lock</source>
+        <translation>查看这把锁</translation>
+    </message>
+    <message>
+        <source>%1 lost the lock %2. %3</source>
+        <translation>%1 失去了锁 %2。%3</translation>
+    </message>
+    <message>
+        <source>%1 holds the lock %2.</source>
+        <translation>%1 持有锁 %2。</translation>
+    </message>
+    <message>
+        <source>Nobody holds the lock %1.</source>
+        <translation>没有谁持有锁 %1。</translation>
+    </message>
+</context>
+<context>
     <name>LockScene</name>
     <message>
         <source>The clients are on their way to the lock.</source>
@@ -5976,10 +6069,6 @@ The last two entries in the menu of Cut move them.</source>
         <translation>已崩溃</translation>
     </message>
     <message>
-        <source>session</source>
-        <translation>会话</translation>
-    </message>
-    <message>
         <source>%1
 session %2, timeout %3 s
 token (czxid) %4</source>
@@ -5999,18 +6088,6 @@ token (czxid) %4</source>
         <source>none</source>
         <comment>a token</comment>
         <translation>无</translation>
-    </message>
-    <message>
-        <source>A token for a fence</source>
-        <translation>栅栏用的令牌</translation>
-    </message>
-    <message>
-        <source>Czxid of the holder&apos;s znode: %1</source>
-        <translation>持有者的 znode 的 czxid：%1</translation>
-    </message>
-    <message>
-        <source>Refuse lower ones where the holder writes.</source>
-        <translation>在持有者写入之处拒绝更小的令牌。</translation>
     </message>
     <message>
         <source>The file they share</source>
@@ -6095,10 +6172,6 @@ token (czxid) %4</source>
         <translation>%1，其他客户端一起监听它</translation>
     </message>
     <message>
-        <source>Refuse lower ones where the leader writes.</source>
-        <translation>在领导者写入的地方，拒绝更小的令牌。</translation>
-    </message>
-    <message>
         <source>led before, token %1</source>
         <translation>曾经领导，令牌 %1</translation>
     </message>
@@ -6123,12 +6196,44 @@ token (czxid) %4</source>
         <translation>kazoo 和 Curator 不会互相等待：各自都看不见对方起的名字</translation>
     </message>
     <message>
-        <source>Czxid of the leader&apos;s znode: %1</source>
-        <translation>领导者的 znode 的 czxid：%1</translation>
+        <source>nobody leads now</source>
+        <translation>现在没有领导者</translation>
     </message>
     <message>
-        <source>Silent for longer than its session lasts. Does the program know?</source>
-        <translation>沉默时间超过了会话超时。程序知道吗？</translation>
+        <source>nobody holds the lock now</source>
+        <translation>现在没有谁持有锁</translation>
+    </message>
+    <message>
+        <source>%1 leads because the session of %2 expired</source>
+        <translation>%2 的会话过期了，所以由 %1 领导</translation>
+    </message>
+    <message>
+        <source>%1 got the lock because the session of %2 expired</source>
+        <translation>%2 的会话过期了，所以 %1 得到了锁</translation>
+    </message>
+    <message>
+        <source>waits, cut off</source>
+        <translation>等待中，已切断</translation>
+    </message>
+    <message>
+        <source>leads, cut off</source>
+        <translation>领导中，已切断</translation>
+    </message>
+    <message>
+        <source>holds it, cut off</source>
+        <translation>持有锁，已切断</translation>
+    </message>
+    <message>
+        <source>Token %1</source>
+        <translation>令牌 %1</translation>
+    </message>
+    <message>
+        <source>czxid 0x%1</source>
+        <translation>czxid 0x%1</translation>
+    </message>
+    <message>
+        <source>Send this number with each write. Your database must refuse smaller ones.</source>
+        <translation>每次写入都带上这个数。你的数据库必须拒绝更小的数。</translation>
     </message>
 </context>
 <context>
@@ -6164,6 +6269,37 @@ token (czxid) %4</source>
     <message>
         <source>write</source>
         <translation>写入</translation>
+    </message>
+</context>
+<context>
+    <name>LossWords</name>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>It has not been told, and may still be working.</source>
+        <translation>它还没有得知，可能仍在工作。</translation>
+    </message>
+    <message>
+        <source>It may not know, and may still be working.</source>
+        <translation>它可能并不知情，可能仍在工作。</translation>
+    </message>
+    <message>
+        <source>It was told at %1.</source>
+        <translation>它在 %1时才得知。</translation>
+    </message>
+    <message>
+        <source>It came back with a new session at %1.</source>
+        <translation>它在 %1时带着新会话回来了。</translation>
+    </message>
+    <message>
+        <source>Its session expired at %1. %2</source>
+        <translation>它的会话在 %1时过期。%2</translation>
+    </message>
+    <message>
+        <source>%1 Meanwhile %2 took over.</source>
+        <translation>%1其间 %2 已经接手。</translation>
     </message>
 </context>
 <context>
@@ -9631,7 +9767,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>an AP store has no watches: its servers see changes in different orders, and miss some</source>
-        <translation>AP 存储没有监视：各服务器看到变化的次序不同，也会漏掉一些</translation>
+        <translation>AP 存储没有监听：各服务器看到变化的次序不同，也会漏掉一些</translation>
     </message>
     <message>
         <source>an AP store has no access lists: an old copy would let in who has been shut out</source>
@@ -9958,10 +10094,6 @@ token (czxid) %4</source>
         <translation>%1 读了名单</translation>
     </message>
     <message>
-        <source>Nobody is.</source>
-        <translation>名单是空的。</translation>
-    </message>
-    <message>
         <source>It takes these for there: %1.</source>
         <translation>它认为这些服务在：%1。</translation>
     </message>
@@ -9973,10 +10105,6 @@ token (czxid) %4</source>
         <source>%1 has read the value</source>
         <comment>a client</comment>
         <translation>%1 读了配置值</translation>
-    </message>
-    <message>
-        <source>There is none yet.</source>
-        <translation>还没有值。</translation>
     </message>
     <message>
         <source>It works with %1 from here on.</source>
@@ -10139,6 +10267,14 @@ token (czxid) %4</source>
         <source>What passes between it and the nodes takes its usual time.</source>
         <translation>它与节点之间的收发恢复通常用时。</translation>
     </message>
+    <message>
+        <source>Nobody was when it read.</source>
+        <translation>它读取时名单是空的。</translation>
+    </message>
+    <message>
+        <source>There was none when it read.</source>
+        <translation>它读取时还没有值。</translation>
+    </message>
 </context>
 <context>
     <name>RecipePage</name>
@@ -10183,6 +10319,31 @@ token (czxid) %4</source>
     <message>
         <source>Here, clients would join your run and write below %1.</source>
         <translation>在这里，会有客户端加入你的运行，并在 %1 下写入。</translation>
+    </message>
+    <message>
+        <source>Lock</source>
+        <comment>a recipe</comment>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>Registry</source>
+        <comment>a recipe</comment>
+        <translation>注册</translation>
+    </message>
+    <message>
+        <source>Config</source>
+        <comment>a recipe</comment>
+        <translation>配置</translation>
+    </message>
+    <message>
+        <source>Names</source>
+        <comment>a recipe</comment>
+        <translation>命名</translation>
+    </message>
+    <message>
+        <source>Election</source>
+        <comment>a recipe</comment>
+        <translation>选举</translation>
     </message>
 </context>
 <context>
@@ -11107,10 +11268,6 @@ token (czxid) %4</source>
         <translation>在册</translation>
     </message>
     <message>
-        <source>session</source>
-        <translation>会话</translation>
-    </message>
-    <message>
         <source>session %1, timeout %2 s</source>
         <translation>会话 %1，超时 %2 秒</translation>
     </message>
@@ -11473,6 +11630,10 @@ token (czxid) %4</source>
     <message>
         <source>No request up to this moment has this text.</source>
         <translation>到此刻为止，没有请求包含这段文字。</translation>
+    </message>
+    <message>
+        <source>Server processes do not record reads that set no watch. A Lab does.</source>
+        <translation>服务器进程不记录不设监听的读取，实验室会记录。</translation>
     </message>
 </context>
 <context>
@@ -12424,6 +12585,10 @@ token (czxid) %4</source>
         <comment>a client in a list</comment>
         <translation>你</translation>
     </message>
+    <message>
+        <source>cut off, %1 s left</source>
+        <translation>已切断，剩 %1 秒</translation>
+    </message>
 </context>
 <context>
     <name>SessionModel</name>
@@ -12446,15 +12611,6 @@ token (czxid) %4</source>
     <message>
         <source>%1, timeout %2 ms. The leader ends it at the first tick after its time is over.</source>
         <translation>%1，超时 %2 ms。到时后，领导者在首个 tick 结束它。</translation>
-    </message>
-    <message>
-        <source>Life</source>
-        <translation>寿命</translation>
-    </message>
-    <message>
-        <source>cut off</source>
-        <comment>a client</comment>
-        <translation>已切断</translation>
     </message>
     <message>
         <source>node %1</source>
@@ -12486,12 +12642,16 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Watches</source>
-        <translation>监视</translation>
+        <translation>监听</translation>
     </message>
     <message>
         <source>delayed</source>
         <comment>a client</comment>
         <translation>有延迟</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
     </message>
 </context>
 <context>
@@ -13304,11 +13464,6 @@ token (czxid) %4</source>
     <message>
         <source>no ballot yet</source>
         <translation>还没有编号</translation>
-    </message>
-    <message>
-        <source>%1 holds it, token %2</source>
-        <comment>a client, the lock</comment>
-        <translation>%1 持有锁，令牌 %2</translation>
     </message>
     <message>
         <source>Who took the lock for its own. Where two bars overlap, one of them was wrong.</source>
@@ -14132,10 +14287,6 @@ token (czxid) %4</source>
         <translation>一次释放实际发出的通知</translation>
     </message>
     <message>
-        <source>Release the lock with either answer, and compare. Many at once are the herd.</source>
-        <translation>两种选择各释放一次锁，比较一下。一次惊动很多，就是羊群效应。</translation>
-    </message>
-    <message>
         <source>all watch the leader, and ask again</source>
         <translation>全都监听领导者，并重新询问</translation>
     </message>
@@ -14146,10 +14297,6 @@ token (czxid) %4</source>
     <message>
         <source>Notifications of a resignation</source>
         <translation>一次辞职发出的通知</translation>
-    </message>
-    <message>
-        <source>Let the leader resign with either answer, and compare. Many at once are the herd.</source>
-        <translation>两种选择各让领导者辞职一次，比较一下。一次惊动很多，就是羊群效应。</translation>
     </message>
     <message>
         <source>This election belongs to another program.</source>
@@ -14166,6 +14313,14 @@ token (czxid) %4</source>
     <message>
         <source>Run it with %1 candidates</source>
         <translation>用 %1 个候选者运行</translation>
+    </message>
+    <message>
+        <source>Let the leader resign with either answer, and compare. Waking all is the &quot;herd effect&quot;.</source>
+        <translation>在两种选择下分别让领导者退位，再作比较。唤醒所有人就是“羊群效应”。</translation>
+    </message>
+    <message>
+        <source>Release the lock with either answer, and compare. Waking all is the &quot;herd effect&quot;.</source>
+        <translation>在两种选择下分别释放锁，再作比较。唤醒所有人就是“羊群效应”。</translation>
     </message>
 </context>
 <context>

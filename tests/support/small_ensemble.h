@@ -78,6 +78,7 @@ public:
         return m_seq;
     }
     trace::TextRef text(const std::string& t) { return m_tables.intern(t); }
+    trace::TextRef said(const Text& t) { return m_tables.intern(t); }
     void pass(std::int64_t ms) { m_now.us += ms * 1000; }
 
     /// Collects the new records in one batch, appends the batch to `index`, and passes the batch to `observer`.

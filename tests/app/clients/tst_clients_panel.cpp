@@ -115,7 +115,7 @@ private slots:
             b.panel->showSession(session);
             return b.sessions->currentIndex().siblingAtColumn(SessionModel::Life).data().toString();
         };
-        QCOMPARE(life(std::uint64_t{1} << b.ensemble.Leader.value, 0), u"cut off"_s);
+        QCOMPARE(life(std::uint64_t{1} << b.ensemble.Leader.value, 0), u"cut off, ~4 s left"_s);
         QCOMPARE(life(std::uint64_t{1} << b.ensemble.Follower.value, 0), u"connected"_s);
         QCOMPARE(life(0, 500), u"delayed"_s);
         QCOMPARE(life(0, 0), u"connected"_s);

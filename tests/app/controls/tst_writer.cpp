@@ -152,7 +152,7 @@ private slots:
         QCOMPARE(activeFaults(b.run.index).size(), 1);
         choose(u"Thaw it"_s);
         QVERIFY(activeFaults(b.run.index).isEmpty());
-        for (const auto& [fault, end] : {std::pair(u"Cut it off"_s, u"Connect it again"_s),
+        for (const auto& [fault, end] : {std::pair(u"Cut it off from all servers"_s, u"Connect it again"_s),
                                          std::pair(u"Delay its messages"_s, u"End its delay"_s)}) {
             choose(fault);
             QCOMPARE(activeFaults(b.run.index).size(), 1);

@@ -5,6 +5,7 @@
 #include <QGuiApplication>
 #include <QLabel>
 #include <QLineEdit>
+#include <QRegularExpression>
 #include <QTableView>
 #include <QTest>
 #include <QTreeView>
@@ -14,6 +15,7 @@
 #include "app/debug/request_model.h"
 #include "app/models/text.h"
 #include "app/widgets/page_button.h"
+#include "app/widgets/type.h"
 #include "tests/support/run_lab.h"
 
 namespace tst_debug {
@@ -26,8 +28,10 @@ namespace {
 
 struct Bench : RunLab {
     QStringList chosen;  ///< znodes that the page has gone to
+    QStringList locks;   ///< locks whose pictures the page has asked for
     DebugPage page{context,
-                   {u"127.0.0.1"_s, [] { return new QWidget; }, [this](const std::string& p) { chosen << spelt(p); }}};
+                   {u"127.0.0.1"_s, [] { return new QWidget; }, [this](const std::string& p) { chosen << spelt(p); },
+                    [this](const std::string& p) { locks << spelt(p); }}};
     QTableView* requests = page.findChild<QTableView*>(u"requestTable"_s);
     QTreeView* sessions = page.findChild<QTreeView*>(u"sessionTree"_s);
 
@@ -40,8 +44,8 @@ struct Bench : RunLab {
         emit live.refreshAsked();
     }
     /// The last request as text: client, request, answer.
-    QString last() const {
-        const int row = requests->model()->rowCount() - 1;
+    QString last() const { return rowAt(requests->model()->rowCount() - 1); }
+    QString rowAt(int row) const {
         QStringList out;
         for (const int column : {RequestModel::Client, RequestModel::Request, RequestModel::Answer})
             out << requests->model()->index(row, column).data().toString();
@@ -191,6 +195,57 @@ private slots:
         b.press("faultHeal");
         b.after(5000);
         QVERIFY2(!b.button("faultHeal").isEnabled(), qPrintable(b.button("faultHeal").note()));
+    }
+
+    void the_story_of_a_holder_that_is_cut_off_from_all_servers() {
+        Bench b;
+        b.order("client billing at 1,2,3");
+        b.order("client billing: create -e -s /a-lock-");
+        b.after(1000);
+        const auto* words = b.page.findChild<QLabel*>(u"lockWords"_s);
+        QCOMPARE(words->text(), u"billing holds the lock /."_s);
+        b.run.state.selectClient("billing");
+        b.press("faultCutAll");
+        QCOMPARE(b.last(), u"billing | a fault | cut off from all servers"_s);
+        QVERIFY(!b.button("faultCut").isEnabled());
+        QVERIFY2(b.session("billing", SessionModel::Life).startsWith(u"cut off, "_s), "the session runs out");
+        b.after(30'000);
+        QVERIFY2(words->text().contains(u"has not been told"_s), qPrintable(words->text()));
+        QCOMPARE(b.button("faultCutAll").words(), u"Connect it again"_s);
+        b.press("faultCutAll");
+        b.after(10'000);
+        QVERIFY2(words->text().contains(u"was told at"_s), qPrintable(words->text()));
+        QStringList rows;
+        for (int row = 0; row < b.requests->model()->rowCount(); ++row)
+            rows << b.rowAt(row);
+        const QRegularExpression story(
+            uR"(billing \| the leader ended its session \| silent for over [\d.]+ s.*billing \| its fault ends.*)"
+            uR"(billing \| connect node . \| told: session expired)"_s);
+        QVERIFY2(rows.join(u' ').contains(story) && !rows.join(u' ').contains(u"came back"_s),
+                 qPrintable(rows.join(u'\n')));
+        b.page.findChild<QAbstractButton*>(u"showLock"_s)->click();
+        QCOMPARE(b.locks, QStringList{u"/"_s});
+    }
+
+    void the_list_says_what_server_processes_do_not_record() {
+        Bench b;
+        const auto* omitted = b.page.findChild<QLabel*>(u"omittedRequests"_s);
+        QVERIFY(!omitted->isVisible());
+        b.live.setRealTime(true);
+        b.after(0);
+        QVERIFY(omitted->isVisible());
+    }
+
+    void no_button_is_cut_in_large_type() {
+        Bench b;
+        const LargeType large(1.25);
+        QCoreApplication::processEvents();
+        b.after(0);
+        for (const PageButton* button : b.page.findChildren<PageButton*>()) {
+            QVERIFY2(!button->isElided(), qPrintable(button->words()));
+            QCOMPARE(button->font().pixelSize(), typeFont(Type::Text).pixelSize());
+            QVERIFY(button->height() >= button->minimumSizeHint().height());
+        }
     }
 
     void a_broken_connection_names_who_broke_it() {

@@ -4,6 +4,7 @@
 
 #include "app/models/lock_picture.h"
 #include "app/models/recipe_paths.h"
+#include "engine/base/phrases.h"
 #include "tests/support/small_ensemble.h"
 
 namespace tst_lock_picture {
@@ -18,6 +19,7 @@ namespace {
 struct Bench {
     test::SmallEnsemble ensemble;
     ClientFacts clients;
+    std::uint32_t connections = 900;
 
     Bench() {
         ensemble.observer = [this](const trace::Batch& batch) { clients.observe(batch, ensemble.index.tables()); };
@@ -32,6 +34,33 @@ struct Bench {
         ensemble.record(
             test::SmallEnsemble::Leader,
             trace::WatchSet{ensemble.connectionOf(client), ensemble.sessionOf(client), kind, ensemble.text(path)});
+    }
+    void expire(SessionId session) {
+        ensemble.record(test::SmallEnsemble::Leader, trace::SessionExpired{session});
+        ensemble.apply(tree::CloseSessionTxn{}, session);
+    }
+    /// A program connects as one does to a server process, and gets its name after its session.
+    SessionId program(const std::string& name) {
+        const ConnectionId connection{++connections};
+        const SessionId session{connections};
+        ensemble.apply(tree::CreateSessionTxn{6000}, session);
+        ensemble.record(test::SmallEnsemble::Leader, trace::ClientConnected{connection, true});
+        ensemble.record(test::SmallEnsemble::Leader, trace::SessionOpened{connection, session, 6000, false});
+        ensemble.flush();
+        ensemble.run("name conn " + std::to_string(connections) + ' ' + name);
+        return session;
+    }
+    SessionId joinAsProgram(const std::string& name, int number) {
+        const SessionId session = program(name);
+        ensemble.create("/lock/x__lock__000000000" + std::to_string(number), name, tree::ZnodeKind::Ephemeral, session);
+        return session;
+    }
+    /// A server tells a program that its session has expired.
+    void refuse() {
+        const ConnectionId connection{++connections};
+        ensemble.record(test::SmallEnsemble::Leader, trace::ClientConnected{connection, true});
+        ensemble.record(test::SmallEnsemble::Leader,
+                        trace::ClientDisconnected{connection, {}, ensemble.said(say<Phrase::SessionExpired>())});
     }
     LockPicture look() {
         ensemble.flush();
@@ -119,8 +148,10 @@ private slots:
         const LockPicture lock = b.look();
         QVERIFY(lock.isSplit);
         QCOMPARE(Bench::holders(lock), (QStringList{u"ada"_s, u"bob"_s}));
-        QVERIFY(holdsLock(b.ensemble.tree(), "/lock/_c_1-lock-0000000001"));
-        QVERIFY(!holdsLock(b.ensemble.tree(), "/lock/0aa__lock__0000000002"));
+        QStringList tenures;
+        for (const Tenure& each : b.clients.locks.tenures())
+            tenures << holderOf(each, b.clients.requests);
+        QCOMPARE(tenures, Bench::holders(lock));
     }
 
     void a_session_can_have_several_places() {
@@ -166,20 +197,77 @@ private slots:
         Bench b;
         for (const char* client : {"a", "b", "c"})
             b.join(client, std::string(client) + "__lock__000000000" + std::to_string(client[0] - 'a'), client);
-        const auto expire = [&b](const std::string& client) {
-            const SessionId session = b.ensemble.sessionOf(client);
-            b.ensemble.record(test::SmallEnsemble::Leader, trace::SessionExpired{session});
-            b.ensemble.apply(tree::CloseSessionTxn{}, session);
-        };
-        expire("b");
-        QVERIFY(!b.look().lost);
-        expire("a");
+        b.expire(b.ensemble.sessionOf("b"));
+        QVERIFY(b.look().lost.empty());
+        b.expire(b.ensemble.sessionOf("a"));
         const LockPicture lock = b.look();
         QCOMPARE(lock.queue.size(), std::size_t{1});
-        QCOMPARE(lock.lost.value().who, u"a"_s);
-        QVERIFY(lock.lost->token < lock.queue.front().token);
-        b.join("d", "a__lock__0000000003", "a");  // the program has come back
-        QVERIFY(!b.look().lost);
+        QCOMPARE(lock.lost.at(0).who, u"a"_s);
+        QVERIFY(lock.lost.at(0).token < lock.queue.front().token);
+        b.join("d", "a__lock__0000000003", "a");  // the program has come back, and its story stays
+        QCOMPARE(b.look().lost.size(), std::size_t{1});
+    }
+
+    void a_program_that_lost_the_lock_is_told_late() {
+        Bench b;
+        const SessionId first = b.joinAsProgram("a", 0);
+        b.joinAsProgram("b", 1);
+        b.ensemble.pass(3000);
+        b.expire(first);
+        const QString untold =
+            u"Its session expired at 3.0 s. It has not been told, and may still be working. Meanwhile b took over."_s;
+        QCOMPARE(lossInWords(b.look().lost.at(0)), untold);
+        b.ensemble.pass(12'000);
+        b.refuse();
+        QCOMPARE(lossInWords(b.look().lost.at(0)),
+                 u"Its session expired at 3.0 s. It was told at 15.0 s. Meanwhile b took over."_s);
+        b.ensemble.index.showMoment(VirtualTime::ofMs(9000));
+        QCOMPARE(lossInWords(b.look().lost.at(0)), untold);
+    }
+
+    /// The record of a refusal names no session.
+    void of_two_programs_the_one_that_comes_back_was_told() {
+        using enum ExpiryNews::Kind;
+        Bench b;
+        const SessionId first = b.joinAsProgram("a", 0);
+        const SessionId second = b.joinAsProgram("b", 1);
+        for (const SessionId session : {first, second}) {
+            b.ensemble.pass(1000);
+            b.expire(session);
+        }
+        const auto news = [&b] {
+            const LockPicture lock = b.look();
+            return std::pair(lock.lost.at(1).news.kind, lock.lost.at(0).news.kind);
+        };
+        QVERIFY(b.look().isLock && b.look().queue.empty());
+        QVERIFY(news() == std::pair(None, None));
+        b.refuse();
+        QVERIFY(news() == std::pair(Perhaps, Perhaps));
+        b.program("a");
+        QVERIFY(news() == std::pair(Told, None));
+        b.program("b");
+        QVERIFY(news() == std::pair(Told, Back));
+    }
+
+    void the_session_of_a_program_runs_out_from_its_cut() {
+        Bench b;
+        b.joinAsProgram("a", 0);
+        QVERIFY(b.look().queue.at(0).life.isOutside);
+        b.ensemble.pass(10'000);
+        b.ensemble.record({}, trace::ClientLinkChanged{b.ensemble.text("a"), 0b1110, {}});
+        b.ensemble.pass(2000);
+        QCOMPARE(lifeInWords(b.look().queue.at(0).life), u"cut off, ~4 s left"_s);
+    }
+
+    void the_holders_of_a_busy_lock_are_not_kept_for_ever() {
+        Bench b;
+        for (int i = 0; i < 10'000; ++i) {
+            const std::string name = "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString();
+            b.join("a", name);
+            b.ensemble.remove("/lock/" + name);
+        }
+        b.ensemble.flush();
+        QVERIFY(b.clients.locks.tenures().size() <= LockLedger::MostTenures);
     }
 
     void the_newest_path_comes_first() {

@@ -24,10 +24,11 @@ struct Bench : RunLab {
     int explored = 0;
     std::shared_ptr<ShownRecipe> shown = std::make_shared<ShownRecipe>();
     int goneOn = 0;
+    int hurried = 0;
     RecipePage page{context,
                     shown,
                     {[this](const command::RunRecipe& recipe) { begun << commandText(recipe); }, [this] { ++explored; },
-                     [this] { ++goneOn; }}};
+                     [this] { ++goneOn; }, [this](command::Recipe) { ++hurried; }}};
     RecipeRow row{context, shown};
 
     Bench() {
@@ -94,9 +95,14 @@ private slots:
         QCOMPARE(b.begun, QStringList{u"recipe lock /lock"_s});  // by itself, when nobody had done anything
         const RecipeScene offered = b.after(0);
         QVERIFY2(offered.offers && offered.empty.contains(u"/services"_s), qPrintable(offered.empty));
+        b.page.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&b.page));
+        b.page.findChild<QWidget*>(u"recipeBegin"_s)->setFocus();
         b.press("recipeBegin");
+        QCOMPARE(b.hurried, 1);
         QCOMPARE(b.lines, QStringList{u"recipe registry /services"_s});
         QVERIFY(!b.after(2000).offers);
+        QCOMPARE(b.page.focusWidget(), b.page.findChild<RecipeCanvas*>());
         b.press("recipe-names");  // recipes are wanted by now
         QCOMPARE(b.begun.last(), u"recipe names /names"_s);
     }
@@ -183,10 +189,47 @@ private slots:
         QCOMPARE(lost.cards.front().who, u"yan"_s);
         QCOMPARE(lost.cards.back().look, RecipeCard::Look::Late);
         QCOMPARE(lost.cards.back().who, u"zoe"_s);
+        QCOMPARE(lost.rule, u"yan got the lock because the session of zoe expired"_s);
+        QVERIFY2(lost.cards.back().state.contains(u"has not been told"_s), qPrintable(lost.cards.back().state));
         b.press("lockAdd");  // joins the queue that is shown
         QCOMPARE(b.lines.last(), u"recipe lock /jobs clients=1"_s);
         QVERIFY(b.after(2000).cards.at(1).who == u"ada"_s);
         QVERIFY(b.after(600'000).cards.back().look != RecipeCard::Look::Late);
+    }
+
+    void a_holder_that_is_cut_off_stays_in_sight_without_a_queue() {
+        Bench b;
+        b.order("client zoe at 1");
+        b.order("client zoe: create /jobs");
+        b.order("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
+        b.after(1000);
+        b.order("cut client zoe");
+        const RecipeCard cut = b.after(1000).cards.at(0);
+        QCOMPARE(cut.state, u"holds it, cut off"_s);
+        QVERIFY(cut.runsOut && cut.life.value() < 1);
+        const RecipeScene& lost = b.after(20'000);
+        QCOMPARE(lost.path, u"/jobs"_s);
+        QCOMPARE(lost.cards.at(0).look, RecipeCard::Look::Late);
+        QCOMPARE(b.run.state.selectedLock(), std::string("/jobs"));
+        b.order("heal all");
+        QVERIFY2(b.after(10'000).cards.at(0).state.contains(u"was told at"_s),
+                 qPrintable(b.after(0).cards.at(0).state));
+    }
+
+    void a_connected_program_has_no_bar_for_its_session() {
+        RecipeCard card;
+        card.showLife({SessionLife::State::Renewed, VirtualTime::ofMs(6000), false, true}, 6000);
+        QVERIFY(!card.life);
+        QCOMPARE(card.lifeWords, u"session timeout 6 s"_s);
+    }
+
+    void a_narrow_page_has_brief_names() {
+        Bench b;
+        const auto* button = b.page.findChild<QAbstractButton*>(u"recipe-config"_s);
+        b.page.setFixedWidth(800);
+        QCOMPARE(button->text(), u"Config"_s);
+        b.page.setFixedWidth(1200);
+        QCOMPARE(button->text(), u"Configuration centre"_s);
     }
 
     void the_herd_is_chosen_beside_the_picture() {
@@ -222,7 +265,8 @@ private slots:
     void cards_have_room_data() {
         QTest::addColumn<QSize>("size");
         QTest::addColumn<QByteArray>("recipe");
-        for (const QSize size : {QSize(1360, 600), QSize(1200, 410), QSize(1000, 380), QSize(1840, 780)})
+        for (const QSize size :
+             {QSize(1360, 600), QSize(1200, 410), QSize(1000, 380), QSize(976, 320), QSize(1840, 780)})
             for (const char* recipe :
                  {"lock /lock", "election /e", "registry /r", "config /c value=x", "names /n each=9"})
                 QTest::newRow(qPrintable(u"%1x%2 %3"_s.arg(size.width()).arg(size.height()).arg(QLatin1String(recipe))))
@@ -238,7 +282,7 @@ private slots:
         b.after(2000);
         b.order("freeze client ada");
         const RecipeScene scene = b.after(8000);
-        const QRectF room = b.page.findChild<RecipeCanvas*>()->rect();
+        const QRectF room({}, b.page.findChild<RecipeCanvas*>()->room());
         std::vector<QRectF> boxes;
         if (scene.file) boxes.push_back(scene.file->box);
         for (const RecipeRest& rest : scene.rests)
@@ -307,10 +351,9 @@ private slots:
         Bench b;
         b.press("recipe-config");
         b.press("configAdd");
-        QCOMPARE(
-            Bench::words(b.after(2000)),
-            (QStringList{u"(empty): nobody has it now"_s, u"v1: 3 client(s) have it"_s, u"bob: has the value of now"_s,
-                         u"cem: has the value of now"_s, u"dan: has the value of now"_s}));
+        QCOMPARE(Bench::words(b.after(2000)),
+                 (QStringList{u"(empty): nobody has it now"_s, u"v1: 3 client(s) have it"_s, u"bob: is up to date"_s,
+                              u"cem: is up to date"_s, u"dan: is up to date"_s}));
         b.press("configFreeze");
         b.press("configBurst");
         const QStringList words = Bench::words(b.after(2000));

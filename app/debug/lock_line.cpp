@@ -1,0 +1,67 @@
+#include "app/debug/lock_line.h"
+
+#include <QHBoxLayout>
+#include <QPainter>
+#include <QToolButton>
+#include <algorithm>
+#include <utility>
+
+#include "app/models/lock_picture.h"
+#include "app/models/text.h"
+#include "app/widgets/theme.h"
+#include "app/widgets/wrapped_label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+LockLine::LockLine(const Context& context, const std::function<void(const std::string&)>& show, QWidget* parent)
+    : QWidget(parent), m_context(context), m_words(new WrappedLabel(this)) {
+    m_words->setObjectName(u"lockWords"_s);
+    m_words->setTextFormat(Qt::PlainText);
+    auto* button = new QToolButton(this);
+    button->setObjectName(u"showLock"_s);
+    button->setText(tr("Show the lock"));
+    button->setFocusPolicy(Qt::TabFocus);
+    connect(button, &QToolButton::clicked, this, [this, show] { show(m_path); });
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(16, 4, 8, 4);
+    row->addWidget(m_words, 1);
+    row->addWidget(button);
+    hide();
+}
+
+/// The line stays when a lock is given back, so that the list above does not jump.
+void LockLine::refresh() {
+    Run& run = m_context.run;
+    const VirtualTime now = run.index.now();
+    const std::vector<Tenure>& tenures = run.clients.locks.tenures();
+    const auto newest = std::find_if(tenures.rbegin(), tenures.rend(),
+                                     [now](const Tenure& each) { return each.isLock && each.from <= now; });
+    const std::vector<LostPlace> losses = lostPlacesOf({}, run.index, run.clients);
+    const auto lost = std::ranges::find_if(losses, &LostPlace::isLock);
+    const bool isLost = lost != losses.end();
+    if (isLost) {
+        m_path = lost->path;
+        m_words->setWords(tr("%1 lost the lock %2. %3").arg(lost->who, spelt(m_path), lossInWords(*lost)));
+    } else if (newest != tenures.rend()) {
+        m_path = newest->path;
+        m_words->setWords(newest->until > now
+                              ? tr("%1 holds the lock %2.").arg(holderOf(*newest, run.clients.requests), spelt(m_path))
+                              : tr("Nobody holds the lock %1.").arg(spelt(m_path)));
+    }
+    setVisible(isLost || newest != tenures.rend());
+    run.state.selectLock(isLost ? m_path : std::string());
+    if (std::exchange(m_isLost, isLost) != isLost) update();
+}
+
+void LockLine::paintEvent(QPaintEvent*) {
+    const Theme theme = themeOf(palette());
+    QPainter p(this);
+    p.fillRect(rect(), theme.background);
+    if (m_isLost) p.fillRect(0, 0, 4, height(), theme.looking);
+}
+
+}  // namespace qs::app
+
+#include "moc_lock_line.cpp"
