@@ -386,7 +386,7 @@ private:
                     tr("Node %1, the leader, ended it as if the client had been silent for too long.").arg(node()),
                     tr("The program may still be running, and may not know.")};
         return {tr("%1 was silent for too long", "a client").arg(client(m_c.event<trace::SessionExpired>().session)),
-                whySilent(), tr("Clocks decided this. The program may still be running, and may not know.")};
+                whySilent(), tr("Clocks decided this. The program may not know. Open requests are unknown.")};
     }
 
     CaptionText moved() const {

@@ -45,8 +45,8 @@ void LockLedger::join(const tree::CreateTxn& create, const tree::Txn& txn, Virtu
     tenure.isLock = contender->kind != recipe::Contender::Kind::Unknown;
     m_owned[txn.session].insert(create.path);
     Queue& queue = m_queues[{tenure.path, static_cast<int>(contender->family)}];
-    const auto place = queue.emplace(PlaceKey{contender->number, create.path}, tenure).first;
-    if (place != queue.begin()) return;
+    const auto [place, isNew] = queue.emplace(PlaceKey{contender->number, create.path}, tenure);
+    if (!isNew || place != queue.begin()) return;
     if (queue.size() > 1) end(std::next(place)->second, at, false);  // a number has overflowed, or was given by hand
     begin(std::move(tenure), at);
 }

@@ -206,7 +206,8 @@ private:
 
     bool hasFile() const { return m_isOwn && !isElection(); }
     qreal fileWidth() const {
-        return hasFile() ? std::min(472.0, m_at.right() - m_at.margin - LateWidth - WriteWidth) : TokenWidth;
+        const qreal room = m_at.right() - m_at.margin - LateWidth;
+        return hasFile() ? std::min(472.0, room - WriteWidth) : std::min(TokenWidth, room - 24);
     }
 
     void addFile() {
@@ -217,7 +218,9 @@ private:
             file.isFile = false;
             file.title = tr("Token %1").arg(toText(holder.token));
             file.token = tr("czxid 0x%1").arg(holder.token.value, 0, 16);
-            file.rule = tr("Send this number with each write. Your database must refuse smaller ones.");
+            file.rule = isElection()
+                            ? tr("The leader sends it with each write. Your database must refuse smaller ones.")
+                            : tr("Send this number with each write. Your database must refuse smaller ones.");
             m_out.file = file;
             return;
         }

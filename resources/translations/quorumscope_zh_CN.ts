@@ -1400,8 +1400,8 @@
         <translation>程序可能还在运行，而且可能并不知情。</translation>
     </message>
     <message>
-        <source>Clocks decided this. The program may still be running, and may not know.</source>
-        <translation>这是时钟决定的。程序可能还在运行，而且可能并不知情。</translation>
+        <source>Clocks decided this. The program may not know. Open requests are unknown.</source>
+        <translation>这是时钟决定的。程序可能并不知情，尚无应答的请求结果未知。</translation>
     </message>
 </context>
 <context>
@@ -6234,6 +6234,10 @@ token (czxid) %4</source>
     <message>
         <source>Send this number with each write. Your database must refuse smaller ones.</source>
         <translation>每次写入都带上这个数。你的数据库必须拒绝更小的数。</translation>
+    </message>
+    <message>
+        <source>The leader sends it with each write. Your database must refuse smaller ones.</source>
+        <translation>领导者每次写入都带上它。你的数据库必须拒绝更小的数。</translation>
     </message>
 </context>
 <context>

@@ -405,7 +405,7 @@ private slots:
         Bench b;
         b.press("recipe-election");
         b.press("electionAdd");
-        QVERIFY(b.after(2000).file->token.contains(u"leader"_s));
+        QVERIFY(b.after(2000).file->rule.contains(u"leader"_s));
         const auto* panel = b.page.findChild<QWidget*>(u"wakePanel"_s);
         QStringList said;
         for (const QLabel* each : panel->findChildren<QLabel*>())
