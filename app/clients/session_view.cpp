@@ -145,6 +145,11 @@ void SessionView::showWide(const QString& whenEmpty) {
         m_view->showColumn(column);
     for (const int column : {SessionModel::Owns, SessionModel::Watches})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
+    connect(&header, &QHeaderView::geometriesChanged, this, [this] {
+        constexpr int LettersForAll = 72;  // a narrower list leaves the room to what a session owns
+        for (const int column : {SessionModel::At, SessionModel::Watches})
+            m_view->setColumnHidden(column, width() < LettersForAll * fontMetrics().averageCharWidth());
+    });
     connect(m_view, &QTreeView::clicked, this, [this](const QModelIndex& cell) {
         const QStringList paths = cell.data(SessionModel::PathsRole).toStringList();
         if (!paths.isEmpty()) emit znodeChosen(paths.first().toStdString());

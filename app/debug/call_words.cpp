@@ -169,7 +169,7 @@ void CallReader::readExpiry(const Call& call, const trace::SessionExpired& expir
     const std::uint64_t cause = records.at(call.begin).cause;
     const bool isOrdered = records.contains(cause) && trace::as<trace::CommandIssued>(records.at(cause));
     const tree::SessionInfo* session = treeAfter(call.seen).sessions().find(expired.session);
-    out.object = CallTexts::tr("the leader ended its session");
+    out.object = CallTexts::tr("leader ends its session");
     out.sign = AnswerSign::Bad;
     out.answer = isOrdered ? CallTexts::tr("by a command")
                  : session ? CallTexts::tr("silent for over %1").arg(spanInWords(VirtualTime::ofMs(session->timeoutMs)))

@@ -82,7 +82,7 @@ void ClientFaults::offer(Place place, const ClientDeed& deed, const QString& why
     constexpr int BesideTexts = 66;  // padding, icon and gaps of a button
     const int needed = scaled(BesideTexts) + QFontMetrics(typeFont(Type::Text)).horizontalAdvance(deed.words) +
                        QFontMetrics(typeFont(Type::Small)).horizontalAdvance(deed.note);
-    button.setNote(needed + 4 <= button.width() ? deed.note : u" "_s);
+    button.setNote(needed <= button.width() ? deed.note : u" "_s);
     button.setEnabled(whyNot.isEmpty());
     button.setToolTip(whyNot.isEmpty() ? commandText(deed.command) : whyNot);
     m_commands[place] = whyNot.isEmpty() ? std::optional(deed.command) : std::nullopt;

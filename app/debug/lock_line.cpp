@@ -18,6 +18,7 @@ using namespace Qt::StringLiterals;
 LockLine::LockLine(const Context& context, const std::function<void(const std::string&)>& show, QWidget* parent)
     : QWidget(parent), m_context(context), m_words(new WrappedLabel(this)) {
     m_words->setObjectName(u"lockWords"_s);
+    m_words->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     m_words->setTextFormat(Qt::PlainText);
     auto* button = new QToolButton(this);
     button->setObjectName(u"showLock"_s);

@@ -31,6 +31,7 @@ constexpr int HeadHeight = 44;
 constexpr int RowHeight = 27;
 constexpr int SignSide = 14;
 constexpr int WidthWithTime = 520;
+constexpr int WidthWithTook = 440;
 
 /// The colour and the icon of an answer.
 std::pair<QColor, std::optional<Icon>> lookOf(AnswerSign sign, const Theme& theme) {
@@ -229,6 +230,7 @@ void RequestView::connectTable() {
 void RequestView::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     m_table->setColumnHidden(RequestModel::Time, width() < scaled(WidthWithTime));
+    m_table->setColumnHidden(RequestModel::Took, width() < scaled(WidthWithTook));
 }
 
 void RequestView::refresh() {

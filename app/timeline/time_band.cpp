@@ -98,8 +98,12 @@ void TimeBand::takeRecords() {
 /// While the user looks at the past, what is in view stays where it is.
 void TimeBand::readRecords() {
     const double before = m_band.length();
-    const std::size_t informed = m_clients ? m_clients->expiries.informed() : 0;
-    if (std::exchange(m_informed, informed) != informed) update();  // the bar of a client that was told ends
+    // The bars of other programs begin and end between stops, where places move with time: once a second will do.
+    const bool hasOthers = m_clients && !m_state.selectedLock().empty() && !m_clients->locks.tenures().empty() &&
+                           !m_index.live().recipes().clientOf(m_clients->locks.tenures().back().session);
+    const std::size_t stamp =
+        hasOthers ? m_clients->expiries.informed() + static_cast<std::size_t>(end().ms() / 1000) : 0;
+    if (std::exchange(m_stamp, stamp) != stamp) update();
     if (!m_band.follow()) return;
     if (!m_index.isLive()) m_back += m_band.length() - before;
     update();

@@ -103,7 +103,7 @@ private:
     BandIndex m_band;
     double m_back = 0;  ///< distance in places between the present and the right end of what is shown
     const ClientFacts* m_clients = nullptr;  ///< null: no holders are shown
-    std::size_t m_informed = 0;              ///< ExpiryLedger::informed() when the records were last read
+    std::size_t m_stamp = 0;                 ///< changes when the bars of other programs have to be painted again
     bool m_showsFocus = false;               ///< the keyboard came here by a key, not by a click
     std::optional<Cursor> m_before;          ///< the cursor before the last click
 };

@@ -180,6 +180,7 @@ void TimeBand::paintReign(QPainter& p, const Theme& theme, const Reign& reign,
         p.setBrush(fillOf(line, theme));
         p.drawRoundedRect(box, 3, 3);
         rooms.push_back(box.adjusted(std::max(0.0, -box.left()) + scaled(8), 0, -4, 0));
+        if (p.hasClipping()) rooms.back() &= p.clipBoundingRect();
     }
     const QString whole = reignWords(reign);
     for (const QString& words : {whole, reign.leader ? tr("node %1").arg(spelt(reign.leader)) : whole}) {

@@ -378,7 +378,7 @@
         <translation>场景断开了它</translation>
     </message>
     <message>
-        <source>the leader ended its session</source>
+        <source>leader ends its session</source>
         <translation>领导者结束了它的会话</translation>
     </message>
     <message>

@@ -9,9 +9,11 @@
 #include <QTableView>
 #include <QTest>
 #include <QTreeView>
+#include <map>
 
 #include "app/clients/session_model.h"
 #include "app/debug/debug_page.h"
+#include "app/debug/ensemble_sketch.h"
 #include "app/debug/request_model.h"
 #include "app/models/text.h"
 #include "app/widgets/page_button.h"
@@ -219,7 +221,7 @@ private slots:
         for (int row = 0; row < b.requests->model()->rowCount(); ++row)
             rows << b.rowAt(row);
         const QRegularExpression story(
-            uR"(billing \| the leader ended its session \| silent for over [\d.]+ s.*billing \| its fault ends.*)"
+            uR"(billing \| leader ends its session \| silent for over [\d.]+ s.*billing \| its fault ends.*)"
             uR"(billing \| connect node . \| told: session expired)"_s);
         QVERIFY2(rows.join(u' ').contains(story) && !rows.join(u' ').contains(u"came back"_s),
                  qPrintable(rows.join(u'\n')));
@@ -234,6 +236,20 @@ private slots:
         b.live.setRealTime(true);
         b.after(0);
         QVERIFY(omitted->isVisible());
+    }
+
+    void five_nodes_stand_in_a_ring() {
+        RunLab b(5);
+        EnsembleSketch sketch(b.context);
+        sketch.setFixedSize(320, 160);
+        sketch.show();
+        std::map<NodeId, int> lefts;
+        for (int x = sketch.width(); x > 0; x -= 4)
+            for (int y = 0; y < sketch.height(); y += 8) {
+                QTest::mouseClick(&sketch, Qt::LeftButton, {}, {x, y + 1});
+                lefts[b.run.state.selectedNode()] = x;
+            }
+        QVERIFY(lefts.at(NodeId{2}) - lefts.at(NodeId{5}) > 90);
     }
 
     void no_button_is_cut_in_large_type() {
