@@ -129,9 +129,13 @@ void WindowFrame::showBars() {
     for (qsizetype i = 0; i < m_rows.size(); ++i)
         if (m_rows.at(i)) m_rows.at(i)->setVisible(i == m_current);
     m_large->setVisible(m_rows.at(m_current) != nullptr);
-    for (QWidget* bar : {static_cast<QWidget*>(m_sentence), static_cast<QWidget*>(m_edge), m_time})
-        bar->setVisible(shown.hasTime);
-    m_lanes->setVisible(shown.hasTime && m_lanesHeight > 0);
+    m_sentence->setVisible(shown.hasTime);
+    // On a low stage a lesson needs the height for its answers, and has buttons of its own that lead on.
+    constexpr int LowStage = 640;
+    const bool isTight = m_onStage && !shown.showsEnsemble && window()->height() < scaled(LowStage);
+    for (QWidget* bar : {static_cast<QWidget*>(m_edge), m_time})
+        bar->setVisible(shown.hasTime && !isTight);
+    m_lanes->setVisible(shown.hasTime && !isTight && m_lanesHeight > 0);
 }
 
 void WindowFrame::setOnStage(bool on) {
@@ -181,6 +185,7 @@ bool WindowFrame::event(QEvent* event) {
 void WindowFrame::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     setBarHeights();
+    if (m_onStage) showBars();
 }
 
 void WindowFrame::changeEvent(QEvent* event) {

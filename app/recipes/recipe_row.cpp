@@ -1,5 +1,7 @@
 #include "app/recipes/recipe_row.h"
 
+#include <QLayout>
+
 #include <utility>
 
 #include "app/models/beliefs.h"
@@ -53,9 +55,13 @@ void RecipeRow::refresh() {
     const bool isOther = group && !m_shown->path.empty() && index.tables().text(group->path) != m_shown->path;
     const command::RunRecipe any = usualRun(m_shown->recipe);
     const QString past = isOther ? tr("These are clients of another program.") : m_context.sink.whyNot(any);
+    int room = contentsRect().marginsRemoved(layout()->contentsMargins()).width() + layout()->spacing();
     for (const Act& act : m_acts) {
-        act.button->setVisible(act.recipe == m_shown->recipe);
-        if (act.recipe != m_shown->recipe) continue;
+        const bool isShown = act.recipe == m_shown->recipe;
+        if (isShown) room -= act.button->sizeHint().width() + layout()->spacing();
+        // Beside the column of a lesson on a stage, the last buttons go, so that the first ones keep their words.
+        act.button->setVisible(isShown && (room >= 0 || !isVisible()));
+        if (!isShown) continue;
         const Offer offer = act.offer();
         const QString text = offer.text.isEmpty() ? act.text : offer.text;
         if (act.button->text() != text) act.button->setText(text);
@@ -65,6 +71,11 @@ void RecipeRow::refresh() {
         setPossible(*act.button, past.isEmpty() ? offer.why : past, commands.join(u'\n'));
     }
     setWords(index.isLive() ? QString() : past);
+}
+
+void RecipeRow::resizeEvent(QResizeEvent* event) {
+    ButtonRow::resizeEvent(event);
+    m_soon.start(0);
 }
 
 // --- All recipes ---------------------------------------------------------------------------------------------------

@@ -17,6 +17,9 @@ class RecipeRow : public ButtonRow {
 public:
     RecipeRow(const Context& context, std::shared_ptr<const ShownRecipe> shown, QWidget* parent = nullptr);
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
     /// The commands that a button gives now.
     struct Offer {
