@@ -36,10 +36,13 @@ std::optional<Address> parseAddress(std::string_view text) {
 struct Network {
     Address address = 0;
     Address mask = 0;
+    bool contains(Address other) const { return (other & mask) == (address & mask); }
 };
 
 /// Parses "a.b.c.d" or "a.b.c.d/bits"; nullopt for any other text.
 std::optional<Network> parseNetwork(std::string_view text) {
+    constexpr std::size_t Longest = 32;  // a number may begin with zeros, and each access would read them all
+    if (text.size() > Longest) return std::nullopt;
     const auto slash = text.find('/');
     const auto address = parseAddress(text.substr(0, slash));
     if (!address) return std::nullopt;
@@ -55,12 +58,37 @@ std::optional<Network> parseNetwork(std::string_view text) {
 bool inNetwork(const std::string& address, const std::string& network) {
     const auto a = parseAddress(address);
     const auto n = parseNetwork(network);
-    return a && n && (*a & n->mask) == (n->address & n->mask);
+    return a && n && n->contains(*a);
 }
 
 bool stands(const Identity& who, const Acl& acl) {
     if (who.scheme != acl.scheme) return false;
     return acl.scheme == "ip" ? inNetwork(who.id, acl.id) : who.id == acl.id;
+}
+
+/// Whether the list grants the permission to the caller. `namesCaller(entry)` judges the entries of other schemes than
+/// `world`.
+template <class F>
+bool grants(const AclList& acl, Perm perm, const Identities& who, const F& namesCaller) {
+    const auto isSuper = [](const Identity& w) { return w.scheme == SuperScheme; };
+    if (acl->empty() || std::any_of(who.begin(), who.end(), isSuper)) return true;
+    return std::any_of(acl->begin(), acl->end(), [&](const Acl& a) {
+        if ((a.perms & static_cast<std::int32_t>(perm)) == 0) return false;
+        return a.scheme == "world" ? a.id == "anyone" : namesCaller(a);
+    });
+}
+
+/// Id and scheme of an entry or an identity.
+template <class Named>
+std::pair<std::string_view, std::string_view> nameOf(const Named& named) {
+    return {named.id, named.scheme};
+}
+
+/// Bytes of an encoded entry with the scheme and id of this entry or identity.
+template <class Named>
+std::size_t sizeOfEntry(const Named& named) {
+    constexpr std::size_t Numbers = 12;  // the permissions and two lengths
+    return Numbers + named.scheme.size() + named.id.size();
 }
 
 bool validId(const Acl& a) {
@@ -106,42 +134,61 @@ const AclList& readAcl() {
 }
 
 bool permits(const AclList& acl, Perm perm, const Identities& who) {
-    const auto isSuper = [](const Identity& w) { return w.scheme == SuperScheme; };
-    if (acl->empty() || std::any_of(who.begin(), who.end(), isSuper)) return true;
-    return std::any_of(acl->begin(), acl->end(), [&](const Acl& a) {
-        if ((a.perms & static_cast<std::int32_t>(perm)) == 0) return false;
-        if (a.scheme == "world") return a.id == "anyone";
+    return grants(acl, perm, who, [&](const Acl& a) {
         return std::any_of(who.begin(), who.end(), [&](const Identity& w) { return stands(w, a); });
     });
 }
 
 bool Permissions::permits(const AclList& acl, Perm perm, const Identities& who) {
-    if (acl->size() < Long) return tree::permits(acl, perm, who);
+    if (!isLong(acl, who)) return tree::permits(acl, perm, who);
+    if (m_known.empty()) index(who);
     const auto [known, isNew] = m_known.try_emplace({&*acl, perm}, Known{acl, false});
     if (!isNew) return known->second.permitted;
-    m_looked += acl->size() * who.size();
-    return known->second.permitted = tree::permits(acl, perm, who);
+    m_looked += acl->size();
+    return known->second.permitted = grants(acl, perm, who, [&](const Acl& a) { return namesCaller(a, who); });
+}
+
+void Permissions::index(const Identities& who) {
+    for (std::size_t i = 0; i < who.size(); ++i) {
+        m_byId.push_back(i);
+        const auto address = who[i].scheme == "ip" ? parseAddress(who[i].id) : std::nullopt;
+        if (address) m_addresses.push_back(*address);
+    }
+    std::ranges::sort(m_byId, {}, [&](std::size_t i) { return nameOf(who[i]); });
+}
+
+bool Permissions::namesCaller(const Acl& entry, const Identities& who) const {
+    if (entry.scheme != "ip")
+        return std::ranges::binary_search(m_byId, nameOf(entry), {}, [&](std::size_t i) { return nameOf(who[i]); });
+    const auto network = parseNetwork(entry.id);
+    return network && std::ranges::any_of(m_addresses, [&](Address each) { return network->contains(each); });
+}
+
+std::size_t sizeOfAuth(const Identities& who) {
+    std::size_t out = 0;
+    for (const Identity& w : who)
+        if (w.scheme == "digest") out += sizeOfEntry(w);
+    return out;
 }
 
 std::optional<std::vector<Acl>> resolveAcl(const std::vector<Acl>& acl, const Identities& who, std::size_t& room) {
-    constexpr std::size_t Entry = 12;  // bytes of an entry besides scheme and id
-    const bool hasDigest = std::any_of(who.begin(), who.end(), [](const Identity& w) { return w.scheme == "digest"; });
+    std::size_t size = 0;
     std::vector<Acl> out;
     out.reserve(acl.size());
     for (const Acl& a : acl) {
-        if (a.scheme != "auth") {
+        const bool isAuth = a.scheme == "auth";
+        const std::size_t more = isAuth ? sizeOfAuth(who) : sizeOfEntry(a);
+        size += more;
+        if (size > LongestAcl) return std::nullopt;
+        if (!isAuth) {
             if (!validId(a)) return std::nullopt;
             out.push_back(a);
             continue;
         }
-        if (!hasDigest) return std::nullopt;
-        for (const Identity& w : who) {
-            if (w.scheme != "digest") continue;
-            const std::size_t size = Entry + w.scheme.size() + w.id.size();
-            if (size > room) return std::nullopt;
-            room -= size;
-            out.push_back({a.perms, w.scheme, w.id});
-        }
+        if (more == 0 || more > room) return std::nullopt;
+        room -= more;
+        for (const Identity& w : who)
+            if (w.scheme == "digest") out.push_back({a.perms, w.scheme, w.id});
     }
     if (out.empty()) return std::nullopt;
     dropRepeated(out);

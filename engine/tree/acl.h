@@ -43,10 +43,10 @@ bool permits(const AclList& acl, Perm perm, const Identities& who);
 /// once, although a request can name its znode thousands of times.
 class Permissions {
 public:
-    /// Number of entries from which a list is long: looking through it takes longer than remembering.
-    static constexpr std::size_t Long = 32;
+    /// Whether comparing each entry with each identity takes longer than remembering.
+    static bool isLong(const AclList& acl, const Identities& who) { return acl->size() * who.size() >= 32; }
     bool permits(const AclList& acl, Perm perm, const Identities& who);
-    /// Number of comparisons between an entry of a long list and an identity.
+    /// Number of entries of long lists that were looked at.
     std::size_t looked() const { return m_looked; }
 
 private:
@@ -54,17 +54,28 @@ private:
         AclList acl;  ///< keeps the address of the entries taken
         bool permitted = false;
     };
+    void index(const Identities& who);
+    bool namesCaller(const Acl& entry, const Identities& who) const;
+
     std::map<std::pair<const std::vector<Acl>*, Perm>, Known> m_known;
+    // These two are filled for the first long list.
+    std::vector<std::size_t> m_byId;         ///< positions of the caller's identities, sorted by id and scheme
+    std::vector<std::uint32_t> m_addresses;  ///< IPv4 addresses among these identities
     std::size_t m_looked = 0;
 };
 
 /// Bytes of all entries by which a transaction may replace `auth`: as many as a transaction of the usual size has.
 inline constexpr std::size_t RoomForAuth = std::size_t{2} << 20U;
+/// Limit for the bytes of the entries of one ACL, repeated ones included. Each access to the znode looks through them.
+inline constexpr std::size_t LongestAcl = std::size_t{64} << 10U;
+/// Bytes of the entries that stand for one `auth` entry of this caller; 0 without a digest identity.
+std::size_t sizeOfAuth(const Identities& who);
 
 /// The ACL as a znode stores it: without duplicates, and with `auth` replaced by the caller's digest identities.
 /// Returns nullopt, for which ZooKeeper answers InvalidACL, if the list is empty or an entry is invalid: an unknown
 /// scheme, an id that the scheme does not allow, or `auth` from a caller without a digest identity. Departs from 3.8.6:
-/// also if the entries for `auth` take more than `room` bytes, from which they are taken.
+/// also if the list exceeds LongestAcl, or the entries for `auth` take more than `room` bytes, from which they are
+/// taken.
 std::optional<std::vector<Acl>> resolveAcl(const std::vector<Acl>& acl, const Identities& who, std::size_t& room);
 
 /// "user:password" -> "user:base64(hash(user:password))", the id of the digest scheme. A text without a colon is a user

@@ -13,8 +13,11 @@ std::size_t lastSlash(std::string_view path) {
     return slash == std::string_view::npos ? 0 : slash;
 }
 
-/// Offset of the first slash at or after `at`, or path.size(). A plain loop is fastest, as the rest of a path is short.
+/// Offset of the first slash at or after `at`, or path.size(). A plain loop is fastest for the usual short rest of a
+/// path. A long rest is searched many bytes at a time, because every lookup that passes its znode pays for it.
 std::size_t slashFrom(std::string_view path, std::size_t at) {
+    constexpr std::size_t Short = 32;
+    if (path.size() - at > Short) return std::min(path.find('/', at), path.size());
     while (at < path.size() && path[at] != '/')
         ++at;
     return at;

@@ -1,5 +1,6 @@
 #include "engine/tree/request.h"
 
+#include <algorithm>
 #include <array>
 #include <cstdio>
 
@@ -12,6 +13,10 @@ namespace {
 
 bool isSpecial(std::string_view path) {
     return path == "/" || path == "/zookeeper" || path == "/zookeeper/quota" || path == ConfigPath;
+}
+
+bool isQuotaStats(std::string_view path) {
+    return path.starts_with(QuotaRoot) && path.ends_with(StatsName);
 }
 
 /// Suffix of a sequential znode: the counter, padded with zeros to ten characters, as in ZooKeeper. After an overflow
@@ -57,6 +62,7 @@ std::optional<Mode> modeOf(std::int32_t flags) {
 struct OfAllParts {
     Permissions permissions;
     std::size_t roomForAuth = RoomForAuth;
+    std::size_t newQuotas = 0;  ///< number of stats znodes that the parts create
 };
 
 /// Validates single writes against a tree. For a part of a multi, the tree is a copy with the earlier parts applied.
@@ -81,10 +87,11 @@ public:
         if (!parent) return refuse(ErrorCode::NoNode);
         if (!may(*parent, Perm::Create)) return refuse(ErrorCode::NoAuth);
         const std::string path = mode->sequential ? r.path + sequenceSuffix(sequenceNumber(*parent)) : r.path;
-        if (pathProblem(path)) return refuse(ErrorCode::BadArguments);
+        if (path.size() > LongestPath || pathProblem(path)) return refuse(ErrorCode::BadArguments);
         if (m_tree.find(path)) return refuse(ErrorCode::NodeExists);
         if (parent->kind == ZnodeKind::Ephemeral) return refuse(ErrorCode::NoChildrenForEphemerals);
         if (overQuota(path, 1, r.data.length())) return refuse(ErrorCode::QuotaExceeded);
+        if (isQuotaStats(path) && ++m_shared.newQuotas > MostNewQuotas) return refuse(ErrorCode::BadArguments);
         return CreateTxn{
             path, r.data, makeAcl(std::move(*acl)), mode->kind, oneMore(parent->cversion), ttl ? r.ttlMs : 0};
     }
@@ -220,6 +227,28 @@ TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& requ
                           [](const ReconfigRequest&) -> TxnBody { return ErrorTxn{ErrorCode::ReconfigDisabled}; },
                       },
                       request);
+}
+
+std::size_t hiddenCost(const WriteRequest& request, const Identities& who) {
+    constexpr std::size_t NewQuota = std::size_t{2} << 20U;  // the size of the subtree is not known
+    constexpr std::size_t PerAuthByte = 4;                   // each server makes objects of the short entries
+    std::size_t auths = 0;
+    std::size_t quotas = 0;
+    const auto add = [&](const auto& part) {
+        if constexpr (requires { part.acl; })
+            for (const Acl& entry : part.acl)
+                if (std::string_view(entry.scheme) == "auth") ++auths;
+        if constexpr (std::is_same_v<decltype(part), const CreateRequest&>)
+            if (isQuotaStats(part.path)) ++quotas;
+    };
+    std::visit(overload{[&](const MultiRequest& multi) {
+                            for (const MultiRequest::Part& part : multi.parts)
+                                std::visit(add, part);
+                        },
+                        add},
+               request);
+    const std::size_t forAuth = auths == 0 ? 0 : std::min(auths * sizeOfAuth(who), RoomForAuth);
+    return forAuth * PerAuthByte + std::min(quotas, MostNewQuotas) * NewQuota;
 }
 
 }  // namespace qs::tree

@@ -1,6 +1,7 @@
 // Write requests, and the leader's validation that turns a request into a transaction.
 // Source: ZooKeeper 3.8.6 PrepRequestProcessor; order of checks in zookeeper-protocol.md 9.3. Departs: the flags alone
-// decide the kind of a new znode (in 3.8, a `create` with the container flag makes a plain znode).
+// decide the kind of a new znode (in 3.8, a `create` with the container flag makes a plain znode); LongestPath,
+// MostNewQuotas and LongestAcl are limits that 3.8 does not have.
 #pragma once
 
 #include <cstdint>
@@ -84,6 +85,11 @@ using WriteRequest =
     std::variant<CreateRequest, DeleteRequest, SetDataRequest, SetAclRequest, MultiRequest, DeleteContainerRequest,
                  CreateSessionRequest, CloseSessionRequest, RefusedRequest, ReconfigRequest>;
 
+/// Limit for the path of a new znode, in bytes. Every lookup that passes a znode reads its path, and a write copies it.
+inline constexpr std::size_t LongestPath = std::size_t{16} << 10U;
+/// Limit for the stats znodes of quotas that one multi creates. Every server counts a whole subtree for each.
+inline constexpr std::size_t MostNewQuotas = 16;
+
 /// Sender of a request.
 struct Caller {
     SessionId session;  ///< no session: the leader itself
@@ -102,5 +108,9 @@ struct Rules {
 /// SessionExpired. A ReconfigRequest is always refused with ReconfigDisabled: if reconfiguration is enabled,
 /// Replica::prepareReconfig() handles it instead.
 TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& request, const Rules& rules = {});
+
+/// Estimates in bytes what a write costs the servers besides its own length: the entries that `auth` stands for, and
+/// the counting for a new quota. Any server can tell, because it needs no tree.
+std::size_t hiddenCost(const WriteRequest& request, const Identities& who);
 
 }  // namespace qs::tree

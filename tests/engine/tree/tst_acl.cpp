@@ -101,7 +101,7 @@ private slots:
         const auto fastest = [](int entries) {
             std::vector<Acl> acl;
             for (int i = 0; i < entries; ++i)
-                acl.push_back({31, "digest", "somebody" + std::to_string(i) + ":hash"});
+                acl.push_back({31, "digest", std::to_string(i) + ":hash"});
             double out = std::numeric_limits<double>::max();
             for (int times = 0; times < 3; ++times) {
                 const double begun = qs::test::cpuMs();
@@ -110,7 +110,7 @@ private slots:
             }
             return out;
         };
-        QVERIFY(fastest(20'000) < 150 * fastest(1000));  // 400 times as long if each entry is compared with all
+        QVERIFY(fastest(2000) < 150 * fastest(100));  // 400 times as long if each entry is compared with all
     }
 
     void entriesCountOnce() {
@@ -130,8 +130,49 @@ private slots:
         for (int i = 0; i < 2000; ++i)
             acl.push_back({i, "auth", ""});
         QVERIFY(!resolved(acl, who));
-        acl.resize(500);
-        QCOMPARE(resolved(acl, who)->size(), std::size_t{50'000});
+        acl.resize(LongestAcl / sizeOfAuth(who) + 1);
+        QVERIFY(!resolved(acl, who));
+        acl.pop_back();
+        QCOMPARE(resolved(acl, who)->size(), acl.size() * who.size());
+        std::size_t room = acl.size() * sizeOfAuth(who) - 1;
+        QVERIFY(!resolveAcl(acl, who, room));
+    }
+
+    void aListHasALimitInBytes() {
+        const auto ofSize = [](std::size_t size) { return Acl{31, "digest", std::string(size - 20, 'u') + ":x"}; };
+        QVERIFY(resolved({ofSize(LongestAcl)}, Local));
+        QVERIFY(!resolved({ofSize(LongestAcl + 1)}, Local));
+        QVERIFY(resolved({{31, "ip", "010.000.000.001/008"}}, Local));
+        QVERIFY(!resolved({{31, "ip", std::string(100, '0') + "10.0.0.1"}}, Local));
+    }
+
+    void manyIdentitiesDoNotMultiplyTheWork() {
+        Identities who = Local;
+        for (int i = 0; i < 100; ++i)
+            who.push_back({"digest", std::to_string(i) + ":hash"});
+        const AclList one = list({{31, "digest", "a:hash"}, {31, "digest", "b:hash"}});
+        Permissions known;
+        for (int i = 0; i < 100; ++i)
+            QVERIFY(!known.permits(one, Perm::Read, who));
+        QCOMPARE(known.looked(), one->size());
+    }
+
+    /// Against permits(), which compares each entry with each identity.
+    void aLongListPermitsTheSame() {
+        Identities who{{"ip", "::1"}, {"ip", "10.0.0.7"}, {"sasl", "bob:hash"}};
+        for (int i = 0; i < 50; ++i)
+            who.push_back({"digest", std::to_string(i) + ":hash"});
+        std::vector<Acl> entries{{1, "ip", "10.0.0.0/8"},  {1, "ip", "10.0.0.8"},  {1, "ip", "::1"},
+                                 {1, "world", "anyone"},   {2, "world", "anyone"}, {1, "sasl", "bob:hash"},
+                                 {1, "digest", "bob:hash"}};
+        for (int i = 0; i < 100; ++i)
+            entries.push_back({1 + i % 2, "digest", std::to_string(i) + ":hash"});
+        Permissions known;
+        for (const Acl& entry : entries) {
+            const AclList one = list({entry});
+            QVERIFY(Permissions::isLong(one, who));
+            QCOMPARE(known.permits(one, Perm::Read, who), qs::tree::permits(one, Perm::Read, who));
+        }
     }
 
     void aLongListIsLookedThroughOnce() {

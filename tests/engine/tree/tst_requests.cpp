@@ -182,6 +182,42 @@ private slots:
         QVERIFY(s.tree.quotaAbove("/elsewhere").empty());
     }
 
+    void aMultiCreatesFewQuotas() {
+        Server s;
+        MultiRequest many;
+        for (std::size_t i = 0; i <= MostNewQuotas; ++i) {
+            s.create("/zookeeper/quota/" + std::to_string(i));
+            many.parts.push_back(s.part(statsPath("/" + std::to_string(i))));
+        }
+        QCOMPARE(codes(s.run(many)).back(), static_cast<int>(ErrorCode::BadArguments));
+        many.parts.pop_back();
+        QCOMPARE(codes(s.run(many)), std::vector<int>(MostNewQuotas, 0));
+    }
+
+    void aNewPathHasALimit() {
+        Server s;
+        const std::string longest = "/" + std::string(LongestPath - 1, 'x');
+        QVERIFY(s.create(longest + "x").code == ErrorCode::BadArguments);
+        QVERIFY(s.create(longest, CreateMode::PersistentSequential).code == ErrorCode::BadArguments);
+        QVERIFY(s.create(longest).code == ErrorCode::Ok);
+    }
+
+    /// Against a comparison of parents and names, with names on both sides of the length where the search changes.
+    void pathsAreInTheOrderOfParentAndName() {
+        Rng rng(1);
+        std::vector<std::string> paths{""};
+        for (int i = 0; i < 300; ++i) {
+            const std::string parent = paths[rng.below(paths.size())];
+            const char letter = "!az"[rng.below(3)];
+            paths.push_back(parent + "/" + std::string(1 + rng.below(60), letter));
+        }
+        paths.erase(paths.begin());
+        const auto split = [](std::string_view path) { return std::pair(parentPath(path), baseName(path)); };
+        for (const std::string& a : paths)
+            for (const std::string& b : paths)
+                QVERIFY2(PathLess()(a, b) == (split(a) < split(b)), (a + " " + b).c_str());
+    }
+
     void deepTreesAreCountedWithoutAStack() {
         Server s;
         std::string path;
