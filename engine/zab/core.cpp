@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "engine/base/mutant.h"
-#include "engine/base/overload.h"
 #include "engine/tree/stand_in.h"
 
 namespace qs::zab {
@@ -183,21 +182,33 @@ EnsemblePtr Core::loggedEnsemble(std::uint64_t below) const {
 
 namespace {
 
-/// How many transactions of the committedWindow this one stands for. Long ones take the place of many, so that the
-/// history in memory has a limit in bytes, too.
+/// Bytes of memory that the body of a transaction, or a part of a multi, holds outside its own fields.
+template <class Body>
+std::size_t memoryOf(const Body& body) {
+    std::size_t out = 0;
+    if constexpr (requires { body.path; }) out += body.path.size();
+    if constexpr (requires { body.data; }) out += body.data.size();
+    if constexpr (requires { body.acl; }) {
+        if (body.acl != tree::openAcl())  // all transactions share that one
+            for (const tree::Acl& entry : *body.acl)
+                out += sizeof(entry) + entry.id.size();
+    }
+    if constexpr (requires { body.paths; }) {
+        for (const std::string& path : body.paths)
+            out += sizeof(path) + path.size();
+    }
+    if constexpr (requires { body.parts; }) {
+        for (const tree::TxnPart& part : body.parts)
+            out += sizeof(part) + std::visit([](const auto& each) { return memoryOf(each); }, part);
+    }
+    return out;
+}
+
+/// Number of places in the committedWindow that the transaction fills. A long one fills many, so that the history in
+/// memory has a limit in bytes, too.
 std::size_t placesOf(const tree::Txn& txn) {
-    constexpr std::int64_t OnePlace = 64 * 1024;
-    std::int64_t bytes = 0;
-    const auto add = [&bytes](const auto& part) {
-        if constexpr (requires { part.data; }) bytes += part.data.length();
-    };
-    std::visit(overload{[&](const tree::MultiTxn& multi) {
-                            for (const tree::TxnPart& part : multi.parts)
-                                std::visit(add, part);
-                        },
-                        add},
-               txn.body);
-    return 1 + static_cast<std::size_t>(bytes / OnePlace);
+    constexpr std::size_t OnePlace = std::size_t{64} << 10U;
+    return 1 + std::visit([](const auto& body) { return memoryOf(body); }, txn.body) / OnePlace;
 }
 
 }  // namespace
@@ -234,17 +245,19 @@ void Core::fastForward(Zxid zxid, bool committed, Effects& out) {
     if (QS_MUTANT(AppliesByCounter)) {
         std::ranges::stable_sort(due, {}, [](const tree::TxnPtr& txn) { return txn->zxid.counter(); });
     }
-    std::size_t left = due.size();
-    for (const tree::TxnPtr& txn : due) {
+    const std::size_t window = config.committedWindow;
+    std::size_t recent = due.size();  // index of the first of the last transactions that fill the window
+    for (std::size_t places = 0; recent > 0 && places < window;)
+        places += placesOf(*due[--recent]);
+    for (std::size_t i = 0; i < due.size(); ++i) {
+        const tree::TxnPtr& txn = due[i];
         const bool closes = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
         if (!QS_MUTANT(CloseSkippedInReplay) || !closes) m_tree.apply(*txn);
         fit.compare(txn->treeDigest, m_tree.digest());
         emitEvent(out, trace::Applied{{}, txn->zxid, m_tree.digest()}, txn);
-        ++m_sinceMark;
-        --left;
-        const std::size_t window = config.committedWindow;
+        m_sinceMark += placesOf(*txn);
         // Only the last two marks of this loop are kept, so earlier ones are not taken.
-        if (committed && (left == window || (left < window && m_sinceMark >= window))) mark(txn);
+        if (committed && (i + 1 == recent || (i >= recent && m_sinceMark >= window))) mark(txn);
     }
 }
 

@@ -25,7 +25,11 @@ tree::TxnPtr History::find(Zxid zxid) const {
 }
 
 void History::rebase(SnapshotPtr snapshot) {
-    m_log.dropFront(indexAfter(snapshot->zxid()));
+    // dropFront() would keep up to a chunk of the dropped transactions alive, and each may take megabytes.
+    PersistentVector<tree::TxnPtr> rest;
+    for (std::size_t i = indexAfter(snapshot->zxid()); i < m_log.size(); ++i)
+        rest.push_back(m_log[i]);
+    m_log = std::move(rest);
     m_base = std::move(snapshot);
 }
 

@@ -20,11 +20,11 @@ Config configOf() {
     return c;
 }
 
-tree::TxnPtr txn(std::uint32_t counter, const tree::Data& data = tree::Data("x")) {
+tree::TxnPtr txn(std::uint32_t counter) {
     auto out = std::make_shared<tree::Txn>();
     out->zxid = Zxid::of(Epoch{1}, counter);
-    out->body = tree::CreateTxn{"/" + std::to_string(counter), data, tree::openAcl(), tree::ZnodeKind::Persistent,
-                                static_cast<std::int32_t>(counter)};
+    out->body = tree::CreateTxn{"/" + std::to_string(counter), tree::Data("x"), tree::openAcl(),
+                                tree::ZnodeKind::Persistent, static_cast<std::int32_t>(counter)};
     return out;
 }
 
@@ -54,17 +54,34 @@ private slots:
         }
     }
 
+    /// Each of these transactions takes a mebibyte or more.
     void keepsFewLongTransactions() {
+        constexpr std::size_t Long = 1 << 20;
+        const std::string text(Long, 'x');
         Config config = configOf();
         config.committedWindow = 500;
-        Core core(config, {});
-        Effects out;
-        const tree::Data mebibyte{std::string(1 << 20, 'x')};
-        for (std::uint32_t i = 1; i <= 400; ++i) {
-            core.append(txn(i, mebibyte), out);
-            core.deliver(core.nextToApply(), out);
+        for (const tree::TxnBody& body : std::vector<tree::TxnBody>{
+                 tree::SetDataTxn{"/", tree::Data(text), 1},
+                 tree::SetAclTxn{"/", tree::makeAcl({{31, "digest", text}}), 1}, tree::CloseSessionTxn{{"/" + text}},
+                 tree::MultiTxn{std::vector<tree::TxnPart>(Long / sizeof(tree::TxnPart) + 1, tree::ErrorTxn{})}}) {
+            Core delivering(config, {});
+            Core catchingUp(config, {});
+            Effects out;
+            std::weak_ptr<const tree::Txn> first;
+            for (std::uint32_t i = 1; i <= 100; ++i) {
+                const auto next = std::make_shared<const tree::Txn>(tree::Txn{{}, 0, Zxid::of(Epoch{1}, i), 0, body});
+                if (i == 1) first = next;
+                delivering.append(next, out);
+                delivering.deliver(next, out);
+                catchingUp.append(next, out);
+                out.clear();
+            }
+            catchingUp.fastForward(Zxid::of(Epoch{1}, 100), true, out);
+            for (const Core* core : {&delivering, &catchingUp})
+                QVERIFY2(core->history().log().size() <= 60, std::string(tree::kindName(body)).c_str());
+            out.clear();
+            QVERIFY(first.expired());
         }
-        QVERIFY2(core.history().log().size() <= 60, qPrintable(QString::number(core.history().log().size())));
     }
 
     void keepsWhatIsNotApplied() {
