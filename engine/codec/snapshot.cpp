@@ -262,41 +262,45 @@ void writeTree(const tree::Tree& tree, Writer& w) {
     }
 }
 
-std::int64_t TreeWriter::keyOf(const tree::AclList& acl) {
+/// Adds the bytes that it has encoded to `encoded`.
+std::int64_t TreeWriter::keyOf(const tree::AclList& acl, std::size_t& encoded) {
     if (acl == tree::openAcl() || *acl == *tree::openAcl()) return OpenAclKey;
     Writer w;
     w.acl(*acl);
+    encoded += w.bytes().size();
     const auto next = static_cast<std::int64_t>(m_keys.size()) + 1;
     const auto [it, isNew] = m_keys.try_emplace(w.bytes(), next);
-    if (isNew) m_acls.push_back(w.bytes());
+    if (isNew) m_acls.push_back(acl);
     return it->second;
 }
 
-void TreeWriter::writeSessionsAndAcls(Writer& w) const {
+void TreeWriter::writeSessions(Writer& w) const {
     w.i32(static_cast<std::int32_t>(m_tree.sessions().size()));
     m_tree.sessions().forEach([&w](SessionId id, const tree::SessionInfo& info) {
         w.i64(id.value);
         w.i32(info.timeoutMs);
     });
-    w.i32(static_cast<std::int32_t>(m_acls.size()));
-    for (std::size_t i = 0; i < m_acls.size(); ++i) {
-        w.i64(static_cast<std::int64_t>(i) + 1);
-        w.raw(m_acls[i]);
-    }
 }
 
 bool TreeWriter::next(Writer& w) {
     const std::size_t full = w.bytes().size() + PieceBytes;
+    while (m_hasAcls && m_aclsWritten < m_acls.size()) {
+        if (w.bytes().size() >= full) return true;
+        const tree::AclList& acl = m_acls[m_aclsWritten++];
+        w.i64(static_cast<std::int64_t>(m_aclsWritten));
+        w.acl(*acl);
+    }
     std::size_t seen = 0;
+    std::size_t encoded = 0;  // bytes of the ACLs that this step has looked up
     bool isAll = true;
     m_tree.forEachFrom(m_at, [&](std::string_view path, const tree::Znode& node) {
-        isAll = seen < MostZnodes && w.bytes().size() < full;
+        isAll = seen < MostZnodes && w.bytes().size() + encoded < full;
         if (!isAll) {
             m_at = path;
             return false;
         }
         ++seen;
-        const std::int64_t key = keyOf(node.acl);
+        const std::int64_t key = keyOf(node.acl, encoded);
         if (m_hasAcls) writeZnode(w, path, node, key);
         return true;
     });
@@ -307,7 +311,8 @@ bool TreeWriter::next(Writer& w) {
     }
     m_at = "/";
     m_hasAcls = true;
-    writeSessionsAndAcls(w);
+    writeSessions(w);
+    w.i32(static_cast<std::int32_t>(m_acls.size()));
     return true;
 }
 

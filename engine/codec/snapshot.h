@@ -47,7 +47,7 @@ void writeTree(const tree::Tree& tree, Writer& w);
 class TreeWriter {
 public:
     static constexpr std::size_t MostZnodes = 4096;        ///< most znodes that one step looks at
-    static constexpr std::size_t PieceBytes = 256 * 1024;  ///< bytes after which a step adds no further znode
+    static constexpr std::size_t PieceBytes = 256 * 1024;  ///< bytes after which a step takes no further znode or ACL
 
     explicit TreeWriter(const tree::Tree& tree) : m_tree(tree) {}
     /// Adds the next piece to `w`. The piece is empty while the ACLs are being collected, which come before the znodes.
@@ -55,15 +55,16 @@ public:
     bool next(Writer& w);
 
 private:
-    std::int64_t keyOf(const tree::AclList& acl);
-    void writeSessionsAndAcls(Writer& w) const;
+    std::int64_t keyOf(const tree::AclList& acl, std::size_t& encoded);
+    void writeSessions(Writer& w) const;
 
     tree::Tree m_tree;
     std::string m_at = "/";  ///< path of the znode with which the next step begins
-    bool m_hasAcls = false;  ///< the ACLs of all znodes are collected and written
+    bool m_hasAcls = false;  ///< the ACLs of all znodes are collected
     // Keys of the encoded ACLs, which count from 1 in the order of the first znode with each.
     std::map<std::string, std::int64_t> m_keys;
-    std::vector<std::string> m_acls;  ///< encoded ACLs in the order of their keys
+    std::vector<tree::AclList> m_acls;  ///< ACLs in the order of their keys
+    std::size_t m_aclsWritten = 0;      ///< number of those in m_acls that are written
 };
 
 /// Reads what writeTree() wrote, item by item as the bytes arrive.

@@ -172,6 +172,27 @@ private slots:
         QVERIFY(!codec::writeSnapshot(before.tree, [](std::string_view) { return false; }));
     }
 
+    void longAclsAreWrittenInSteps() {
+        constexpr std::size_t Long = 60'000;
+        constexpr std::size_t Znodes = 100;
+        History before = furnished();
+        for (std::size_t i = 0; i < Znodes; ++i) {
+            const std::string path = "/" + std::to_string(i);
+            before.create(path);
+            before.apply(tree::SetAclTxn{path, tree::makeAcl({{31, "digest", std::string(Long - i, 'u') + ":x"}}), 1});
+        }
+        codec::TreeWriter pieces(before.tree);
+        std::size_t collecting = 0;
+        for (codec::Writer w; pieces.next(w); w.take()) {
+            QVERIFY(w.bytes().size() < codec::TreeWriter::PieceBytes + Long + 1000);
+            if (w.bytes().empty()) ++collecting;
+        }
+        QVERIFY(collecting >= Znodes * Long / (2 * codec::TreeWriter::PieceBytes));
+        const auto after = codec::decodeSnapshot(codec::encodeSnapshot(before.tree), before.tree.lastZxid());
+        before.tree.forEach(
+            [&](std::string_view path, const tree::Znode& node) { QVERIFY(*after->find(path)->acl == *node.acl); });
+    }
+
     void aLargeTreeIsWrittenInSteps() {
         constexpr int Znodes = 3 * codec::TreeWriter::MostZnodes;
         History before = furnished();
