@@ -20,10 +20,17 @@ constexpr std::size_t MostUnsent = std::size_t{4} << 20U;
 /// The same limit while the answers to all clients together exceed MostOwed.
 constexpr std::size_t MostUnsentOfMany = std::size_t{64} << 10U;
 constexpr std::size_t MostOwed = std::size_t{32} << 20U;
-/// Limits for the bytes of events that wait for a client besides its answers, alone and while all clients together
-/// exceed MostOwed. Above it, the connection is closed; the session lives on.
+/// Limit for the bytes of events that wait for a client besides its answers. Above it, the connection is closed; the
+/// session lives on.
 constexpr std::size_t MostEvents = std::size_t{8} << 20U;
-constexpr std::size_t MostEventsOfMany = std::size_t{1} << 20U;
+/// Limit for the bytes that wait for all clients together. Above it, connections are closed for which more than Modest
+/// waits. The others stay, so that any number of clients may read the largest znode at once.
+constexpr std::size_t MostOwedAtAll = std::size_t{128} << 20U;
+constexpr std::size_t Modest = std::size_t{2} << 20U;
+/// Limit for the number of connections that are open only to send their last bytes.
+constexpr std::size_t MostLeaving = 256;
+/// Limit for the bytes of unanswered requests. Above it the server is crowded, whatever globalOutstandingLimit says.
+constexpr std::size_t MostOutstanding = std::size_t{16} << 20U;
 /// Limit for the bytes of requests that wait in memory, and for those that come before a session is granted. Above it,
 /// nothing more is read from the client.
 constexpr std::size_t MostWaiting = std::size_t{64} << 10U;
@@ -59,18 +66,19 @@ bool ClientLinks::takesLastFiles(Stream& client) {
     return static_cast<rlim_t>(client.descriptor()) >= limit.rlim_cur - std::min(FilesOfServer, limit.rlim_cur / 2);
 }
 
+void ClientLinks::refuse(Stream& stream, const std::string& why) {
+    ++m_counts.refused;
+    if (!std::exchange(m_saidRefusal, true)) logLine(Level::Warn, why);
+    stream.close();
+}
+
 void ClientLinks::onAccepted(const StreamPtr& stream) {
-    if (takesLastFiles(*stream)) {
-        ++m_counts.refused;
-        logLine(Level::Warn, "too many connections for the open files that the system allows");
-        return stream->close();
-    }
+    if (takesLastFiles(*stream))
+        return refuse(*stream, "too many connections for the open files that the system allows");
     int& ofAddress = m_ofAddress[stream->address()];
     if (m_config.maxClientConnections > 0 && ofAddress >= m_config.maxClientConnections) {
-        ++m_counts.refused;
-        logLine(Level::Warn, "too many connections from " + stream->address() + ": the most is " +
-                                 std::to_string(m_config.maxClientConnections));
-        return stream->close();
+        return refuse(*stream, "too many connections from " + stream->address() + ": the most is " +
+                                   std::to_string(m_config.maxClientConnections));
     }
     ++ofAddress;
     ConnectionId id;
@@ -111,8 +119,9 @@ void ClientLinks::pass(const node::Input& input) {
     m_worked += std::chrono::steady_clock::now() - begin;
 }
 
-/// Whether more requests are unanswered than globalOutstandingLimit (0: no limit) allows.
+/// Whether more requests are unanswered than globalOutstandingLimit (0: no limit) or MostOutstanding allows.
 bool ClientLinks::crowded() const {
+    if (m_replica.outstandingBytes() > MostOutstanding) return true;
     return m_config.globalOutstandingLimit > 0 && m_replica.outstanding() > m_config.globalOutstandingLimit;
 }
 
@@ -261,8 +270,8 @@ void ClientLinks::forget(ConnectionId connection) {
     m_eager.erase(connection);
 }
 
-void ClientLinks::send(ConnectionId connection, std::string&& bytes) {
-    const auto it = m_links.find(connection);
+void ClientLinks::send(node::ClientSend&& what) {
+    const auto it = m_links.find(what.connection);
     if (it == m_links.end() || it->second.ended) return;
     Link& link = it->second;
     if (!std::exchange(link.answered, true)) {
@@ -270,16 +279,37 @@ void ClientLinks::send(ConnectionId connection, std::string&& bytes) {
         link.stream->hold(false);
     }
     if (!link.stream->hasGathered()) m_unflushed.push_back(link.stream);
-    const std::size_t size = bytes.size();
-    link.stream->hand(std::move(bytes));
+    if (link.slow && what.isEvent) link.events += what.bytes.size();
+    link.stream->hand(std::move(what.bytes));
     noteOwed(link, link.stream->unsent());
-    if (link.slow && (link.events += size) > (m_owed > MostOwed ? MostEventsOfMany : MostEvents)) {
-        logLine(Level::Warn, "a client at " + link.stream->address() + " does not read its events: connection closed");
-        link.stream->close();
-        noteEnd(link);
-        return resumeLater(connection);
+    if (link.events > MostEvents) return giveUp(what.connection, "events");
+    const bool isBehind = link.owed > (m_owed > MostOwed ? MostUnsentOfMany : MostUnsent);
+    if (isBehind && !std::exchange(link.slow, true)) link.slowSince = std::chrono::steady_clock::now();
+    if (m_owed > MostOwedAtAll && link.owed > Modest) limitOwed();
+}
+
+/// Breaks the connection of a client that does not read. The replica learns of it later.
+void ClientLinks::giveUp(ConnectionId connection, const std::string& unread) {
+    Link& link = m_links.at(connection);
+    logLine(Level::Warn,
+            "a client at " + link.stream->address() + " does not read its " + unread + ": connection closed");
+    link.stream->close();
+    noteEnd(link);
+    resumeLater(connection);
+}
+
+/// Closes connections until MostOwedAtAll holds. The one that has been slow for the longest time goes first, because a
+/// client that reads is never slow for long.
+void ClientLinks::limitOwed() {
+    std::vector<std::pair<Time, ConnectionId>> debtors;
+    for (auto& [id, link] : m_links) {
+        if (link.ended) continue;
+        noteOwed(link, link.stream->unsent());
+        if (link.slow && link.owed > Modest) debtors.emplace_back(link.slowSince, id);
     }
-    if (link.owed > (m_owed > MostOwed ? MostUnsentOfMany : MostUnsent)) link.slow = true;
+    std::ranges::sort(debtors);
+    for (const auto& [since, id] : debtors)
+        if (m_owed > MostOwedAtAll) giveUp(id, "answers");
 }
 
 void ClientLinks::drained(ConnectionId connection) {
@@ -313,8 +343,17 @@ void ClientLinks::limitLeaving() {
     m_leavingOwed = 0;
 }
 
+/// Closes the oldest leaving connections beyond MostLeaving, which maxClientCnxns no longer counts. Requires: they are
+/// flushed, so that the system still sends the bytes that it has taken.
+void ClientLinks::limitLeavingFiles() {
+    std::erase_if(m_leaving, [](const auto& each) { return each.expired() || each.lock()->descriptor() < 0; });
+    for (; m_leaving.size() > MostLeaving; m_leaving.pop_front())
+        if (const StreamPtr stream = m_leaving.front().lock()) stream->close();
+}
+
 void ClientLinks::flush() {
     flushAll(m_unflushed);
+    if (m_leaving.size() > MostLeaving) limitLeavingFiles();
     m_worked = {};
     if (m_eager.empty()) return;
     const bool room = !crowded();
@@ -364,6 +403,7 @@ void ClientLinks::lookAround() {
         m_onInput(node::ClientClosed{id});
     }
     limitLeaving();
+    m_saidRefusal = false;
     m_round.expires_after(Round);
     m_round.async_wait([this](const asio::error_code& error) {
         if (!error) lookAround();

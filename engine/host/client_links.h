@@ -26,7 +26,7 @@ public:
     /// error it listens at the earlier address, unless that cannot be opened again.
     std::string listen(const config::HostPort& at);
     /// Gathers the bytes until flush().
-    void send(ConnectionId connection, std::string&& bytes);
+    void send(node::ClientSend&& what);
     /// Closes the connection once the client has accepted everything sent on it, or has taken too long.
     void close(ConnectionId connection);
     void flush();
@@ -66,6 +66,7 @@ private:
         std::size_t events = 0;     ///< bytes of events that came while `slow`
         std::string greeting = {};  ///< first bytes of a connection whose session is not known yet
         bool isCut = false;         ///< the client is cut off from this server: its requests wait
+        Time slowSince = {};        ///< when `slow` last became true
         bool held() const { return slow || eager || turnIsOver || isCut; }
         /// Whether resume() has something to do for the client.
         bool isDue() const { return !slow && !eager && !isCut && (turnIsOver || ended || !waiting.empty()); }
@@ -82,12 +83,16 @@ private:
     static void join(Link& link, Fault& fault);
     static void apply(const control::ChangeClient& order, Stream& stream);
     void onAccepted(const StreamPtr& stream);
+    void refuse(Stream& stream, const std::string& why);
     void onEnd(ConnectionId connection);
     void noteEnd(Link& link);
     void forget(ConnectionId connection);
     void drained(ConnectionId connection);
     void noteOwed(Link& link, std::size_t bytes);
+    void giveUp(ConnectionId connection, const std::string& unread);
+    void limitOwed();
     void limitLeaving();
+    void limitLeavingFiles();
     void hear(ConnectionId connection, std::string_view bytes);
     void pass(const node::Input& input);
     void passFor(ConnectionId connection, const node::Input& input);
@@ -111,8 +116,8 @@ private:
     std::deque<ConnectionId> m_resumed;              ///< connections that are due, the next one first
     std::chrono::steady_clock::duration m_worked{};  ///< time that the replica has taken for clients since flush()
     std::size_t m_owed = 0;  ///< bytes of answers that clients have not taken, as of the last answer to each
-    std::vector<std::weak_ptr<Stream>> m_leaving;  ///< connections that close once the client has taken the rest
-    std::size_t m_leavingOwed = 0;                 ///< bytes that they have still to send, or more
+    std::deque<std::weak_ptr<Stream>> m_leaving;  ///< connections that close once the client has taken the rest
+    std::size_t m_leavingOwed = 0;                ///< bytes that they have still to send, or more
     std::map<ConnectionId, Link> m_links;
     std::map<SessionId, Fault> m_faults;
     std::map<std::string, int> m_ofAddress;  ///< number of connections from each address
@@ -120,6 +125,7 @@ private:
     std::set<ConnectionId> m_eager;
     std::uint32_t m_last = 0;
     Counts m_counts;
+    bool m_saidRefusal = false;  ///< the log has a line about a refused connection in this Round
 };
 
 }  // namespace qs::host

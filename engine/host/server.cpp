@@ -313,7 +313,7 @@ void Server::carryOut(node::Effect& effect) {
                 m_startsAgain = e.with;
                 m_loop.stop();
             },
-            [&](node::ClientSend& e) { m_clients.send(e.connection, std::move(e.bytes)); },
+            [&](node::ClientSend& e) { m_clients.send(std::move(e)); },
             [&](node::ClientClose& e) { m_clients.close(e.connection); },
             [&](const node::AskSurroundings& e) { tellSurroundings(e); },
         },
@@ -329,7 +329,7 @@ void Server::tellSurroundings(const node::AskSurroundings& asked) {
     around.connectionsDropped = m_clients.counts().dropped;
     around.sessionlessExpired = m_clients.counts().sessionless;
     std::string answer = m_replica.describe(asked.word, around);
-    if (!answer.empty()) m_clients.send(asked.connection, std::move(answer));
+    if (!answer.empty()) m_clients.send({asked.connection, std::move(answer)});
     if (asked.word != "srst") return;
     m_disk->forgetTimes();
     m_clients.forgetCounts();

@@ -238,6 +238,9 @@ void Stream::close() {
     m_onBytes = nullptr;
     m_onEnd = nullptr;
     m_onWritten = nullptr;
+    m_written = 0;
+    for (std::string* buffer : {&m_gathered, &m_released, &m_underWay})
+        empty(*buffer);  // the owner may keep this stream for a while
 }
 
 void Stream::finish() {

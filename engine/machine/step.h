@@ -95,6 +95,7 @@ struct Emit {
 struct ClientSend {
     ConnectionId connection;
     std::string bytes;
+    bool isEvent = false;  ///< the bytes are a watch event, which comes whether or not the client's requests wait
 };
 /// Closes a client connection once everything sent on it before has left.
 struct ClientClose {

@@ -32,6 +32,8 @@ void Replica::start(Effects& out) {
 void Replica::step(const Input& input, VirtualTime now, Effects& out) {
     m_now = now;
     m_worked = 0;
+    m_eventBytes = 0;
+    m_excessEventBytes.clear();
     m_permissions.clear();
     m_turnsOver.clear();
     std::visit(overload{

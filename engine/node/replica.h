@@ -107,6 +107,8 @@ public:
     }
     /// Number of client requests that wait for an answer.
     std::size_t outstanding() const { return m_outstanding; }
+    /// Bytes that these requests take or may become, here and at the other servers.
+    std::size_t outstandingBytes() const { return m_outstandingBytes; }
     /// Whether the answers on this connection wait for the leader.
     bool awaitsLeader(ConnectionId connection) const;
     /// Connections whose turn has ended in the last step, with requests that wait for a ClientTurn.
@@ -130,6 +132,7 @@ private:
         Zxid zxid;
         std::uint64_t content = 0;  ///< hash of the answer, for the trace
         std::uint32_t doubt = 0;    ///< number of the last SentSync that judges this write, see doubtWrite(); 0: none
+        std::size_t bytes = 0;      ///< share in outstandingBytes()
     };
     enum class Stage : std::uint8_t { Fresh, Opening, Revalidating, Up };
     struct Connection {
@@ -218,7 +221,7 @@ private:
     SessionId nextSessionId();
 
     // replica_requests.cpp: one client's requests, in order
-    void enqueue(ConnectionId id, codec::ClientFrame frame, Effects& out);
+    void enqueue(ConnectionId id, codec::ClientFrame frame, std::size_t frameSize, Effects& out);
     void submit(zab::Request request, Effects& out);
     void pump(ConnectionId id, Effects& out);
     void resolveWrite(ConnectionId id, const tree::TxnPtr& txn, const tree::Outcome& outcome, Effects& out);
@@ -227,7 +230,7 @@ private:
     void judgeWrite(ConnectionId id, std::uint32_t doubt, Effects& out);
     void answer(Waiting& w, const codec::ReplyHeader& header, const codec::ReplyBody& body) const;
     void reply(ConnectionId id, Waiting w, Effects& out);
-    void sendTo(ConnectionId id, std::string bytes, Effects& out);
+    void sendTo(ConnectionId id, std::string bytes, Effects& out, bool isEvent = false);
     void touch(const Connection& c);
     bool authenticate(ConnectionId id, const codec::AuthRequest& r, Effects& out);
 
@@ -250,6 +253,7 @@ private:
 
     // replica_watches.cpp: registration of watches, and their events
     void fireWatches(const tree::Outcome& outcome, Effects& out);
+    bool hasRoomFor(const tree::FiredWatch& event);
     void watch(ConnectionId id, tree::WatchKind kind, const std::string& path, Effects& out);
     void notify(ConnectionId id, tree::WatchEventType type, const std::string& path, Effects& out);
     void setWatches(ConnectionId id, const codec::SetWatchesRequest& r, Effects& out);
@@ -313,9 +317,12 @@ private:
     std::uint32_t m_doubts = 0;                   ///< greatest Waiting::doubt so far
     std::int64_t m_nextSession = 0;
 
-    SessionTracker m_sessions;      ///< leader: all sessions; read-only mode: local ones
-    tree::Tree m_speculative;       ///< leader: the tree with all proposals applied, committed or not
-    std::size_t m_outstanding = 0;  ///< requests in the queues of all connections
+    SessionTracker m_sessions;           ///< leader: all sessions; read-only mode: local ones
+    tree::Tree m_speculative;            ///< leader: the tree with all proposals applied, committed or not
+    std::size_t m_outstanding = 0;       ///< requests in the queues of all connections
+    std::size_t m_outstandingBytes = 0;  ///< Invariant: the sum of Waiting::bytes of these requests
+    std::size_t m_eventBytes = 0;        ///< memory for the watch events of this step, see hasRoomFor()
+    std::map<ConnectionId, std::size_t> m_excessEventBytes;  ///< shares in the part of m_eventBytes that is too much
     mutable std::map<ConnectionId, tree::Permissions> m_permissions;  ///< what has been looked up in this step
     mutable std::size_t m_worked = 0;        ///< work for clients in this step, in the unit of ReplicaConfig::turn
     std::vector<ConnectionId> m_turnsOver;   ///< see turnsOver()

@@ -70,7 +70,7 @@ bool Replica::onFrame(ConnectionId id, const std::string& payload, Effects& out)
         closeConnection(id, frame.error().message(), out);
         return false;
     }
-    enqueue(id, std::move(frame).value(), out);
+    enqueue(id, std::move(frame).value(), payload.size(), out);
     return true;
 }
 
@@ -192,6 +192,8 @@ void Replica::dropConnection(ConnectionId id, Text why, Effects& out) {
     const SessionId session = it->second.session;
     if (connectionOf(session) == id) m_bySession.erase(session);
     m_outstanding -= it->second.queue.size();
+    for (const Waiting& each : it->second.queue)
+        m_outstandingBytes -= each.bytes;
     m_connections.erase(it);
     m_watches.remove(id);
     emitEvent(out, trace::ClientDisconnected{id, session, {}}, std::move(why));

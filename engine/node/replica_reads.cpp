@@ -95,10 +95,10 @@ void Replica::answerLocally(ConnectionId id, Waiting& w, Effects& out) {
 }
 
 bool Replica::may(ConnectionId id, const tree::AclList& acl, Perm perm) const {
-    constexpr std::size_t LookAtEntry = 8;  // work: in this time, that many bytes could be sent
+    constexpr std::size_t LookAtEntry = 16;  // work: in this time, that many bytes could be sent
     if (m_config.rules.skipAcl) return true;
     const tree::Identities& who = m_connections.at(id).who;
-    if (acl->size() < tree::Permissions::Long) return tree::permits(acl, perm, who);
+    if (!tree::Permissions::isLong(acl, who)) return tree::permits(acl, perm, who);
     tree::Permissions& known = m_permissions[id];
     const std::size_t before = known.looked();
     const bool out = known.permits(acl, perm, who);
@@ -184,7 +184,7 @@ ErrorCode Replica::multiRead(ConnectionId id, const codec::MultiReadRequest& r, 
             return ErrorCode::MarshallingError;
         }
         if (!part.failed && !children) part.body.data = tree().find(path)->data;
-        size += sizeOf(part.body);
+        size += sizeOf(part.body) + part.body.children.size() * LookAtZnode;  // a short name takes memory, too
         if (size > m_config.longestAnswer()) {
             m_worked += size;
             return ErrorCode::MarshallingError;
@@ -218,7 +218,7 @@ ErrorCode Replica::removeWatches(ConnectionId id, const codec::RemoveWatchesRequ
 /// Errors: MarshallingError if the answer would be too long.
 ErrorCode Replica::ephemeralsBelow(SessionId session, const std::string& prefix, codec::ReplyBody& body) {
     body.children = tree().ephemeralsOf(session);
-    m_worked += body.children.size() * LookAtZnode;
+    m_worked += body.children.size() * LookAtZnode + sizeOf(body);
     std::erase_if(body.children, [&](const std::string& path) { return !path.starts_with(prefix); });
     return sizeOf(body) > m_config.longestAnswer() ? ErrorCode::MarshallingError : ErrorCode::Ok;
 }

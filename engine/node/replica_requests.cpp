@@ -71,6 +71,15 @@ std::vector<codec::ReplyBody::Part> resultsOf(const tree::MultiRequest& request,
     return out;
 }
 
+/// Bytes that a write or a sync costs besides its frame. The identities of its client travel with it.
+std::size_t costOf(const zab::ForwardedOp& op, const tree::Identities& who) {
+    const auto* write = std::get_if<tree::WriteRequest>(&op);
+    std::size_t out = write ? tree::hiddenCost(*write, who) : 0;
+    for (const tree::Identity& each : who)
+        out += each.id.size();
+    return out;
+}
+
 bool isPing(const codec::Request& request) {
     return std::holds_alternative<codec::PingRequest>(request);
 }
@@ -90,7 +99,7 @@ bool Replica::tellsOf(const codec::ClientFrame& frame, bool forwarded) const {
     return !isPing(frame.request);
 }
 
-void Replica::enqueue(ConnectionId id, codec::ClientFrame frame, Effects& out) {
+void Replica::enqueue(ConnectionId id, codec::ClientFrame frame, std::size_t frameSize, Effects& out) {
     Connection& c = m_connections.at(id);
     touch(c);
     auto op = forwardedOp(frame);
@@ -106,11 +115,13 @@ void Replica::enqueue(ConnectionId id, codec::ClientFrame frame, Effects& out) {
     const std::int32_t xid = frame.xid;
     const SessionId session = c.session;
     c.queue.push_back({std::move(frame), m_now, op.has_value(), false, {}, ErrorCode::Ok, {}});
+    const std::size_t cost = op ? costOf(*op, c.who) : 0;
+    m_worked += cost;
+    c.queue.back().bytes = frameSize + cost;
+    m_outstandingBytes += frameSize + cost;
     ++m_outstanding;
     if (op) {
         if (std::holds_alternative<zab::SyncRequest>(*op)) m_syncs.push_back({id, xid});
-        for (const tree::Identity& each : c.who)  // they travel with the request
-            m_worked += each.id.size();
         submit({session, xid, std::move(*op), c.who}, out);
     }
     pump(id, out);
@@ -176,6 +187,7 @@ void Replica::pump(ConnectionId id, Effects& out) {
         Waiting answered = std::move(it->second.queue.front());
         it->second.queue.pop_front();
         --m_outstanding;
+        m_outstandingBytes -= answered.bytes;
         reply(id, std::move(answered), out);
     }
 }
@@ -210,10 +222,10 @@ void Replica::reply(ConnectionId id, Waiting w, Effects& out) {
     if (unknown) closeConnection(id, say<Phrase::UnknownOpcode>(), out);
 }
 
-void Replica::sendTo(ConnectionId id, std::string bytes, Effects& out) {
+void Replica::sendTo(ConnectionId id, std::string bytes, Effects& out, bool isEvent) {
     ++m_connections.at(id).statistics.sent;
     ++m_statistics.sent;
-    out.push_back(ClientSend{id, std::move(bytes)});
+    out.push_back(ClientSend{id, std::move(bytes), isEvent});
 }
 
 // --- Writes and syncs that come back -------------------------------------------------------------------------------

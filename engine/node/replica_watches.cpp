@@ -16,31 +16,45 @@ void Replica::notify(ConnectionId id, tree::WatchEventType type, const std::stri
     std::string event = codec::encodeWatcherEvent({type, path});
     m_statistics.responseSizes.add(event.size() - codec::LengthSize);
     m_statistics.watchBytes += event.size() - codec::LengthSize;
-    sendTo(id, std::move(event), out);
+    sendTo(id, std::move(event), out, true);
 }
 
 /// Sends the watch events of one transaction. A client without READ permission on the znode that an event names does
-/// not get the event, but its one-shot watch is used up all the same (CVE-2024-23944). When the events of a transaction
-/// take too much memory, the connections that would get more of them are closed.
+/// not get the event, but its one-shot watch is used up all the same (CVE-2024-23944). A connection is closed if there
+/// is no room for one of its events.
 void Replica::fireWatches(const tree::Outcome& outcome, Effects& out) {
-    constexpr std::size_t MostBytes = std::size_t{32} << 20U;
-    std::size_t bytes = 0;
     std::set<ConnectionId> flooded;
     for (const tree::Change& change : outcome.changes) {
         std::map<tree::WatchEventType, std::int64_t> watchers;
         for (const tree::FiredWatch& fired : m_watches.fire(change)) {
             ++watchers[fired.type];
+            if (!hasRoomFor(fired)) {
+                flooded.insert(fired.connection);
+                m_watches.remove(fired.connection);
+                continue;
+            }
             const bool mayHear = may(fired.connection, fired.readable, tree::Perm::Read);
-            if (!mayHear && !QS_MUTANT(EventsIgnoreAcl)) continue;
-            bytes += fired.path.size();
-            if (bytes > MostBytes) flooded.insert(fired.connection);
-            if (!flooded.contains(fired.connection)) notify(fired.connection, fired.type, fired.path, out);
+            if (mayHear || QS_MUTANT(EventsIgnoreAcl)) notify(fired.connection, fired.type, fired.path, out);
         }
         for (const auto& [type, count] : watchers)
             m_statistics.watchers[type].add(count);
     }
     for (const ConnectionId id : flooded)
         closeConnection(id, say<Phrase::TooManyEvents>(), out);
+}
+
+/// Counts an event against the limits of this step, which may deliver many transactions. Beyond ManyBytes each
+/// connection still has a share, so that a crowd of watchers with few events each is served. After one refusal, all
+/// further events of the connection are refused.
+bool Replica::hasRoomFor(const tree::FiredWatch& event) {
+    constexpr std::size_t Event = 128;  // bytes that an event counts besides its path
+    constexpr std::size_t ManyBytes = std::size_t{32} << 20U;
+    constexpr std::size_t Share = std::size_t{256} << 10U;
+    constexpr std::size_t MostBytes = std::size_t{128} << 20U;
+    const std::size_t bytes = Event + event.path.size();
+    m_eventBytes += bytes;
+    if (m_eventBytes <= ManyBytes) return true;
+    return (m_excessEventBytes[event.connection] += bytes) <= Share && m_eventBytes <= MostBytes;
 }
 
 /// Restores the watches of a client that has reconnected, and sends the events that it missed. Departs from 3.8.6: such

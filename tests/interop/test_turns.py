@@ -1,6 +1,7 @@
 """One client asks for as much as a few packets can ask for. The others are served meanwhile, and the memory of the
 server stays within bounds."""
 
+import os
 import socket
 import struct
 import time
@@ -8,11 +9,11 @@ import unittest
 
 from harness import main, require
 from kazoo_clients import client, stop, write
-from servers import Servers
-from wire import EPHEMERAL, Session, auth, create, delete, multi, number, set_data, text, watch
+from servers import Servers, word
+from wire import EPHEMERAL, Session, auth, create, delete, multi, number, set_acl, set_data, text, watch
 
 MB = 1 << 20
-CREATE, DELETE, EXISTS, GET_DATA, SET_DATA, MULTI, MULTI_READ = 1, 2, 3, 4, 5, 14, 22
+CREATE, DELETE, EXISTS, GET_DATA, SET_DATA, SET_ACL, CHILDREN, MULTI, MULTI_READ = 1, 2, 3, 4, 5, 7, 8, 14, 22
 AUTH, COUNT, ADD_WATCH, CLOSE = 100, 104, 106, -11
 FOLLOWER_INFO = 11  # a packet of the quorum port
 
@@ -91,6 +92,64 @@ class Turns(unittest.TestCase):
             self.served_for_a_second(servers.port(1))
         self.assertLess(self.growth(servers.processes[1], read), 50 * MB)
         self.answers(greedy, 200)
+
+    def deaf_clients(self, port, count):
+        """Each asks for an answer of 16 MB. The function returns when the first bytes of all answers have come."""
+        Session(port).ask("create", CREATE, create("/large", bytes(1000000)))
+        sessions = [Session(port, 60000) for _ in range(count)]
+        for each in sessions:
+            self.addCleanup(each.link.close)
+            each.link.sendall(packet(1, MULTI_READ, multi(*[(GET_DATA, watch("/large"))] * 16)))
+            each.exactly(4)
+
+    def test_answers_that_many_do_not_read(self):
+        servers = self.servers("o", settings="maxSessionTimeout=60000")
+        self.assertLess(self.growth(servers.processes[1], lambda: self.deaf_clients(servers.port(1), 40)), 300 * MB)
+
+    def test_a_reader_beside_deaf_clients(self):
+        """Its second answer is made before the first one has left. There are enough deaf clients to close some."""
+        servers = self.servers("o", settings="maxSessionTimeout=60000")
+        reader = Session(servers.port(1), 60000)
+        reader.ask("create", CREATE, create("/small", bytes(70000)))
+        for each in range(400):
+            reader.ask("create", CREATE, create("/small/%010000d" % each))
+        self.deaf_clients(servers.port(1), 15)
+        reader.link.sendall(packet(1, GET_DATA, watch("/small")) + packet(1, CHILDREN, watch("/small")))
+        self.answers(reader, 1)
+        self.answers(reader, 1)
+
+    def test_a_crowd_reads_the_largest_znode(self):
+        """All have asked before the first one reads. Each asks more often than the system can hold answers."""
+        servers = self.servers("o", settings="maxClientCnxns=0\nmaxSessionTimeout=60000")
+        self.deaf_clients(servers.port(1), 15)
+        crowd = [Session(servers.port(1), 60000) for _ in range(50)]
+        for each in crowd:
+            each.link.sendall(packet(6, GET_DATA, watch("/large")))
+        self.served_for_a_second(servers.port(1))
+        for each in crowd:
+            self.answers(each, 6)
+
+    def test_connections_that_linger(self):
+        """The server ends each connection for an unknown opcode, while an answer waits that the client does not take."""
+        servers = self.servers("o", settings="forceSync=no")
+        Session(servers.port(1)).ask("create", CREATE, create("/a", bytes(10000)))
+        ask = struct.pack(">iiqiqi16s?", 45, 0, 0, 6000, 0, 16, bytes(16), False)
+        for _ in range(600):
+            link = socket.socket()
+            self.addCleanup(link.close)
+            link.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1024)
+            link.connect(("127.0.0.1", servers.port(1)))
+            link.sendall(ask + packet(1, GET_DATA, watch("/a")) + packet(1, 999, b""))
+            link.recv(41)
+        self.assertLess(len(os.listdir("/proc/%d/fd" % servers.processes[1].pid)), 350)
+
+    def test_refusals_do_not_fill_the_log(self):
+        servers = self.servers("o", settings="maxClientCnxns=1")
+        with socket.create_connection(("127.0.0.1", servers.port(1)), source_address=("127.0.0.9", 0)):
+            for _ in range(200):
+                with socket.create_connection(("127.0.0.1", servers.port(1)), 20, ("127.0.0.9", 0)) as link:
+                    self.assertEqual(link.recv(1), b"")
+        self.assertIn(servers.log(1).count("too many connections from 127.0.0.9"), range(1, 20))
 
     def test_events_that_nobody_reads(self):
         servers = self.servers("o")
@@ -191,6 +250,22 @@ class Turns(unittest.TestCase):
             for each in sessions:
                 self.answers(each, 2900)
         self.assertLess(self.growth(servers.processes[follower], write_all), 250 * MB)
+
+    def test_short_writes_that_become_long(self):
+        """Each `auth` entry becomes 60 KB at the leader. The follower forwards few of them while none is answered."""
+        servers = self.servers("ooo", settings="tickTime=2000\nforceSync=no")
+        leader = servers.leader()
+        follower = next(each for each in servers.ids if each != leader)
+        session = Session(servers.port(follower))
+        session.ask("auth", AUTH, auth("digest", b"a" * 60000 + b":x"), -4)
+        session.ask("create", CREATE, create("/a"))
+        servers.freeze(leader)
+        session.link.sendall(packet(800, SET_ACL, set_acl("/a", [(31, "auth", "")])))
+        time.sleep(0.5)
+        outstanding = int(word(servers.port(follower), "srvr").split("Outstanding: ")[1].split()[0])
+        servers.thaw(leader)
+        self.assertLess(outstanding, 150)
+        self.answers(session, 800)
 
     def test_reads_behind_a_write(self):
         """More requests than globalOutstandingLimit allows. The reads need several turns, and do not wait for the end

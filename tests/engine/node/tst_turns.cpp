@@ -129,8 +129,8 @@ private slots:
     void anAnswerWithTooLongNamesIsRefused_data() {
         QTest::addColumn<int>("children");
         QTest::addColumn<int>("error");
-        QTest::newRow("the most") << 26 << 0;
-        QTest::newRow("more") << 27 << static_cast<int>(tree::ErrorCode::MarshallingError);
+        QTest::newRow("the most") << 82 << 0;
+        QTest::newRow("more") << 83 << static_cast<int>(tree::ErrorCode::MarshallingError);
     }
     void anAnswerWithTooLongNamesIsRefused() {
         QFETCH(int, children);
@@ -139,7 +139,7 @@ private slots:
         const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::Ephemeral);
         t.server.ask(t.other, 2, tree::DeleteRequest{"/large"});
         for (int i = 0; i < children; ++i) {
-            const std::string path = "/" + std::to_string(100 + i) + std::string(50'000, 'x');
+            const std::string path = "/" + std::to_string(100 + i) + std::string(16'000, 'x');
             t.server.ask(t.greedy, 100 + i, tree::CreateRequest{path, {}, *tree::openAcl(), ephemeral});
             t.goOn(t.greedy);
         }
@@ -150,6 +150,83 @@ private slots:
             t.goOn(t.greedy);
             QCOMPARE(static_cast<int>(t.answers(t.greedy).back().error), error);
         }
+    }
+
+    void anAnswerWithTooManyShortNamesIsRefused() {
+        Turns t(Large + 512);
+        tree::MultiRequest many;
+        for (int i = 0; i < 1000; ++i)
+            many.parts.emplace_back(tree::CreateRequest{"/" + std::to_string(i), {}, *tree::openAcl()});
+        t.server.ask(t.other, 2, many);
+        t.ask(1, codec::MultiReadRequest{{100, codec::GetChildrenRequest{"/"}}});
+        QVERIFY(t.answers(t.greedy).back().error == tree::ErrorCode::MarshallingError);
+    }
+
+    void ephemeralsThatAreLeftOutAreWork() {
+        Turns t;
+        const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::Ephemeral);
+        for (char name = 'a'; name < 'f'; ++name)
+            t.server.ask(t.greedy, 1,
+                         tree::CreateRequest{"/" + std::string(16'000, name), {}, *tree::openAcl(), ephemeral});
+        t.ask(10, codec::GetEphemeralsRequest{"/none"});
+        QCOMPARE(t.answered(t.greedy), std::size_t{5 + 1});
+    }
+
+    void shortWritesCountAsWhatTheyBecome() {
+        const std::vector<tree::Acl> mine{{31, "auth", ""}};
+        const tree::MultiRequest creates{{tree::CreateRequest{"/a", {}, mine}, tree::CreateRequest{"/b", {}, mine},
+                                          tree::CreateRequest{"/c", {}, mine}}};
+        for (const codec::Request& write :
+             std::vector<codec::Request>{creates, tree::SetAclRequest{"/", {3, mine.front()}},
+                                         tree::CreateRequest{tree::statsPath("/"), {}, *tree::openAcl()}}) {
+            Turns t;
+            t.server.ask(t.greedy, codec::XidAuth,
+                         codec::AuthRequest{0, "digest", tree::Data(std::string(20'000, 'u') + ":secret")});
+            t.server.holdDisk(true);
+            t.ask(10, write);
+            const Replica& replica = t.server.replica();
+            QCOMPARE(replica.outstanding(), std::size_t{1});
+            QVERIFY(replica.outstandingBytes() > Turn);
+            t.server.holdDisk(false);
+            QCOMPARE(replica.outstandingBytes(), std::size_t{0});
+            t.server.holdDisk(true);
+            t.goOn(t.greedy);
+            t.server.feed(ClientClosed{t.greedy});
+            QCOMPARE(replica.outstandingBytes(), std::size_t{0});
+        }
+    }
+
+    void eventsOfOneStepAreLimited_data() {
+        QTest::addColumn<int>("nameSize");
+        QTest::addColumn<int>("watchers");
+        QTest::addColumn<int>("changes");
+        QTest::addColumn<bool>("closed");
+        QTest::newRow("short names") << 1 << 100 << 5000 << true;
+        QTest::newRow("long names") << 16'000 << 50 << 100 << true;
+        QTest::newRow("a crowd with few events each") << 16'000 << 300 << 10 << false;
+    }
+    /// One answer of the disk commits all changes. A client with one event among the last of them gets it.
+    void eventsOfOneStepAreLimited() {
+        QFETCH(int, nameSize);
+        QFETCH(int, watchers);
+        QFETCH(int, changes);
+        ReplicaConfig config = standalone();
+        config.traced = trace::Level::Off;
+        Server server(config);
+        const ConnectionId writer = server.client(10000);
+        const std::string path = "/" + std::string(static_cast<std::size_t>(nameSize), 'x');
+        server.ask(writer, 1, tree::CreateRequest{path, {}, *tree::openAcl()});
+        server.ask(writer, 2, codec::AddWatchRequest{"/", 0});
+        ConnectionId watcher;
+        for (int i = 0; i < watchers; ++i)
+            server.ask(watcher = server.client(10000), 1, codec::AddWatchRequest{path, 0});
+        server.holdDisk(true);
+        for (int i = 0; i < changes; ++i)
+            server.ask(writer, 3 + i, tree::SetDataRequest{path, {}});
+        server.ask(writer, 3 + changes, tree::SetDataRequest{"/", {}});
+        server.holdDisk(false);
+        QTEST(server.closed(watcher), "closed");
+        QVERIFY(!server.closed(writer));
     }
 
     /// A learner sends all identities of a client with each of its writes, and the leader refuses packets that are too
