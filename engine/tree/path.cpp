@@ -13,14 +13,33 @@ std::size_t lastSlash(std::string_view path) {
     return slash == std::string_view::npos ? 0 : slash;
 }
 
-/// Offset of the first slash at or after `at`, or path.size(). A plain loop is fastest for the usual short rest of a
-/// path. A long rest is searched many bytes at a time, because every lookup that passes its znode pays for it.
-std::size_t slashFrom(std::string_view path, std::size_t at) {
-    constexpr std::size_t Short = 32;
-    if (path.size() - at > Short) return std::min(path.find('/', at), path.size());
+/// Offset of the first slash at or after `at`, or path.size(). A plain loop is fastest unless the rest is long.
+template <bool IsLong>
+inline std::size_t slashFrom(std::string_view path, std::size_t at) {
+    if constexpr (IsLong) return std::min(path.find('/', at), path.size());
     while (at < path.size() && path[at] != '/')
         ++at;
     return at;
+}
+
+/// Order of two paths whose first difference is at `at`.
+template <bool IsLong>
+inline int orderFrom(std::string_view a, std::string_view b, std::size_t at) {
+    const std::size_t slashA = slashFrom<IsLong>(a, at);
+    const std::size_t slashB = slashFrom<IsLong>(b, at);
+    const bool deeperA = slashA < a.size();
+    const bool deeperB = slashB < b.size();
+    if (deeperA != deeperB) return deeperB ? -1 : 1;  // the shorter parent is a prefix of the longer one
+    // A parent that ends at the difference is a prefix of the other parent, and comes first.
+    if (deeperA && slashA == at && slashFrom<IsLong>(a, at + 1) == a.size()) return -1;
+    if (deeperB && slashB == at && slashFrom<IsLong>(b, at + 1) == b.size()) return 1;
+    if (at == a.size() || at == b.size()) return at == a.size() ? -1 : 1;
+    return static_cast<unsigned char>(a[at]) < static_cast<unsigned char>(b[at]) ? -1 : 1;
+}
+
+/// Kept out of line: its calls would make every comparison of short paths save registers.
+[[gnu::noinline]] int orderOfLong(std::string_view a, std::string_view b, std::size_t at) {
+    return orderFrom<true>(a, b, at);
 }
 
 /// Decodes one UTF-8 code point at `i` and moves past it. Returns 0xfffd, a forbidden character, for malformed UTF-8,
@@ -60,16 +79,10 @@ int PathLess::order(std::string_view a, std::string_view b) {
     while (at < common && a[at] == b[at])
         ++at;
     if (at == a.size() && at == b.size()) return 0;
-    const std::size_t slashA = slashFrom(a, at);
-    const std::size_t slashB = slashFrom(b, at);
-    const bool deeperA = slashA < a.size();
-    const bool deeperB = slashB < b.size();
-    if (deeperA != deeperB) return deeperB ? -1 : 1;  // the shorter parent is a prefix of the longer one
-    // A parent that ends at the difference is a prefix of the other parent, and comes first.
-    if (deeperA && slashA == at && slashFrom(a, at + 1) == a.size()) return -1;
-    if (deeperB && slashB == at && slashFrom(b, at + 1) == b.size()) return 1;
-    if (at == a.size() || at == b.size()) return at == a.size() ? -1 : 1;
-    return static_cast<unsigned char>(a[at]) < static_cast<unsigned char>(b[at]) ? -1 : 1;
+    constexpr std::size_t Short = 32;  // bytes behind the difference
+    if (std::max(a.size(), b.size()) - at > Short) [[unlikely]]
+        return orderOfLong(a, b, at);
+    return orderFrom<false>(a, b, at);
 }
 
 std::string_view parentPath(std::string_view path) {
