@@ -238,9 +238,9 @@ class Turns(unittest.TestCase):
 
     def test_short_writes_of_a_long_name(self):
         """Few of the writes are under way to the leader at a time, because each takes the client's name along."""
-        servers = self.servers("ooo")
+        servers = self.servers("ooo", settings="maxSessionTimeout=60000")  # the clients do not ping
         follower = next(each for each in servers.ids if each != servers.leader())
-        sessions = [Session(servers.port(follower)) for _ in range(5)]
+        sessions = [Session(servers.port(follower), 60000) for _ in range(5)]
         for each in sessions:
             each.ask("auth", AUTH, auth("digest", b"a" * 60000 + b":x"), -4)
 
