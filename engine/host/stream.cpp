@@ -102,7 +102,12 @@ void Stream::handOut(std::string_view bytes) {
 void Stream::delay(std::chrono::microseconds by) {
     if (!m_delay && by.count() > 0)
         m_delay = std::make_unique<Delay>(Delay{asio::steady_timer(m_socket.get_executor()), {}, {}});
-    if (m_delay) m_delay->by = by;
+    if (!m_delay || by >= std::exchange(m_delay->by, by)) return;
+    const auto latest = std::chrono::steady_clock::now() + by;
+    for (Late& each : m_delay->late)
+        each.due = std::min(each.due, latest);
+    // The caller may be going through its connections, which these bytes may end.
+    asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->handOutLate(); });
 }
 
 void Stream::queueLate(std::string bytes, std::string why) {
@@ -110,7 +115,7 @@ void Stream::queueLate(std::string bytes, std::string why) {
     if (m_delay->late.size() == 1) handOutLate();
 }
 
-/// Hands out the delayed bytes that are due. Their order is kept, even if the delay was shortened in between.
+/// Hands out the delayed bytes that are due, in their order.
 void Stream::handOutLate() {
     std::deque<Late>& late = m_delay->late;
     while (!late.empty() && !m_held && !m_cut && !m_closed && !m_finishing) {
@@ -131,7 +136,11 @@ void Stream::handOutLate() {
 void Stream::delayWriting(std::chrono::microseconds by) {
     if (!m_leaving && by.count() > 0)
         m_leaving = std::make_unique<Leaving>(Leaving{asio::steady_timer(m_socket.get_executor()), {}, {}, 0});
-    if (m_leaving) m_leaving->by = by;
+    if (!m_leaving || by >= std::exchange(m_leaving->by, by)) return;
+    const auto latest = std::chrono::steady_clock::now() + by;
+    for (auto& [due, bytes] : m_leaving->late)
+        due = std::min(due, latest);
+    asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->releaseLate(); });
 }
 
 /// Writes the delayed bytes that are due, in their order.

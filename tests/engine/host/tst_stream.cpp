@@ -202,11 +202,11 @@ private slots:
         QVERIFY(std::chrono::steady_clock::now() - begin >= 30ms);
     }
 
-    /// The end of the connection is delayed, too. Bytes that arrive after the delay is lifted do not overtake earlier
-    /// ones.
+    /// The end of the connection is delayed, too. A delay that is lifted frees the bytes that wait, and later ones do
+    /// not overtake them.
     void inItsOrder() {
         Pair pair;
-        pair.stream->delay(50ms);
+        pair.stream->delay(1h);
         pair.say("a");
         pair.loop.run_for(10ms);
         pair.stream->delay(0ms);
@@ -236,11 +236,15 @@ private slots:
         const auto begin = std::chrono::steady_clock::now();
         pair.stream->write("a");
         pair.stream->flush();
-        pair.stream->delayWriting(0ms);
+        QCOMPARE(pair.takes(1), std::string("a"));
+        QVERIFY(std::chrono::steady_clock::now() - begin >= 60ms);
+        pair.stream->delayWriting(1h);
         pair.stream->write("b");
         pair.stream->flush();
-        QCOMPARE(pair.takes(2), std::string("ab"));
-        QVERIFY(std::chrono::steady_clock::now() - begin >= 60ms);
+        pair.stream->delayWriting(0ms);
+        pair.stream->write("c");
+        pair.stream->flush();
+        QCOMPARE(pair.takes(2), std::string("bc"));
     }
 
     /// Both directions wait, and so does the end of the connection.
