@@ -52,4 +52,13 @@ Text answerTo(const DelayClient& command) {
     return command.by.us == 0 ? say<Phrase::NoLongerDelayed>() : say<Phrase::LinkDelayed>();
 }
 
+Text answerToHealAll(std::size_t directions, bool endsMore) {
+    if (directions == 0 && endsMore) return say<Phrase::LinkHealed>();
+    return directions == 1 ? say<Phrase::HealedOne>() : say<Phrase::HealedMany>(directions);
+}
+
+Error noSessionOf(const std::string& client, bool isKnown) {
+    return {{}, isKnown ? say<Phrase::ClientHasNoSession>(client) : say<Phrase::NoSuchClient>(client)};
+}
+
 }  // namespace qs::command

@@ -263,6 +263,7 @@ private:
     }
     Answer healAll() {
         accept();
+        const std::size_t before = m_simulation.journal.fresh().size();
         const auto cuts = m_simulation.network.cuts();
         for (const auto& [a, b] : cuts)
             m_simulation.network.heal(a, b, m_simulation.journal, m_simulation.schedule);
@@ -272,7 +273,7 @@ private:
         for (const auto& [a, b] : m_simulation.network.clogs(m_simulation.journal.now()))
             m_simulation.network.unclog(a, b, m_simulation.journal, m_simulation.schedule);
         m_simulation.healClients();
-        return counted(cuts.size(), Phrase::HealedOne, Phrase::HealedMany);
+        return command::answerToHealAll(cuts.size(), m_simulation.journal.fresh().size() > before);
     }
 
     // --- Messages --------------------------------------------------------------------------------------------------
@@ -324,8 +325,7 @@ private:
     }
     Answer releaseAll() {
         const auto waits = [](const auto& m) { return m.second.timersHeld; };
-        const auto& computers = m_simulation.computers;
-        if (m_simulation.network.holds().empty() && std::none_of(computers.begin(), computers.end(), waits))
+        if (m_simulation.network.holds().empty() && std::ranges::none_of(m_simulation.computers, waits))
             return refuse(say<Phrase::NothingHeld>());
         accept();
         endHolds();
@@ -413,9 +413,10 @@ private:
             m_simulation.breakOutside(outside);
             return say<Phrase::ConnectionReset>();
         }
+        if (!m_simulation.knowsClient(c.client)) return refuse(say<Phrase::NoSuchClient>(c.client));
         const auto it = m_simulation.clients.find(c.client);
-        if (it == m_simulation.clients.end()) return refuse(say<Phrase::NoSuchClient>(c.client));
-        if (!it->second.connection) return refuse(say<Phrase::ClientNotConnected>(c.client));
+        if (it == m_simulation.clients.end() || !it->second.connection)
+            return refuse(say<Phrase::ClientNotConnected>(c.client));
         accept();
         m_simulation.resetClient(c.client, c.after);
         return c.after == 0 ? say<Phrase::ConnectionReset>() : say<Phrase::WillBeReset>();
@@ -432,7 +433,7 @@ private:
     }
     Answer expire(const command::ExpireSession& c) {
         const SessionId session = c.client.empty() ? c.session : m_simulation.sessionOf(c.client);
-        if (!session) return refuse(say<Phrase::ClientHasNoSession>(c.client));
+        if (!session) return command::noSessionOf(c.client, m_simulation.knowsClient(c.client));
         if (!m_leader || m_simulation.computer(m_leader).frozen) return refuse(say<Phrase::NoLeaderNow>());
         if (!m_simulation.computer(m_leader).process->tree()->sessions().find(session))
             return refuse(say<Phrase::NoSuchSession>(toString(session)));
@@ -512,9 +513,12 @@ private:
         return say<Phrase::ConnectionClosed>();
     }
 
+    /// A program that connects may get the name of an earlier session or connection (app/ensemble/program_names.h).
     Answer name(const command::NameClient& c) {
-        if (!m_simulation.isOutside(c.connection)) return refuse(say<Phrase::NoSuchConnection>());
-        if (m_simulation.clients.contains(c.name) || m_simulation.outsideClient(c.name))
+        if (!m_simulation.isOutside(c.connection) || m_simulation.links.at(c.connection).isOver())
+            return refuse(say<Phrase::NoSuchConnection>());
+        const bool mayInherit = m_source == trace::CommandSource::OutsideClient;
+        if (mayInherit ? m_simulation.clients.contains(c.name) : m_simulation.knowsClient(c.name))
             return refuse(say<Phrase::AnotherClient>(c.name));
         accept();
         m_simulation.nameOutside(c.connection, c.name);
@@ -525,7 +529,7 @@ private:
         return client.machine.closed() || (client.closing != 0 && !isRandom());
     }
     Answer startClient(const command::ClientStart& c) {
-        if (m_simulation.outsideClient(c.name)) return refuse(say<Phrase::AnotherClient>(c.name));
+        if (m_simulation.isOutside(c.name)) return refuse(say<Phrase::AnotherClient>(c.name));
         const auto known = m_simulation.clients.find(c.name);
         if (known != m_simulation.clients.end()) {
             if (known->second.start != c) return refuse(say<Phrase::AnotherClient>(c.name));
@@ -548,7 +552,7 @@ private:
     }
     Answer request(const command::ClientRequest& c) {
         if (c.verb == command::ClientVerb::Auth && !c.hashed) return prove(c);
-        if (m_simulation.outsideClient(c.client)) return refuse(say<Phrase::ClientIsOutside>(c.client));
+        if (m_simulation.isOutside(c.client)) return refuse(say<Phrase::ClientIsOutside>(c.client));
         const auto it = m_simulation.clients.find(c.client);
         if (it == m_simulation.clients.end()) return refuse(say<Phrase::NoSuchClient>(c.client));
         if (m_simulation.crew.has(c.client)) return refuse(say<Phrase::ClientRunsRecipe>(c.client));
@@ -568,7 +572,7 @@ private:
     }
     Answer actOnClient(const command::ClientAct& c) {
         const std::string name = m_simulation.crew.clientOf(c);
-        if (m_simulation.outsideClient(name)) return refuse(say<Phrase::ClientIsOutside>(name));
+        if (m_simulation.isOutside(name)) return refuse(say<Phrase::ClientIsOutside>(name));
         const auto client = m_simulation.clients.find(name);
         std::optional<recipe::Crew::Process> process;
         if (client != m_simulation.clients.end()) process = {client->second.state, client->second.machine.closed()};

@@ -118,6 +118,9 @@ trace::Role Lab::role(NodeId node) const {
 bool Lab::frozen(NodeId node) const {
     return m_simulation->computers.at(node).frozen;
 }
+bool Lab::poweredOff(NodeId node) const {
+    return m_simulation->computers.at(node).poweredOff;
+}
 bool Lab::canStart(NodeId node) const {
     const Computer& computer = m_simulation->computers.at(node);
     return computer.process || computer.disk.problem().empty();
@@ -182,9 +185,10 @@ std::vector<NodeId> Lab::nodes(const command::Selection& selection) const {
 }
 
 bool Lab::hasClient(const std::string& name) const {
+    if (const ConnectionId outside = m_simulation->outsideClient(name))
+        return static_cast<bool>(m_simulation->links.at(outside).session);
     const auto it = m_simulation->clients.find(name);
-    const bool isConnected = it == m_simulation->clients.end() || it->second.connection;
-    return isConnected && m_simulation->sessionOf(name);
+    return it != m_simulation->clients.end() && it->second.connection && it->second.machine.session();
 }
 
 std::vector<std::string> Lab::clients() const {
@@ -194,6 +198,14 @@ std::vector<std::string> Lab::clients() const {
     for (const auto& [session, name] : m_simulation->outsideNames)
         if (hasClient(name)) out.push_back(name);
     return out;
+}
+
+command::NameUse Lab::useOf(const std::string& name) const {
+    return {m_simulation->clients.contains(name), m_simulation->isOutside(name), m_simulation->faultOf(name)};
+}
+
+bool Lab::namesSession(SessionId session) const {
+    return !m_simulation->nameOf(session).empty();
 }
 
 std::string Lab::lockHolder() const {

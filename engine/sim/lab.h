@@ -17,6 +17,7 @@
 #include "engine/base/time_limits.h"
 #include "engine/base/virtual_time.h"
 #include "engine/client/commanded.h"
+#include "engine/command/client_fault.h"
 #include "engine/command/command.h"
 #include "engine/trace/batch.h"
 #include "engine/trace/setting.h"
@@ -141,6 +142,7 @@ public:
     bool alive(NodeId node) const;
     trace::Role role(NodeId node) const;  ///< Down while the node is dead
     bool frozen(NodeId node) const;
+    bool poweredOff(NodeId node) const;
     /// Whether the replica is alive, not frozen, and serves clients. Read-only mode does not count.
     bool serving(NodeId node) const;
     /// Whether the node is alive, or its files allow a start. Ignores disk faults such as `full`, which can also
@@ -155,6 +157,9 @@ public:
     bool hasClient(const std::string& name) const;
     /// The names of all such clients: the simulated ones in ascending order, then the outside ones.
     std::vector<std::string> clients() const;
+    command::NameUse useOf(const std::string& name) const;
+    /// Whether a connection that resumes this session gets its name from the session.
+    bool namesSession(SessionId session) const;
     /// The client of this program that holds the shared lock; empty: nobody does.
     std::string lockHolder() const;
     /// The nodes that a selection means at this moment, in ascending order; empty if it means none. Ignores

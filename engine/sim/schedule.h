@@ -110,6 +110,22 @@ public:
         std::make_heap(m_heap.begin(), m_heap.end(), Later());
         return out;
     }
+    struct Due {
+        VirtualTime at;
+        Planned what;
+    };
+    /// Removes and returns all events that `wanted` accepts, in their order. Looks at all events.
+    template <class Wanted>
+    std::vector<Due> popAll(const Wanted& wanted) {
+        const auto taken =
+            std::partition(m_heap.begin(), m_heap.end(), [&](const Entry& e) { return !wanted(m_planned[e.slot]); });
+        std::sort(taken, m_heap.end(), Later());
+        std::vector<Due> out;
+        for (auto left = m_heap.end() - taken; left > 0; --left)
+            out.push_back({m_heap.back().at, takeLast()});
+        std::make_heap(m_heap.begin(), m_heap.end(), Later());
+        return out;
+    }
 
 private:
     struct Entry {

@@ -188,6 +188,7 @@ void Simulation::handle(const Planned& event) {
     const auto* asks = std::get_if<ClientReachesNode>(&event);
     const auto* answers = std::get_if<NodeReachesClient>(&event);
     if ((asks && asks->counted) || (answers && answers->counted)) --m_clientTraffic;
+    if ((asks || answers) && park(event)) return;
     const NodeId receiver = receiverOf(event);
     Computer* const node = receiver ? &computer(receiver) : nullptr;
     if (node && node->mustQueue(journal.now())) {

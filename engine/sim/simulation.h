@@ -67,6 +67,13 @@ struct ClientLink {
     std::vector<Planned> parked = {};        ///< what arrived at either end while the client was cut off, in order
     VirtualTime lastToNode = {};             ///< latest time at which something sent so far reaches the node
     VirtualTime lastToClient = {};           ///< latest time at which something sent so far reaches the client
+    /// Time at which an outside client was told that the connection is over; never(): it was not.
+    VirtualTime endedAt = VirtualTime::never();
+    bool left = false;  ///< an outside client has closed its end; the node may not have heard of that yet
+
+    /// Whether an outside client knows that the connection is over.
+    bool isOver() const { return left || !endedAt.isNever(); }
+    const std::string& client() const { return simClient.empty() ? name : simClient; }
 };
 
 class Simulation {
@@ -81,9 +88,11 @@ public:
     std::map<NodeId, Computer> computers;
     std::map<ConnectionId, ClientLink> links;
     std::map<std::string, SimClient> clients;
-    recipe::Crew crew;  ///< those of `clients` that run recipes
-    /// Names of outside clients, by open session; sessions of a client with a fault stay here when they end.
-    std::map<SessionId, std::string> outsideNames;
+    recipe::Crew crew;                              ///< those of `clients` that run recipes
+    std::map<SessionId, std::string> outsideNames;  ///< by open session. Invariant: no name stands twice
+    /// Sessions that have ended, or lost their name to a newer one, while their client had a fault. The client may try
+    /// to resume them. Invariant: each name is in `clientFaults`.
+    std::map<SessionId, std::string> earlierNames;
     std::map<std::string, command::ClientFault> clientFaults;  ///< faults in force, by the client's name
     std::vector<ClientOutput> clientOutput;
     std::vector<client::NamedAnswer> clientAnswers;
@@ -136,11 +145,16 @@ public:
     bool knowsClient(const std::string& name) const;
     /// No session: there is no such client, or it has none.
     SessionId sessionOf(const std::string& client) const;
+    /// The name of the outside client that has or had the session; empty: none is known.
+    std::string nameOf(SessionId session) const;
     bool isOutside(ConnectionId connection) const;
+    /// Whether an outside client has a session or a connection by this name.
+    bool isOutside(const std::string& name) const;
     const command::ClientFault& faultOf(const std::string& client) const;
     /// Ends the faults of all clients.
     void healClients();
-    /// Replaces the fault of the client. What waited behind a cut that ends arrives now.
+    /// Replaces the fault of the client. What waited behind a cut that ends arrives now, and what is under way
+    /// takes no longer than the new delay.
     void changeClientFault(const std::string& client, const command::ClientFault& fault);
     /// Whether bytes on the connection wait because its client is cut off.
     bool isCutOff(ConnectionId connection) const;
@@ -231,10 +245,14 @@ private:
     /// Returns the part of `bytes` that still goes through. Marks the link as broken once its byte budget is used up.
     std::string passing(ConnectionId connection, const std::string& bytes);
     void breakClient(ConnectionId connection);
-    const command::ClientFault& faultOf(const ClientLink& link) const {
-        return faultOf(link.simClient.empty() ? link.name : link.simClient);
-    }
+    const command::ClientFault& faultOf(const ClientLink& link) const { return faultOf(link.client()); }
     bool isCut(const ClientLink& link) const { return !link.broken && faultOf(link).cutFrom.contains(link.node); }
+    /// Lets the event wait if its client is cut off, and returns true then.
+    bool park(const Planned& event);
+    void freeParked();
+    void hurry(const std::string& client);
+    void retire(SessionId session);
+    void forgetEarlierSessions(const std::string& client);
     VirtualTime passage(const ClientLink& link, VirtualTime usual, VirtualTime& last) const;
     void sendOutside(ConnectionId connection, ClientReachesNode::What what, const std::string& bytes);
     void recognize(ClientLink& link, const std::string& handshake) const;

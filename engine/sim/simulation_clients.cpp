@@ -1,15 +1,30 @@
 // Client connections of the simulation. Outside clients exchange bytes with the caller of the Lab; simulated
 // clients are part of the simulation.
 #include <algorithm>
+#include <utility>
 
 #include "engine/base/overload.h"
 #include "engine/sim/simulation.h"
 
 namespace qs::sim {
 
+namespace {
+
+/// The connection on which the event travels between a client and a node; none: it is another event.
+ConnectionId connectionOf(const Planned& event) {
+    if (const auto* asks = std::get_if<ClientReachesNode>(&event)) return asks->connection;
+    const auto* answers = std::get_if<NodeReachesClient>(&event);
+    return answers ? answers->connection : ConnectionId{};
+}
+
+}  // namespace
+
 // --- Outside clients -----------------------------------------------------------------------------------------------
 
+/// Forgets the connections that are over, too. Those that have ended at this instant stay: their clients may have sent
+/// more before they heard of the end.
 void Simulation::openOutside(ConnectionId connection, NodeId node) {
+    std::erase_if(links, [this](const auto& l) { return l.second.endedAt < journal.now() && !l.second.nodeOpen; });
     links[connection] = ClientLink{node, 0, {}, false, false, {}, false};
     sendOutside(connection, ClientReachesNode::What::Opened, {});
 }
@@ -21,6 +36,7 @@ void Simulation::outsideBytes(ConnectionId connection, const std::string& bytes)
 }
 
 void Simulation::closeOutside(ConnectionId connection) {
+    links.at(connection).left = true;
     sendOutside(connection, ClientReachesNode::What::Closed, {});
 }
 
@@ -47,58 +63,102 @@ void Simulation::recognize(ClientLink& link, const std::string& handshake) const
     frames.feed(handshake);
     const auto frame = frames.next();
     const auto request = frame ? codec::decodeConnectRequest(*frame) : Result<codec::ConnectRequest>(Error{});
-    const auto known = request ? outsideNames.find(request->session) : outsideNames.end();
-    if (known != outsideNames.end()) link.name = known->second;
+    if (!request) return;
+    if (std::string name = nameOf(request->session); !name.empty()) link.name = std::move(name);
+}
+
+std::string Simulation::nameOf(SessionId session) const {
+    for (const auto* names : {&outsideNames, &earlierNames})
+        if (const auto known = names->find(session); known != names->end()) return known->second;
+    return {};
 }
 
 void Simulation::nameOutside(ConnectionId connection, const std::string& name) {
     ClientLink& link = links.at(connection);
-    const std::string before = link.name;
-    const command::ClientFault fault = faultOf(link);
-    if (fault.any()) changeClientFault(name, fault);
-    link.name = name;
-    if (link.session) outsideNames[link.session] = name;
-    if (fault.any()) changeClientFault(before, {});
+    const std::string before = std::exchange(link.name, name);
+    if (before.empty()) {
+        if (link.session) outsideNames[link.session] = name;
+        return;
+    }
+    const auto rename = [&](std::string& each) {
+        if (each == before) each = name;
+    };
+    for (auto& [id, other] : links)
+        rename(other.name);
+    for (auto* names : {&outsideNames, &earlierNames})
+        for (auto& [session, its] : *names)
+            rename(its);
+    const command::ClientFault fault = faultOf(before);
+    if (!fault.any() || name == before) return;
+    changeClientFault(name, fault);
+    changeClientFault(before, {});
 }
 
 ConnectionId Simulation::outsideClient(const std::string& name) const {
     // Of a client that has come back before its node noticed, the newest connection counts.
-    const auto it = std::find_if(links.rbegin(), links.rend(),
-                                 [&](const auto& l) { return l.second.nodeOpen && l.second.name == name; });
+    const auto it = std::find_if(links.rbegin(), links.rend(), [&](const auto& l) {
+        return l.second.nodeOpen && l.second.name == name && !l.second.isOver();
+    });
     return it == links.rend() ? ConnectionId{} : it->first;
 }
 
-/// An outside client that comes back has the name of its session, not that of its new connection.
+/// An outside client that comes back has the name of its session, not that of its new connection. A new session takes
+/// the name of its connection from an older session.
 void Simulation::onSessionOpened(const trace::SessionOpened& opened) {
-    const auto link = links.find(opened.connection);
-    if (link == links.end() || !link->second.simClient.empty()) return;
-    link->second.session = opened.session;
-    const auto known = outsideNames.find(opened.session);
-    if (known != outsideNames.end()) {
-        link->second.name = known->second;
-    } else if (!link->second.name.empty()) {
-        outsideNames.emplace(opened.session, link->second.name);
+    const auto it = links.find(opened.connection);
+    if (it == links.end() || !it->second.simClient.empty()) return;
+    ClientLink& link = it->second;
+    link.session = opened.session;
+    if (const auto known = outsideNames.find(opened.session); known != outsideNames.end()) {
+        link.name = known->second;
+    } else if (!link.name.empty() && !link.isOver()) {
+        retire(sessionOf(link.name));
+        earlierNames.erase(opened.session);
+        outsideNames.emplace(opened.session, link.name);
     }
 }
 
 /// Forgets the name of the session if the transaction closes it.
 void Simulation::forgetSession(const tree::Txn& committed) {
-    if (!std::holds_alternative<tree::CloseSessionTxn>(committed.body)) return;
-    const auto known = outsideNames.find(committed.session);
-    if (known != outsideNames.end() && !clientFaults.contains(known->second)) outsideNames.erase(known);
+    if (std::holds_alternative<tree::CloseSessionTxn>(committed.body)) retire(committed.session);
+}
+
+/// Takes the name from the session, if it has one. A fault of its client lies on the session until that fault ends.
+void Simulation::retire(SessionId session) {
+    auto named = outsideNames.extract(session);
+    if (!named) return;
+    const std::string client = named.mapped();
+    earlierNames.insert(std::move(named));
+    if (!clientFaults.contains(client)) forgetEarlierSessions(client);
+}
+
+void Simulation::forgetEarlierSessions(const std::string& client) {
+    for (auto& [connection, link] : links)
+        if (link.name == client && earlierNames.contains(link.session)) link.name.clear();
+    std::erase_if(earlierNames, [&](const auto& earlier) { return earlier.second == client; });
 }
 
 // --- Faults between clients and nodes ------------------------------------------------------------------------------
 
 bool Simulation::knowsClient(const std::string& name) const {
-    const auto isIts = [&](const auto& session) { return session.second == name; };
-    return clients.contains(name) || outsideClient(name) || std::ranges::any_of(outsideNames, isIts);
+    return clients.contains(name) || isOutside(name);
 }
 
 SessionId Simulation::sessionOf(const std::string& client) const {
-    if (const ConnectionId outside = outsideClient(client)) return links.at(outside).session;
-    const auto it = clients.find(client);
-    return it == clients.end() ? SessionId{} : it->second.machine.session();
+    if (const auto own = clients.find(client); own != clients.end()) return own->second.machine.session();
+    const auto it = std::ranges::find_if(outsideNames, [&](const auto& named) { return named.second == client; });
+    return it == outsideNames.end() ? SessionId{} : it->first;
+}
+
+/// The trees are asked, too: not every end of a session is announced, and the AP store keeps no sessions.
+bool Simulation::isOutside(const std::string& name) const {
+    if (name.empty() || clients.contains(name)) return false;
+    const auto isIts = [&](const auto& l) { return l.second.name == name && !l.second.isOver(); };
+    const auto hasSession = [session = sessionOf(name)](const auto& each) {
+        const tree::Tree* tree = each.second.process ? each.second.process->tree() : nullptr;
+        return session && tree && tree->sessions().find(session);
+    };
+    return std::ranges::any_of(links, isIts) || std::ranges::any_of(computers, hasSession);
 }
 
 bool Simulation::isOutside(ConnectionId connection) const {
@@ -134,19 +194,64 @@ VirtualTime Simulation::passage(const ClientLink& link, VirtualTime usual, Virtu
 }
 
 void Simulation::changeClientFault(const std::string& client, const command::ClientFault& fault) {
+    const bool isSooner = fault.delay < faultOf(client).delay;
     if (fault.any()) {
         clientFaults.insert_or_assign(client, fault);
     } else {
         clientFaults.erase(client);
     }
     journal.write({}, trace::Event{trace::ClientLinkChanged{journal.text(client), fault.cutFrom.bits(), fault.delay}});
+    if (isSooner) hurry(client);
+    if (!fault.any()) forgetEarlierSessions(client);
+    freeParked();
+}
+
+/// Plans anew what is under way between the client and its nodes, so that nothing arrives later than what is sent now.
+/// What needs no more time joins the parked events, which the caller frees.
+void Simulation::hurry(const std::string& client) {
+    const VirtualTime now = journal.now();
+    const VirtualTime delay = faultOf(client).delay;
+    const auto latest = [&](const ClientLink& link, bool toNode) {
+        const VirtualTime usual = link.simClient.empty() ? VirtualTime{} : toNode ? ClientLatency : link.latency;
+        return now + usual + delay;
+    };
+    for (auto& [connection, link] : links) {
+        if (link.client() != client) continue;
+        link.lastToNode = std::min(link.lastToNode, latest(link, true));
+        link.lastToClient = std::min(link.lastToClient, latest(link, false));
+    }
+    const auto isIts = [&](const Planned& event) {
+        const auto link = links.find(connectionOf(event));
+        return link != links.end() && link->second.client() == client;
+    };
+    for (auto& [at, event] : schedule.popAll(isIts)) {
+        ClientLink& link = links.at(connectionOf(event));
+        const VirtualTime bound = latest(link, std::holds_alternative<ClientReachesNode>(event));
+        if (bound == now) {
+            link.parked.push_back(std::move(event));
+        } else {
+            schedule.at(std::min(at, bound), std::move(event));
+        }
+    }
+}
+
+bool Simulation::park(const Planned& event) {
+    if (!isCutOff(connectionOf(event))) return false;
+    Planned& parked = links.at(connectionOf(event)).parked.emplace_back(event);
+    if (auto* asks = std::get_if<ClientReachesNode>(&parked)) asks->counted = false;
+    if (auto* answers = std::get_if<NodeReachesClient>(&parked)) answers->counted = false;
+    return true;
+}
+
+/// Lets arrive what waits on connections that are not cut. The answers come first: a request of an outside client may
+/// be answered at once, and that answer must not overtake older ones.
+void Simulation::freeParked() {
     std::vector<Planned> freed;
     for (auto& [connection, link] : links) {
         if (link.parked.empty() || isCut(link)) continue;
-        freed.insert(freed.end(), std::make_move_iterator(link.parked.begin()),
-                     std::make_move_iterator(link.parked.end()));
-        link.parked.clear();
+        std::ranges::move(std::exchange(link.parked, {}), std::back_inserter(freed));
     }
+    std::ranges::stable_partition(freed, [](const Planned& e) { return std::holds_alternative<NodeReachesClient>(e); });
     for (const Planned& event : freed)
         handle(event);
 }
@@ -157,10 +262,6 @@ void Simulation::onClientReachesNode(const ClientReachesNode& event) {
     const auto it = links.find(event.connection);
     if (it == links.end()) return;
     ClientLink& link = it->second;
-    if (isCut(link)) {
-        link.parked.emplace_back(ClientReachesNode{event.connection, event.what, event.bytes, event.cause});
-        return;
-    }
     journal.setCause(event.cause);
     const Computer& node = computer(link.node);
     const bool alive = node.process && node.incarnation == link.incarnation;
@@ -221,23 +322,20 @@ void Simulation::toClient(ConnectionId connection, NodeReachesClient::What what,
         return;
     }
     if (what == NodeReachesClient::What::Opened) return;
-    const NodeReachesClient arrival{connection, what, bytes, journal.cause()};
+    Planned arrival = NodeReachesClient{connection, what, bytes, journal.cause()};
     const VirtualTime after = passage(link, {}, link.lastToClient);
-    if (after.us == 0) return onNodeReachesClient(arrival);
-    schedule.at(journal.now() + after, arrival);
+    if (after.us > 0) return schedule.at(journal.now() + after, std::move(arrival));
+    if (!park(arrival)) process(arrival);
 }
 
 void Simulation::onNodeReachesClient(const NodeReachesClient& event) {
     const auto link = links.find(event.connection);
     if (link == links.end()) return;
-    if (isCut(link->second)) {
-        link->second.parked.emplace_back(NodeReachesClient{event.connection, event.what, event.bytes, event.cause});
-        return;
-    }
     const std::string name = link->second.simClient;
     if (name.empty()) {
         const bool isBytes = event.what == NodeReachesClient::What::Bytes;
         clientOutput.push_back({event.connection, event.bytes, !isBytes});
+        if (!isBytes) link->second.endedAt = journal.now();
         return;
     }
     SimClient& c = clients.at(name);

@@ -43,7 +43,7 @@ void Simulation::killClient(const std::string& name) {
 
 Text Simulation::runRecipe(const command::RunRecipe& wanted) {
     recipe::Crew::Effects effects;
-    const auto isTaken = [this](const std::string& name) { return clients.contains(name) || outsideClient(name); };
+    const auto isTaken = [this](const std::string& name) { return knowsClient(name); };
     Text answer = crew.run(wanted, isTaken, effects);
     carryOutCrew(effects);
     return answer;
