@@ -246,8 +246,9 @@ void HeadlessRun::answer(bool ok, const QString& text) {
     print(line.trimmed());
 }
 
+/// A run of commands ends when nobody reads its answers. A scenario plays on, for its exit code tells the result.
 void HeadlessRun::print(const QString& line) {
-    if (!writeAll(line.toUtf8() + '\n')) finish(0);
+    if (!writeAll(line.toUtf8() + '\n') && !m_play) finish(0);
 }
 
 void HeadlessRun::finish(int status) {

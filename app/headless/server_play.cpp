@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/ensemble/local_limits.h"
 #include "engine/base/overload.h"
 #include "engine/command/select.h"
 
@@ -90,7 +91,14 @@ ServerPlay::ServerPlay(scenario::Scenario scenario, const trace::Setting& settin
 std::string ServerPlay::problemOf(const scenario::Scenario& scenario) {
     using namespace scenario;
     if (scenario.config.protocol != Protocol::Zab) return scenario.file + ": server processes speak ZAB alone";
+    command::Bindings names;  // the nodes behind the names make no difference here
     for (const Step& step : scenario.steps) {
+        const std::string place = scenario.file + ":" + std::to_string(step.line) + ": ";
+        if (const auto* leader = std::get_if<ExpectLeader>(&step.action)) names.emplace(leader->as, NodeId{1});
+        if (const auto* deed = std::get_if<Do>(&step.action)) {
+            const auto command = command::parse(deed->text, names);
+            if (const Text why = command ? localRefusal(*command) : Text(); !why.empty()) return place + why.english;
+        }
         const char* what = std::visit(overload{
                                           [](const HandleEvents&) { return "this step"; },
                                           [](const Ask&) { return "a lesson"; },
@@ -99,8 +107,7 @@ std::string ServerPlay::problemOf(const scenario::Scenario& scenario) {
                                           [](const auto&) { return ""; },
                                       },
                                       step.action);
-        if (*what != 0)
-            return scenario.file + ":" + std::to_string(step.line) + ": " + what + " needs a Lab: time is real here";
+        if (*what != 0) return place + what + " needs a Lab: time is real here";
     }
     return {};
 }
@@ -211,7 +218,7 @@ ServerPlay::Progress ServerPlay::execute(const scenario::Do& step) {
     m_desk.execute(*command, m_source, [this, given = *command, text = step.text](bool ok, const Text& answer) {
         if (m_over) return;
         m_waitsForAnswer = false;
-        if (!ok) return fail(text + ": " + answer.english);
+        if (!ok) return fail(scenario::withoutPassword(text) + ": " + answer.english);
         ++m_timesDone;
         if (const auto* request = std::get_if<command::ClientRequest>(&given)) m_judge.asked(request->client);
         proceed();
@@ -223,12 +230,12 @@ void ServerPlay::fail(const std::string& why) {
     if (m_over) return;
     m_over = true;
     const std::string place = m_scenario.file + ":" + std::to_string(m_scenario.steps[m_next].line);
-    m_ended({m_next, Error{place, why}, m_checks, m_judge.violations(m_checks), m_now});
+    m_ended({m_next, Error{place, why}, m_checks, m_judge.violations(m_checks), m_now, true});
 }
 
 void ServerPlay::finish() {
     m_over = true;
-    m_ended({m_next, std::nullopt, m_checks, m_judge.violations(m_checks), m_now});
+    m_ended({m_next, std::nullopt, m_checks, m_judge.violations(m_checks), m_now, true});
 }
 
 }  // namespace qs::app

@@ -49,6 +49,12 @@ struct Suite {
 
 }  // namespace
 
+std::string withoutPassword(const std::string& command) {
+    const auto parsed = command::parse(command);
+    const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
+    return request && request->verb == command::ClientVerb::Auth ? command::recordText(*parsed) : command;
+}
+
 std::string stateWord(const trace::CheckStatus& c) {
     return c.violations > 0 ? "VIOLATED" : c.premiseTrue == 0 ? "not exercised" : "holds";
 }
@@ -69,7 +75,7 @@ std::string inWords(const Scenario& scenario, const Report& report) {
            (report.exitCode() == 0  ? "ok: "
             : report.violations > 0 ? "violated: "
                                     : "failed: ") +
-           name + (name.empty() ? "" : ", ") + toString(report.end) + " of virtual time\n";
+           name + (name.empty() ? "" : ", ") + toString(report.end) + (report.isRealTime ? "\n" : " of virtual time\n");
 }
 
 namespace {
@@ -82,7 +88,9 @@ std::string suiteOf(const Scenario& scenario, const Report& report) {
         const bool hasFailed = i == report.done && report.failure;
         if (!hasFailed && !Judge::decides(action)) continue;
         if (hasFailed) {
-            suite.fail(name, format(action), report.failure->message());
+            const auto* deed = std::get_if<Do>(&action);
+            suite.fail(name, format(deed ? Do{withoutPassword(deed->text), deed->times} : action),
+                       report.failure->message());
         } else if (i < report.done) {
             suite.add(name, format(action), {});
         } else {

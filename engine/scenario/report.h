@@ -16,10 +16,13 @@ struct Report {
     std::vector<trace::CheckStatus> checks;
     std::uint64_t violations = 0;  ///< number of violations that the scenario did not expect
     VirtualTime end;
+    bool isRealTime = false;  ///< server processes have played the scenario
     /// 0: success, 1: a step failed, 3: a check found a violation that was not expected.
     int exitCode() const { return violations > 0 ? 3 : failure ? 1 : 0; }
 };
 
+/// A command of a scenario as reports quote it: as it is written, but with the hash of a password in its place.
+std::string withoutPassword(const std::string& command);
 /// "holds", "VIOLATED" or "not exercised".
 std::string stateWord(const trace::CheckStatus& check);
 /// One line for a check: "Z-03 Agreement: holds (premise true 12)".

@@ -1,4 +1,5 @@
 // The steps of a scenario that do something: one attempt() for each kind.
+#include "engine/scenario/report.h"
 #include "engine/scenario/runner.h"
 #include "engine/sim/lab_bounds.h"
 
@@ -38,7 +39,7 @@ bool Runner::execute(const std::string& text) {
     collect();
     if (!answer) {
         m_commands.pop_back();
-        fail(text + ": " + answer.error().message());
+        fail(withoutPassword(text) + ": " + answer.error().message());
         return false;
     }
     note(meant);

@@ -110,6 +110,7 @@ verify
             self.assertEqual(status, 0, (said, log))
             self.assertTrue(said[0].startswith("serving 127.0.0.1:"), said)
             self.assertTrue(said[-1].startswith("ok: "), said)
+            self.assertEqual(said[-1].endswith("of virtual time"), world is list, said)
             status, said, log = self.play(text % "wait client bob within 1s", *world())
             self.assertEqual(status, 1, (said, log))
             self.assertIn("no client bob has connected within 1s", said[-2])
@@ -118,6 +119,17 @@ verify
         status, _, log = self.play("settle\n", "--world", "local", "--data-dir", "/nowhere")
         self.assertEqual((status, len(log)), (2, 1))
         self.assertIn(":1: this step needs a Lab", log[0])
+        status, _, log = self.play("expect leader as A\nhold COMMIT A->2\n", "--world", "local", "--data-dir", "/nowhere")
+        self.assertEqual((status, len(log)), (2, 1))
+        self.assertIn(":2: the Local world cannot do this", log[0])
+
+    def test_a_failure_counts_when_nobody_reads_of_it(self):
+        with tempfile.NamedTemporaryFile("w", suffix=".scenario") as file, open("/dev/full", "wb") as full:
+            file.write("expect leader\nexpect present path=/never on leader within 1s\n")
+            file.flush()
+            command = [PROGRAM, "--headless", file.name, "--client-port", str(free_block(3))]
+            done = subprocess.run(command, stdout=full, stderr=subprocess.PIPE, timeout=60, check=False)
+        self.assertEqual(done.returncode, 1, done.stderr)
 
 
 if __name__ == "__main__":

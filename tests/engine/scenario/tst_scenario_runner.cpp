@@ -295,6 +295,14 @@ private slots:
         QVERIFY(good.back().startsWith("ok: "));
     }
 
+    void aReportKeepsNoPassword() {
+        const Scenario scenario = read("client nobody: auth digest u:secret\n");
+        Runner r(scenario);
+        r.run();
+        for (const std::string& text : {inWords(scenario, r.report()), inJunit({{scenario, r.report()}})})
+            QVERIFY2(text.find("auth hashed") != text.npos && text.find("secret") == text.npos, text.c_str());
+    }
+
     void onStopsAtTheEvent() {
         Runner r(read("expect leader as A\nclient x at A\nclient x: create /x 1\non 1 logged path=/x\n  kill 1\n"));
         r.run();
