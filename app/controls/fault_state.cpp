@@ -237,11 +237,28 @@ bool FaultState::isRenaming(const trace::Record& r, const trace::Tables& tables)
     return true;
 }
 
-/// Learns the name of a connection. A program without a fault in force changes its name without a record of faults.
-void FaultState::learnName(const command::NameClient& named) {
-    std::string& known = m_names[named.connection];
-    if (!known.empty() && known != named.name) follow({known, named.name});
+/// Learns the name of a client. A program without a fault in force changes its name without a record of faults. The
+/// name that a program gets when it connects is no change.
+void FaultState::learnName(const command::NameClient& named, trace::CommandSource source) {
+    Connection& connection = m_connections[named.connection];
+    std::string& known = connection.session ? m_names[connection.session] : connection.name;
+    if (!known.empty() && known != named.name && source != trace::CommandSource::OutsideClient)
+        follow({known, named.name});
     known = named.name;
+}
+
+/// Follows the sessions, because a name belongs to the session and outlasts its connections.
+void FaultState::learnSessions(const trace::Record& r, const trace::Tables& tables) {
+    if (const auto* opened = trace::as<trace::SessionOpened>(r)) {
+        Connection& connection = m_connections[opened->connection];
+        connection.session = opened->session;
+        if (!connection.name.empty()) m_names.try_emplace(opened->session, connection.name);
+    } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
+        m_connections.erase(gone->connection);
+    } else if (const auto* committed = trace::as<trace::Committed>(r); committed && !m_names.empty()) {
+        const tree::TxnPtr& txn = tables.txn(committed->txn);
+        if (txn && std::holds_alternative<tree::CloseSessionTxn>(txn->body)) m_names.erase(txn->session);
+    }
 }
 
 void FaultState::follow(Renaming renaming) {
@@ -270,14 +287,14 @@ std::vector<FaultBefore> FaultState::apply(const trace::Record& r, const trace::
         const auto command = command::parse(text);
         if (!command) return {};
         if (const auto* named = std::get_if<command::NameClient>(&*command)) {
-            learnName(*named);
+            learnName(*named, issued->source);
             return {};
         }
         m_deadly = std::get<command::DiskFault>(*command);
         m_deadlySeq = r.seq;
         return {};
     }
-    if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) m_names.erase(gone->connection);
+    learnSessions(r, tables);
     std::vector<std::pair<FaultPlace, Fault>> changes;
     if (r.node) {
         onNode(r, changes);

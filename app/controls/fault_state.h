@@ -89,7 +89,8 @@ private:
     void onClientLink(const trace::ClientLinkChanged& changed, const trace::Tables& tables,
                       std::vector<std::pair<FaultPlace, Fault>>& out) const;
     bool isRenaming(const trace::Record& record, const trace::Tables& tables);
-    void learnName(const command::NameClient& named);
+    void learnName(const command::NameClient& named, trace::CommandSource source);
+    void learnSessions(const trace::Record& record, const trace::Tables& tables);
     void follow(Renaming renaming);
     void restoreDisk(NodeId node, const std::vector<FaultBefore>& wanted, Commands& out, Commands& deaths) const;
     /// The fault at the place now; `none` if the trace has told nothing about it.
@@ -103,7 +104,12 @@ private:
     std::uint64_t m_naming = 0;  ///< seq of the last command if it was `name`; else 0
     std::string m_newName;       ///< name that it gives; empty until a record of faults tells it
     std::optional<Renaming> m_renaming;
-    std::map<ConnectionId, std::string> m_names;  ///< names of the programs outside that are connected
+    struct Connection {
+        SessionId session;  ///< none: the client has opened none yet
+        std::string name;   ///< name that the client has until it has a session; empty: none
+    };
+    std::map<ConnectionId, Connection> m_connections;  ///< open connections that have a name or a session
+    std::map<SessionId, std::string> m_names;          ///< names of the programs outside, by open session
     VirtualTime m_now;
 };
 

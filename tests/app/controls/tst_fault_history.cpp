@@ -6,6 +6,7 @@
 #include "app/controls/fault_history.h"
 #include "app/models/trace_index.h"
 #include "engine/base/rng.h"
+#include "engine/codec/client_protocol.h"
 #include "engine/sim/lab.h"
 
 namespace tst_fault_history {
@@ -351,6 +352,31 @@ private slots:
         b.user("name conn 51 mary");
         b.redo();
         QCOMPARE(b.index.live().clientFaults().at("mary").delay.ms(), 300);
+    }
+
+    void a_program_is_renamed_on_its_second_connection() {
+        Bench b;
+        codec::ConnectRequest request;
+        request.timeoutMs = 4000;
+        const auto connect = [&](ConnectionId connection) {
+            for (const command::Command& each : std::vector<command::Command>{
+                     command::ConnectionOpen{connection, NodeId{1}}, command::NameClient{connection, "python3"},
+                     command::ConnectionSend{connection, codec::encodeConnectRequest(request)}})
+                QVERIFY(b.lab.execute(each, trace::CommandSource::OutsideClient));
+            b.pass(500);
+        };
+        connect(ConnectionId{51});
+        const auto response = codec::decodeConnectResponse(b.lab.takeClientOutput().at(0).bytes.substr(4));
+        request.session = response->session;
+        request.password = response->password;
+        b.user("delay client python3 200ms");
+        b.undo();
+        b.user("name conn 51 joe");
+        b.user("drop client joe");
+        connect(ConnectionId{53});
+        b.user("name conn 53 mary");
+        b.redo();
+        QCOMPARE(b.lines.last(), u"delay client mary 200ms"_s);
     }
 
     void a_power_failure_comes_again_as_one() {
