@@ -10,8 +10,6 @@
 
 #include "engine/base/phrases.h"
 
-#include "app/ensemble/peer_program.h"
-
 namespace qs::app {
 
 namespace {
@@ -21,8 +19,7 @@ constexpr qint64 ReadChunk = 64 << 10;
 constexpr qint64 SlowReader = 1 << 20;  ///< bytes of unwritten output above which a client's requests are held back
 constexpr int LingerMs = 5'000;         ///< a closing socket may take this long to drain
 constexpr WallMs ReopenMs = 500;
-constexpr std::size_t MostNamed = 16;  ///< connections above which no program is looked for
-constexpr WallMs StallMs = 500;        ///< a longer gap between ticks means this process did not run
+constexpr WallMs StallMs = 500;  ///< a longer gap between ticks means this process did not run
 
 /// Lets the socket reset its connection when it closes, as the kernel does for a process that dies with unread input.
 void resetOnClose(const QTcpSocket& socket) {
@@ -122,10 +119,10 @@ QList<OutsideClient> Gateway::clients() const {
     return out;
 }
 
-std::string Gateway::programOf(ConnectionId connection) const {
+PeerProgram Gateway::programOf(ConnectionId connection) const {
     const auto it = m_clients.find(connection);
-    if (it == m_clients.end() || !it->second.socket || m_clients.size() > MostNamed) return {};
-    return programBetween(it->second.socket->peerPort(), it->second.socket->localPort()).name;
+    if (it == m_clients.end() || !it->second.socket || m_clients.size() > MostLookedUp) return {};
+    return programBetween(it->second.socket->peerPort(), it->second.socket->localPort());
 }
 
 int Gateway::waiting() const {
@@ -147,19 +144,21 @@ int Gateway::countAt(NodeId node) const {
     }));
 }
 
-void Gateway::setNode(NodeId node, bool alive, bool frozen) {
+void Gateway::setNode(NodeId node, bool alive, bool silent) {
     Port& port = portOf(node);
-    if (port.alive == alive && port.frozen == frozen) return;
+    if (port.alive == alive && port.silent == silent) return;
     const bool reopen = alive && !port.alive;
     const bool died = !alive && port.alive;
+    const bool wasOff = !port.alive && port.silent;
     port.alive = alive;
-    port.frozen = frozen;
+    port.silent = silent;
     if (!port.server) return;
     if (died) port.server->close();
     for (auto& [id, client] : m_clients) {
         if (client.logic.node() != node) continue;
-        if (died) client.logic.cutOff({});
-        client.logic.setFrozen(frozen || client.isCutOff);
+        if (died && !silent) client.logic.cutOff({});
+        if (wasOff) client.logic.tcpClosed();
+        client.logic.setFrozen(silent || client.isCutOff);
         settle(client);
     }
     if (reopen && !port.server->listen(m_address, port.number)) {
@@ -186,7 +185,7 @@ void Gateway::accept(NodeId node) {
         socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
         Client& client = m_clients.emplace(id, Client{OutsideConnection(id, node, m_clock.elapsed()), socket, address})
                              .first->second;
-        client.logic.setFrozen(port.frozen);
+        client.logic.setFrozen(port.silent);
         connect(socket, &QTcpSocket::readyRead, this, [this, id] { read(id); });
         // Queued: a failing write emits this signal in the middle of settle().
         connect(
@@ -251,7 +250,7 @@ void Gateway::heedCuts(const std::function<bool(ConnectionId)>& isCutOff) {
     bool changed = false;
     for (auto& [id, client] : m_clients) {
         if (std::exchange(client.isCutOff, isCutOff(id)) == client.isCutOff) continue;
-        client.logic.setFrozen(portOf(client.logic.node()).frozen || client.isCutOff);
+        client.logic.setFrozen(portOf(client.logic.node()).silent || client.isCutOff);
         settle(client);
         changed = true;
     }

@@ -14,6 +14,7 @@
 
 #include "app/ensemble/ensemble.h"
 #include "app/ensemble/outside_connection.h"
+#include "app/ensemble/peer_program.h"
 #include "app/ensemble/port_block.h"
 
 class QTcpServer;
@@ -42,16 +43,17 @@ public:
     void reserve(ConnectionId upTo);
     QList<Endpoint> endpoints() const;
     QList<OutsideClient> clients() const;
-    /// Name of the program that has the connection (peer_program.h); empty: not known, or there are many connections.
-    std::string programOf(ConnectionId connection) const;
+    /// The program that has the connection; not known if there are more than MostLookedUp connections.
+    PeerProgram programOf(ConnectionId connection) const;
     /// Number of connections whose commands have not been taken yet.
     int waiting() const;
     /// Wall time for which a client has been waiting for its next reply, of all clients the longest; 0: none waits.
     WallMs longestWaitMs() const;
 
-    /// Opens the port of a replica that is alive. Closes the port of a dead one, and resets its clients. While a
-    /// replica is frozen, the pings of its clients stay unanswered.
-    void setNode(NodeId node, bool alive, bool frozen);
+    /// Opens the port of a replica that is alive. Closes the port of a dead one, and resets its clients. `silent`: the
+    /// replica is frozen, or its computer is off. The pings of its clients stay unanswered then, and the clients of a
+    /// computer that is off are reset only when it is on again.
+    void setNode(NodeId node, bool alive, bool silent);
     /// While the client of a connection is cut off, its pings stay unanswered, too. `isCutOff`: tells it for each
     /// connection.
     void heedCuts(const std::function<bool(ConnectionId)>& isCutOff);
@@ -79,7 +81,7 @@ private:
         std::unique_ptr<QTcpServer> server;
         quint16 number = 0;
         bool alive = true;
-        bool frozen = false;
+        bool silent = false;
     };
     struct Client {
         OutsideConnection logic;

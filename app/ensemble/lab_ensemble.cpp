@@ -243,24 +243,23 @@ void LabEnsemble::setRecording(bool on) {
 
 void LabEnsemble::takeOutsideCommands(const QDeadlineTimer& enough) {
     const auto commands = m_gateway->takeCommands();
+    bool opened = false;  // the command before has opened a connection; its first bytes follow at once
     for (const OutsideCommand& each : commands) {
+        if (opened) nameOutside(std::get<command::ConnectionSend>(each.command));
         const auto answer = run(each.command, trace::CommandSource::OutsideClient, each.keepAlive);
-        if (!answer.ok()) {
-            m_gateway->refused(connectionOf(each.command), answer.error().text);
-        } else if (const auto* open = std::get_if<command::ConnectionOpen>(&each.command)) {
-            nameOutside(open->connection);
-        }
+        if (!answer.ok()) m_gateway->refused(connectionOf(each.command), answer.error().text);
+        opened = answer.ok() && std::holds_alternative<command::ConnectionOpen>(each.command);
     }
     if (!commands.empty()) workUntil(lab().now(), enough);
 }
 
-void LabEnsemble::nameOutside(ConnectionId connection) {
-    const std::string program = m_gateway->programOf(connection);
-    if (program.empty()) return;
-    for (int count = 1; count <= Gateway::MaxPerReplica; ++count) {
-        const std::string name = count == 1 ? program : program + "-" + std::to_string(count);
-        if (run(command::NameClient{connection, name}, trace::CommandSource::OutsideClient, false).ok()) return;
-    }
+void LabEnsemble::nameOutside(const command::ConnectionSend& first) {
+    constexpr std::size_t LengthBytes = 4;
+    const auto request = codec::decodeConnectRequest(first.bytes.substr(LengthBytes));
+    if (!request || lab().namesSession(request->session)) return;
+    const std::string name = m_programs.choose(m_gateway->programOf(first.connection),
+                                               [this](const std::string& each) { return lab().useOf(each); });
+    (void)run(command::NameClient{first.connection, name}, trace::CommandSource::OutsideClient, false);
 }
 
 Result<Text> LabEnsemble::run(const command::Command& command, trace::CommandSource source, bool keepAlive) {
@@ -268,6 +267,8 @@ Result<Text> LabEnsemble::run(const command::Command& command, trace::CommandSou
 }
 
 void LabEnsemble::exchange() {
+    for (const command::NameClient& named : m_run->takeRenamings())
+        m_programs.give(named.name, m_gateway->programOf(named.connection).process);
     syncNodes();
     const auto outputs = lab().takeClientOutput();
     if (!outputs.empty()) m_gateway->deliver(outputs, lab().now());
@@ -302,7 +303,7 @@ void LabEnsemble::reportLesson() {
 
 void LabEnsemble::syncNodes() {
     for (const NodeId node : lab().membership().all().nodes()) {
-        m_gateway->setNode(node, lab().alive(node), lab().frozen(node));
+        m_gateway->setNode(node, lab().alive(node), lab().frozen(node) || lab().poweredOff(node));
     }
     m_gateway->heedCuts([this](ConnectionId client) { return lab().isCutOff(client); });
 }

@@ -13,6 +13,7 @@
 #include "app/ensemble/gateway.h"
 #include "app/ensemble/lab_clock.h"
 #include "app/ensemble/lab_run.h"
+#include "app/ensemble/program_names.h"
 #include "app/facts/challenge.h"
 
 namespace qs::app {
@@ -109,8 +110,9 @@ private:
     /// Executes the waiting commands of outside clients, then handles the events that are due at the present virtual
     /// time, until `enough` expires.
     void takeOutsideCommands(const QDeadlineTimer& enough);
-    /// Gives an outside client the name of its program, with a number if another client has it.
-    void nameOutside(ConnectionId connection);
+    /// Names the client of a new connection before the Lab gets its first bytes, so that a fault on the name holds
+    /// them. A four-letter word needs no name, and a session that is resumed brings its own.
+    void nameOutside(const command::ConnectionSend& first);
     Result<Text> run(const command::Command& command, trace::CommandSource source, bool keepAlive);
     /// Passes on what happened in the Lab: deaths, freezes and replies to the gateway; answers to simulated clients and
     /// a change of the leader as signals. Pauses if that has met m_goal, so it is to be called after everything that
@@ -137,6 +139,7 @@ private:
     bool m_reportTold = false;  ///< scenarioEnded was emitted
     std::optional<RunGoal> m_goal;
     std::unique_ptr<Gateway> m_gateway;
+    ProgramNames m_programs;
     std::unique_ptr<QTimer> m_timer;
     QElapsedTimer m_wall;
     qint64 m_lastWallUs = 0;

@@ -38,8 +38,20 @@ LabRun::LabRun(const scenario::Scenario& scenario)
 
 void LabRun::takeCommands() {
     if (!m_runner) return;
-    for (const scenario::ExecutedCommand& each : m_runner->takeCommands())
+    for (const scenario::ExecutedCommand& each : m_runner->takeCommands()) {
         m_log.add(each);
+        noteRenaming(each.command, each.source);
+    }
+}
+
+void LabRun::noteRenaming(const command::Command& command, trace::CommandSource source) {
+    const auto* named = std::get_if<command::NameClient>(&command);
+    if (named && source != trace::CommandSource::OutsideClient) m_renamings.push_back(*named);
+}
+
+std::vector<command::NameClient> LabRun::takeRenamings() {
+    takeCommands();
+    return std::exchange(m_renamings, {});
 }
 
 CommandLog& LabRun::log() {
@@ -169,6 +181,7 @@ Result<Text> LabRun::execute(const command::Command& command, trace::CommandSour
     const command::Command meant = m_runner ? scenario::withNumbers(command, lab()) : command::Command();
     auto answer = lab().execute(command, source);
     if (!answer) m_log.dropLast();
+    if (answer) noteRenaming(command, source);
     if (!m_runner) return answer;
     m_runner->collect();
     if (!answer) return answer;

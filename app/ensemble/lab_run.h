@@ -65,6 +65,8 @@ public:
     /// The trace since the last call, with the findings of the checks.
     trace::Batch takeBatch();
     std::vector<client::NamedAnswer> takeAnswers();
+    /// The names that the user or the scenario has given to outside clients since the last call.
+    std::vector<command::NameClient> takeRenamings();
 
     /// All commands executed so far, including those of the scenario.
     CommandLog& log();
@@ -73,6 +75,7 @@ public:
 
 private:
     void takeCommands();
+    void noteRenaming(const command::Command& command, trace::CommandSource source);
     void follow();
     void letGo();
 
@@ -85,6 +88,7 @@ private:
     LessonPlace m_place;   ///< place of the lesson at its end
     trace::Batch m_batch;  ///< last batch of m_runner, not taken yet
     std::vector<client::NamedAnswer> m_answers;
+    std::vector<command::NameClient> m_renamings;
     std::optional<Error> m_failure;
     std::optional<scenario::Report> m_report;
     bool m_isTaught = false;  ///< teach() was called

@@ -118,10 +118,9 @@ void LocalClients::follow(const std::string& client, const client::Effects& effe
 
 // --- Recipes and processes -------------------------------------------------------------------------------------------
 
-Text LocalClients::run(const command::RunRecipe& command) {
+Text LocalClients::run(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken) {
     recipe::Crew::Effects effects;
-    Text answer = m_crew.run(
-        command, [this](const std::string& name) { return m_clients.contains(name); }, effects);
+    Text answer = m_crew.run(command, isTaken, effects);
     carryOut(effects);
     return answer;
 }

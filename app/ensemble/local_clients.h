@@ -41,8 +41,8 @@ public:
     bool start(const command::ClientStart& command, std::vector<NodeId> servers);
     void ask(const command::ClientRequest& command);
     void reset(const command::ResetClient& command);
-    /// The next two return the answer to the command.
-    Text run(const command::RunRecipe& command);
+    /// The next two return the answer to the command. `isTaken`: whether a client of any kind has a name.
+    Text run(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken);
     Text act(const command::ClientAct& command);
     /// Ends the sessions of all clients that run, so that no ephemeral znode of theirs outlives this program. Waits for
     /// that until the time `enough` at most. To be called once, at the end.

@@ -346,6 +346,13 @@ void LocalEnsemble::measureUsage() {
     emit usageMeasured(out);
 }
 
+/// Whether the trace knows the session as open. A client may learn of its session before the trace has told of it, so
+/// the newest records are read first.
+bool LocalEnsemble::isOpen(SessionId session) {
+    if (!m_outside.isOpen(session)) publish(monotonic());
+    return m_outside.isOpen(session);
+}
+
 void LocalEnsemble::publish(VirtualTime upTo) {
     trace::Batch batch = m_collector.take(upTo);
     measureRate(batch.records.size());

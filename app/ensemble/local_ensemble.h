@@ -122,14 +122,15 @@ private:
     Answer changeFaultBy(const C& command);
     Answer nameClient(const command::NameClient& command);
     struct ClientFault : command::ClientFault {
-        SessionId session = {};  ///< session of the client in the last orders; none: it had none
+        std::set<SessionId> sessions = {};  ///< sessions that the client has had since the fault began
     };
     void setFault(const std::string& client, const command::ClientFault& fault);
-    void orderFault(const ClientFault& fault);
+    void orderFault(SessionId session, const command::ClientFault& fault);
     void note(const std::string& client, const command::ClientFault& fault);
     ClientFault faultOf(const std::string& client) const;
     bool knowsClient(const std::string& client) const;
     SessionId sessionOf(const std::string& client) const;
+    bool isOpen(SessionId session);
     void followClients(const trace::Batch& batch);
     void startClients();
     void noteGivenUp(const client::NamedAnswer& answer);

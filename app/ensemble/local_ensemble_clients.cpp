@@ -10,8 +10,6 @@ namespace {
 
 /// Session timeout of the clients that run here, in ticks; the same as in the Lab.
 constexpr int SessionTicks = 8;
-/// Connections from outside above which no program is looked for: that reads the descriptors of all processes.
-constexpr std::size_t MostLookedUp = 16;
 
 }  // namespace
 
@@ -47,6 +45,7 @@ void LocalEnsemble::noteGivenUp(const client::NamedAnswer& answer) {
 }
 
 LocalEnsemble::Answer LocalEnsemble::startClient(const command::ClientStart& command) {
+    if (m_outside.has(command.name)) return Error{{}, qs::say<Phrase::AnotherClient>(command.name)};
     if (const auto refused = m_clients->refusal(command)) return *refused;
     auto servers = command::select(standing(), command.nodes);
     if (!servers) return servers.error();
@@ -67,7 +66,7 @@ LocalEnsemble::Answer LocalEnsemble::ask(const command::ClientRequest& command) 
 LocalEnsemble::Answer LocalEnsemble::runRecipe(const command::RunRecipe& command) {
     if (const auto refused = m_clients->refusal(command)) return *refused;
     accept();
-    return m_clients->run(command);
+    return m_clients->run(command, [this](const std::string& name) { return knowsClient(name); });
 }
 
 LocalEnsemble::Answer LocalEnsemble::act(const command::ClientAct& command) {
@@ -94,17 +93,15 @@ void LocalEnsemble::followClients(const trace::Batch& batch) {
         PeerProgram program;
         if (from && m_outside.size() <= MostLookedUp)
             program = programBetween(from->second, m_entries.at(from->first).ports.client);
-        const auto isFree = [this](const std::string& name) { return !m_clients->has(name); };
-        if (program.name.empty()) program.name = "client";
-        const std::string name = m_outside.nameFor(nameless, program, isFree);
+        const std::string name = m_outside.nameFor(nameless, program, [this](const std::string& each) {
+            return command::NameUse{m_clients->has(each), m_outside.has(each), faultOf(each)};
+        });
         const command::NameClient naming{nameless, name};
         write({}, {trace::CommandIssued{trace::CommandSource::OutsideClient, {}}, nullptr, command::format(naming)});
     }
     for (auto& [client, fault] : m_clientFaults) {
         const SessionId now = sessionOf(client);
-        if (!now || now == fault.session) continue;
-        fault.session = now;
-        orderFault(fault);
+        if (now && fault.sessions.insert(now).second) orderFault(now, fault);
     }
 }
 
@@ -114,10 +111,11 @@ LocalEnsemble::Answer LocalEnsemble::nameClient(const command::NameClient& comma
     accept();
     const std::string before = m_outside.rename(command.connection, command.name);
     if (auto fault = m_clientFaults.extract(before)) {
+        note(command.name, fault.mapped());  // in this order, as in the Lab: the window tells a renaming by it
         note(before, {});
-        note(command.name, fault.mapped());
-        fault.key() = command.name;
-        m_clientFaults.insert(std::move(fault));
+        for (const SessionId left : faultOf(command.name).sessions)  // of a client that has gone
+            orderFault(left, {});
+        m_clientFaults.insert_or_assign(command.name, fault.mapped());
     }
     return qs::say<Phrase::ClientNamed>(command.name);
 }
@@ -126,8 +124,9 @@ LocalEnsemble::Answer LocalEnsemble::nameClient(const command::NameClient& comma
 
 LocalEnsemble::Answer LocalEnsemble::expire(const command::ExpireSession& command) {
     const SessionId session = command.client.empty() ? command.session : sessionOf(command.client);
-    if (!session) return Error{{}, qs::say<Phrase::ClientHasNoSession>(command.client)};
+    if (!session) return command::noSessionOf(command.client, knowsClient(command.client));
     if (!leader()) return Error{{}, qs::say<Phrase::NoLeaderNow>()};
+    if (!isOpen(session)) return Error{{}, qs::say<Phrase::NoSuchSession>(toString(session))};
     accept();
     m_collector.endingSession(session, m_cause);
     order(leader(), control::ExpireSession{session});
@@ -175,13 +174,14 @@ void LocalEnsemble::note(const std::string& client, const command::ClientFault& 
     write({}, {trace::ClientLinkChanged{{}, fault.cutFrom.bits(), fault.delay}, nullptr, client});
 }
 
-/// Replaces the fault of the client. A client that has ended its session may be trying to resume it, so the orders for
-/// its last session stay in force until the fault ends.
+/// Replaces the fault of the client. A client may be trying to resume a session that has ended, so the orders for all
+/// its sessions stay in force until the fault ends.
 void LocalEnsemble::setFault(const std::string& client, const command::ClientFault& changed) {
     note(client, changed);
-    ClientFault fault{changed, faultOf(client).session};
-    if (const SessionId now = sessionOf(client)) fault.session = now;
-    orderFault(fault);
+    ClientFault fault{changed, faultOf(client).sessions};
+    if (const SessionId now = sessionOf(client)) fault.sessions.insert(now);
+    for (const SessionId session : fault.sessions)
+        orderFault(session, fault);
     if (fault.any()) {
         m_clientFaults.insert_or_assign(client, fault);
     } else {
@@ -189,10 +189,9 @@ void LocalEnsemble::setFault(const std::string& client, const command::ClientFau
     }
 }
 
-void LocalEnsemble::orderFault(const ClientFault& fault) {
-    if (!fault.session) return;
+void LocalEnsemble::orderFault(SessionId session, const command::ClientFault& fault) {
     for (const NodeId server : m_membership.all().nodes())
-        order(server, control::ChangeClient{fault.session, fault.cutFrom.contains(server), fault.delay});
+        order(server, control::ChangeClient{session, fault.cutFrom.contains(server), fault.delay});
 }
 
 }  // namespace qs::app

@@ -181,8 +181,8 @@ std::vector<control::Order> LocalEnsemble::ordersFor(NodeId server) const {
         for (const trace::DiskChanged& fault : disk->second.changes())
             out.emplace_back(control::ChangeDisk{fault});
     for (const auto& [client, fault] : m_clientFaults)
-        if (fault.session)
-            out.emplace_back(control::ChangeClient{fault.session, fault.cutFrom.contains(server), fault.delay});
+        for (const SessionId session : fault.sessions)
+            out.emplace_back(control::ChangeClient{session, fault.cutFrom.contains(server), fault.delay});
     return out;
 }
 
@@ -211,6 +211,7 @@ LocalEnsemble::Answer LocalEnsemble::changeCuts(const L& command, bool cut) {
 
 LocalEnsemble::Answer LocalEnsemble::healAll() {
     accept();
+    const bool endsMore = !m_delays.empty() || !m_clientFaults.empty();
     const auto cuts = m_cuts;
     for (const auto& link : cuts)
         setCut(link, false);
@@ -218,7 +219,7 @@ LocalEnsemble::Answer LocalEnsemble::healAll() {
         setDelay(link, {});
     for (const auto& [client, fault] : std::map(m_clientFaults))
         setFault(client, {});
-    return cuts.size() == 1 ? qs::say<Phrase::HealedOne>() : qs::say<Phrase::HealedMany>(cuts.size());
+    return command::answerToHealAll(cuts.size(), endsMore);
 }
 
 void LocalEnsemble::setDelay(const std::pair<NodeId, NodeId>& link, VirtualTime by) {

@@ -37,17 +37,26 @@ std::string pingReply(Zxid zxid) {
                               static_cast<std::int32_t>(codec::Opcode::Ping), {});
 }
 
-/// The frame of a request with the hash of a password in its place: a run keeps the bytes of programs outside, and
-/// files keep the run.
+/// The request with nothing in it that may be a password. The replica answers it as it answers the original, with one
+/// exception: a hash is no proof when a program sends it, for files hold such hashes.
+codec::AuthRequest withoutPassword(codec::AuthRequest auth) {
+    if (auth.scheme == "ip" || (auth.scheme == "digest" && !auth.auth)) return auth;
+    if (auth.scheme == "digest")
+        return {auth.type, std::string(tree::HashedScheme), tree::Data(tree::digestIdentity(*auth.auth))};
+    return {auth.type, auth.scheme == tree::HashedScheme ? "unknown" : auth.scheme, tree::Data("")};
+}
+
+/// The frame of a request without a password: a run keeps the bytes of programs outside, and files keep the run.
 std::string withoutPassword(const std::string& payload) {
-    constexpr auto Auth = static_cast<std::uint32_t>(codec::Opcode::Auth);
-    if (lengthField(payload.substr(LengthBytes)) != Auth) return frameOf(payload);
-    const auto request = codec::decodeRequest(payload);
-    const auto* auth = request.ok() ? std::get_if<codec::AuthRequest>(&request->request) : nullptr;
-    if (!auth || auth->scheme != "digest" || !auth->auth) return frameOf(payload);
-    const std::string hashed = tree::digestIdentity(*auth->auth);
-    return codec::encodeRequest(request->xid,
-                                codec::AuthRequest{auth->type, std::string(tree::HashedScheme), tree::Data(hashed)});
+    const auto opcode = static_cast<codec::Opcode>(lengthField(payload.substr(LengthBytes, LengthBytes)));
+    if (opcode != codec::Opcode::Auth && opcode != codec::Opcode::Sasl) return frameOf(payload);
+    if (const auto frame = codec::decodeRequest(payload); frame.ok()) {
+        if (const auto* auth = std::get_if<codec::AuthRequest>(&frame->request))
+            return codec::encodeRequest(frame->xid, withoutPassword(*auth));
+        if (const auto* sasl = std::get_if<codec::SaslRequest>(&frame->request))
+            return codec::encodeRequest(frame->xid, *sasl);  // the codec keeps no token
+    }
+    return frameOf(payload.substr(0, RequestHeaderBytes));  // as unreadable as the whole
 }
 
 }  // namespace

@@ -14,58 +14,46 @@ std::vector<ConnectionId> OutsideNames::follow(const trace::Batch& batch, const 
         } else if (trace::as<trace::NodeKilled>(r)) {
             std::erase_if(m_connections, [&](const auto& each) { return each.second.node == r.node; });
         } else if (const auto* opened = trace::as<trace::SessionOpened>(r)) {
+            m_open.insert(opened->session);
             const auto connection = m_connections.find(opened->connection);
             if (connection == m_connections.end()) continue;
             connection->second.session = opened->session;
+            connection->second.cutThen = m_cut;
             if (!m_names.contains(opened->session)) nameless.push_back(opened->connection);
+        } else if (const auto* link = trace::as<trace::ClientLinkChanged>(r)) {
+            m_cut.erase(tables.text(link->client));
+            if (link->cutFrom != 0) m_cut.insert(tables.text(link->client));
         } else if (const auto* committed = trace::as<trace::Committed>(r)) {
             const tree::TxnPtr& txn = tables.txn(committed->txn);
             if (!txn || !std::holds_alternative<tree::CloseSessionTxn>(txn->body)) continue;
-            const auto named = m_names.find(txn->session);
-            if (named == m_names.end()) continue;
-            m_byName.erase(named->second);
-            m_names.erase(named);
-            m_processes.erase(txn->session);
+            m_open.erase(txn->session);
+            forget(txn->session);
         }
     }
     std::erase_if(nameless, [this](ConnectionId each) { return !m_connections.contains(each); });
     return nameless;
 }
 
-/// The newest name of the process that no client has now; empty: there is none.
-std::string OutsideNames::earlierName(qint64 process, const std::function<bool(const std::string&)>& isFree) const {
-    const auto had = m_had.find(process);
-    if (had == m_had.end()) return {};
-    const auto it = std::find_if(had->second.rbegin(), had->second.rend(),
-                                 [&](const std::string& name) { return !has(name) && isFree(name); });
-    return it == had->second.rend() ? std::string() : *it;
-}
-
-void OutsideNames::keepForProcess(SessionId session, const std::string& name) {
-    const auto process = m_processes.find(session);
-    if (process == m_processes.end()) return;
-    std::vector<std::string>& had = m_had[process->second];
-    std::erase(had, name);
-    had.push_back(name);
+/// Takes the name from the session, if it has one.
+void OutsideNames::forget(SessionId session) {
+    if (const auto named = m_names.extract(session)) m_byName.erase(named.mapped());
+    m_processes.erase(session);
 }
 
 std::string OutsideNames::nameFor(ConnectionId connection, const PeerProgram& program,
-                                  const std::function<bool(const std::string&)>& isFree) {
+                                  const ProgramNames::UseOf& useOf) {
     const SessionId session = m_connections.at(connection).session;
     if (const auto known = m_names.find(session); known != m_names.end()) return known->second;
-    const std::string& wanted = program.name;
-    const std::string before = earlierName(program.process, isFree);
-    std::string name = before.empty() ? wanted : before;
-    int& count = m_counts[wanted];
-    if (has(name) || !isFree(name)) {
-        do
-            name = wanted + "-" + std::to_string(count = std::max(count, 1) + 1);
-        while (has(name) || !isFree(name));
-    }
+    // The trace is late. A session that was opened before a cut began takes no name from the client that is cut off.
+    std::string name = m_programs.choose(program, [&](const std::string& each) {
+        command::NameUse use = useOf(each);
+        if (use.isHeld && !m_connections.at(connection).cutThen.contains(each)) use.fault.cutFrom = {};
+        return use;
+    });
+    forget(sessionOf(name));
     m_names[session] = name;
     m_byName[name] = session;
-    if (program.process != 0) m_processes[session] = program.process;
-    keepForProcess(session, name);
+    m_processes[session] = program.process;
     return name;
 }
 
@@ -74,7 +62,7 @@ std::string OutsideNames::rename(ConnectionId connection, const std::string& nam
     std::string before = std::exchange(m_names.at(session), name);
     m_byName.erase(before);
     m_byName[name] = session;
-    keepForProcess(session, name);
+    m_programs.give(name, m_processes.at(session));
     return before;
 }
 

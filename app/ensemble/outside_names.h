@@ -1,33 +1,34 @@
 // Names of the programs that are connected to server processes. The servers know sessions, and commands know names. A
-// name belongs to a session, and after its end to the process that had the session: a program that comes back has the
-// name that it had.
+// name belongs to a session, and after its end to the process that had the session (program_names.h).
 #pragma once
 
-#include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
-#include "app/ensemble/peer_program.h"
+#include "app/ensemble/program_names.h"
 #include "engine/trace/batch.h"
 
 namespace qs::app {
 
 class OutsideNames {
 public:
+    explicit OutsideNames(ProgramNames programs = ProgramNames()) : m_programs(std::move(programs)) {}
+
     /// Takes the next records of the trace. Returns the connections of sessions that have no name yet.
     std::vector<ConnectionId> follow(const trace::Batch& batch, const trace::Tables& tables);
-    /// Gives the client of the connection a name and returns it: the newest name that its process has had and that is
-    /// free; if there is none, that of the program, or one like "python3-2" if another client has that. `isFree`:
-    /// whether no client of another kind has a name. Requires: follow() has returned the connection.
-    std::string nameFor(ConnectionId connection, const PeerProgram& program,
-                        const std::function<bool(const std::string&)>& isFree);
+    /// Gives the client of the connection the name that ProgramNames chooses, and returns it. Requires: follow() has
+    /// returned the connection.
+    std::string nameFor(ConnectionId connection, const PeerProgram& program, const ProgramNames::UseOf& useOf);
     /// Gives the client another name, and returns the one before. Requires: isConnected(connection), and !has(name).
     std::string rename(ConnectionId connection, const std::string& name);
 
     bool has(const std::string& name) const { return m_byName.contains(name); }
     /// Whether the connection is open and has a client with a name.
     bool isConnected(ConnectionId connection) const;
+    /// Whether a client of any kind has opened or resumed the session, and it has not ended.
+    bool isOpen(SessionId session) const { return m_open.contains(session); }
     /// No session: there is no such client.
     SessionId sessionOf(const std::string& name) const;
     /// The node to which the client is connected; none: it is not connected.
@@ -38,18 +39,19 @@ public:
 private:
     struct Connection {
         NodeId node;
-        SessionId session;  ///< none: the client has opened none yet
+        SessionId session;                   ///< none: the client has opened none yet
+        std::set<std::string> cutThen = {};  ///< m_cut when the session was opened
     };
 
-    std::string earlierName(qint64 process, const std::function<bool(const std::string&)>& isFree) const;
-    void keepForProcess(SessionId session, const std::string& name);
+    void forget(SessionId session);
 
     std::map<ConnectionId, Connection> m_connections;  ///< open connections from outside
     std::map<SessionId, std::string> m_names;          ///< by open session
     std::map<std::string, SessionId> m_byName;         ///< the reverse of m_names
-    std::map<SessionId, qint64> m_processes;           ///< by open session, if the process is known
-    std::map<qint64, std::vector<std::string>> m_had;  ///< names that each process has had, the newest last
-    std::map<std::string, int> m_counts;               ///< by wanted name: number of the last client that has got it
+    std::map<SessionId, qint64> m_processes;           ///< by session with a name; 0: not known
+    std::set<SessionId> m_open;                        ///< see isOpen()
+    std::set<std::string> m_cut;                       ///< clients that are cut off, as far as the trace has told
+    ProgramNames m_programs;
 };
 
 }  // namespace qs::app

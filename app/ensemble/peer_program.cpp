@@ -60,4 +60,10 @@ PeerProgram programBetween(quint16 from, quint16 to) {
     return {};
 }
 
+bool processRuns(qint64 process) {
+    QFile file(u"/proc/%1/stat"_s.arg(process));
+    const QByteArray stat = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    return !stat.isEmpty() && !stat.mid(stat.lastIndexOf(')')).startsWith(") Z");
+}
+
 }  // namespace qs::app

@@ -147,6 +147,17 @@ private slots:
         connectTo(late, port);
     }
 
+    void aComputerThatIsOffResetsNobody() {
+        Gateway gateway(Replicas);
+        QTcpSocket socket;
+        connectTo(socket, listening(gateway));
+        QTRY_COMPARE(gateway.clients().size(), 1);
+        gateway.setNode(NodeId{1}, false, true);
+        QCOMPARE(gateway.clients().size(), 1);
+        gateway.setNode(NodeId{1}, true, false);
+        QTRY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
+    }
+
     void garbageHarmsOnlyItsOwnConnection() {
         Gateway gateway(Replicas);
         QSignalSpy logged(&gateway, &Gateway::logged);

@@ -113,6 +113,14 @@ private slots:
         QVERIFY(passed(c) == auth("hashed", tree::digestIdentity("ada:secret")) + request(1));
         c.fromClient(auth("ip", "10.0.0.1"), Start);
         QVERIFY(passed(c) == auth("ip", "10.0.0.1"));
+        c.fromClient(auth("ldap", "ada:secret"), Start);
+        QVERIFY(passed(c) == auth("ldap", ""));
+        c.fromClient(auth("hashed", tree::digestIdentity("ada:secret")), Start);
+        QVERIFY(passed(c) == auth("unknown", ""));
+        c.fromClient(frame(int32(2) + int32(102) + int32(6) + "secret"), Start);  // SASL
+        QVERIFY(passed(c) == frame(int32(2) + int32(102) + int32(0)));
+        c.fromClient(frame(int32(3) + int32(102) + int32(7) + "secret"), Start);
+        QVERIFY(passed(c) == frame(int32(3) + int32(102)));
     }
 
     void requestsBeforeTheSessionWait() {

@@ -11,7 +11,12 @@ using namespace qs::app;
 namespace {
 
 struct Bench {
-    OutsideNames names;
+    std::set<qint64> ended;  ///< processes that do not run any more
+    std::map<std::string, command::ClientFault> faults;
+    OutsideNames names{ProgramNames([this](qint64 process) { return !ended.contains(process); })};
+    const ProgramNames::UseOf useOf = [this](const std::string& name) {
+        return command::NameUse{false, names.has(name), faults[name]};
+    };
     trace::Tables tables;
     std::uint32_t last = 0;
 
@@ -24,7 +29,7 @@ struct Bench {
         return connection;
     }
     std::string come(SessionId session, qint64 process) {
-        return names.nameFor(open(session), {"python3", process}, [](const std::string&) { return true; });
+        return names.nameFor(open(session), {"python3", process}, useOf);
     }
     void end(SessionId session) {
         trace::Batch batch;
@@ -34,6 +39,15 @@ struct Bench {
         batch.txns.push_back({std::make_shared<const tree::Txn>(txn), {}});
         tables.append(batch.texts, batch.txns);
         add(batch, trace::Committed{trace::TxnRef{static_cast<std::uint32_t>(tables.txnCount() - 1)}, {}, 0});
+        names.follow(batch, tables);
+    }
+    void cut(const std::string& name) {
+        faults[name].cutFrom.insert(NodeId{1});
+        trace::Batch batch;
+        batch.texts.push_back(name);
+        tables.append(batch.texts, batch.txns);
+        const trace::TextRef client{static_cast<std::uint32_t>(tables.textCount() - 1)};
+        add(batch, trace::ClientLinkChanged{client, faults[name].cutFrom.bits(), {}});
         names.follow(batch, tables);
     }
     static void add(trace::Batch& batch, const trace::Event& event) {
@@ -69,10 +83,39 @@ private slots:
     void alsoANameThatTheUserGave() {
         Bench b;
         const ConnectionId connection = b.open(SessionId{1});
-        b.names.nameFor(connection, {"python3", 100}, [](const std::string&) { return true; });
+        b.names.nameFor(connection, {"python3", 100}, b.useOf);
         b.names.rename(connection, "billing");
         b.end(SessionId{1});
         QCOMPARE(b.come(SessionId{2}, 100), std::string("billing"));
+    }
+
+    void aNameWithAFaultGoesToNoOtherProcess() {
+        Bench b;
+        b.come(SessionId{1}, 100);
+        b.faults["python3"].delay = VirtualTime::ofMs(1);
+        b.end(SessionId{1});
+        QCOMPARE(b.come(SessionId{2}, 200), std::string("python3-2"));
+        QCOMPARE(b.come(SessionId{3}, 100), std::string("python3"));
+    }
+
+    void aProgramThatIsStartedAnewHasItsName() {
+        Bench b;
+        b.come(SessionId{1}, 100);
+        b.ended.insert(100);
+        QCOMPARE(b.come(SessionId{2}, 200), std::string("python3"));
+        b.end(SessionId{1});
+        QVERIFY(b.names.sessionOf("python3") == SessionId{2});
+    }
+
+    void aNewSessionIsNoWayAroundACut() {
+        Bench b;
+        b.come(SessionId{1}, 100);
+        QCOMPARE(b.come(SessionId{2}, 100), std::string("python3-2"));
+        b.end(SessionId{2});
+        const ConnectionId before = b.open(SessionId{3});
+        b.cut("python3");
+        QCOMPARE(b.names.nameFor(before, {"python3", 100}, b.useOf), std::string("python3-2"));
+        QCOMPARE(b.come(SessionId{4}, 100), std::string("python3"));
     }
 
     /// Programs on other computers have no process here.
