@@ -84,13 +84,6 @@ std::pair<std::string_view, std::string_view> nameOf(const Named& named) {
     return {named.id, named.scheme};
 }
 
-/// Bytes of an encoded entry with the scheme and id of this entry or identity.
-template <class Named>
-std::size_t sizeOfEntry(const Named& named) {
-    constexpr std::size_t Numbers = 12;  // the permissions and two lengths
-    return Numbers + named.scheme.size() + named.id.size();
-}
-
 bool validId(const Acl& a) {
     if (a.scheme == "world") return a.id == "anyone";
     if (a.scheme == "digest") return std::count(a.id.begin(), a.id.end(), ':') == 1 && a.id.back() != ':';
@@ -165,22 +158,19 @@ bool Permissions::namesCaller(const Acl& entry, const Identities& who) const {
 }
 
 std::size_t sizeOfAuth(const Identities& who) {
+    constexpr std::size_t Numbers = 12;  // bytes of the permissions and two lengths
     std::size_t out = 0;
     for (const Identity& w : who)
-        if (w.scheme == "digest") out += sizeOfEntry(w);
+        if (w.scheme == "digest") out += Numbers + w.scheme.size() + w.id.size();
     return out;
 }
 
 std::optional<std::vector<Acl>> resolveAcl(const std::vector<Acl>& acl, const Identities& who, std::size_t& room) {
-    std::size_t size = 0;
+    const std::size_t more = sizeOfAuth(who);
     std::vector<Acl> out;
     out.reserve(acl.size());
     for (const Acl& a : acl) {
-        const bool isAuth = a.scheme == "auth";
-        const std::size_t more = isAuth ? sizeOfAuth(who) : sizeOfEntry(a);
-        size += more;
-        if (size > LongestAcl) return std::nullopt;
-        if (!isAuth) {
+        if (a.scheme != "auth") {
             if (!validId(a)) return std::nullopt;
             out.push_back(a);
             continue;

@@ -66,16 +66,13 @@ private:
 
 /// Bytes of all entries by which a transaction may replace `auth`: as many as a transaction of the usual size has.
 inline constexpr std::size_t RoomForAuth = std::size_t{2} << 20U;
-/// Limit for the bytes of the entries of one ACL, repeated ones included. Each access to the znode looks through them.
-inline constexpr std::size_t LongestAcl = std::size_t{64} << 10U;
 /// Bytes of the entries that stand for one `auth` entry of this caller; 0 without a digest identity.
 std::size_t sizeOfAuth(const Identities& who);
 
 /// The ACL as a znode stores it: without duplicates, and with `auth` replaced by the caller's digest identities.
 /// Returns nullopt, for which ZooKeeper answers InvalidACL, if the list is empty or an entry is invalid: an unknown
 /// scheme, an id that the scheme does not allow, or `auth` from a caller without a digest identity. Departs from 3.8.6:
-/// also if the list exceeds LongestAcl, or the entries for `auth` take more than `room` bytes, from which they are
-/// taken.
+/// also if the entries for `auth` take more than `room` bytes, from which they are taken.
 std::optional<std::vector<Acl>> resolveAcl(const std::vector<Acl>& acl, const Identities& who, std::size_t& room);
 
 /// "user:password" -> "user:base64(hash(user:password))", the id of the digest scheme. A text without a colon is a user

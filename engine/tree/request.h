@@ -1,7 +1,7 @@
 // Write requests, and the leader's validation that turns a request into a transaction.
 // Source: ZooKeeper 3.8.6 PrepRequestProcessor; order of checks in zookeeper-protocol.md 9.3. Departs: the flags alone
-// decide the kind of a new znode (in 3.8, a `create` with the container flag makes a plain znode); LongestPath,
-// MostNewQuotas and LongestAcl are limits that 3.8 does not have.
+// decide the kind of a new znode (in 3.8, a `create` with the container flag makes a plain znode); LongestPath and
+// MostNewQuotas are limits that 3.8 does not have.
 #pragma once
 
 #include <cstdint>

@@ -101,7 +101,7 @@ private slots:
         const auto fastest = [](int entries) {
             std::vector<Acl> acl;
             for (int i = 0; i < entries; ++i)
-                acl.push_back({31, "digest", std::to_string(i) + ":hash"});
+                acl.push_back({31, "digest", "somebody" + std::to_string(i) + ":hash"});
             double out = std::numeric_limits<double>::max();
             for (int times = 0; times < 3; ++times) {
                 const double begun = qs::test::cpuMs();
@@ -110,7 +110,7 @@ private slots:
             }
             return out;
         };
-        QVERIFY(fastest(2000) < 150 * fastest(100));  // 400 times as long if each entry is compared with all
+        QVERIFY(fastest(20'000) < 150 * fastest(1000));  // 400 times as long if each entry is compared with all
     }
 
     void entriesCountOnce() {
@@ -130,18 +130,13 @@ private slots:
         for (int i = 0; i < 2000; ++i)
             acl.push_back({i, "auth", ""});
         QVERIFY(!resolved(acl, who));
-        acl.resize(LongestAcl / sizeOfAuth(who) + 1);
-        QVERIFY(!resolved(acl, who));
-        acl.pop_back();
-        QCOMPARE(resolved(acl, who)->size(), acl.size() * who.size());
+        acl.resize(500);
+        QCOMPARE(resolved(acl, who)->size(), std::size_t{50'000});
         std::size_t room = acl.size() * sizeOfAuth(who) - 1;
         QVERIFY(!resolveAcl(acl, who, room));
     }
 
-    void aListHasALimitInBytes() {
-        const auto ofSize = [](std::size_t size) { return Acl{31, "digest", std::string(size - 20, 'u') + ":x"}; };
-        QVERIFY(resolved({ofSize(LongestAcl)}, Local));
-        QVERIFY(!resolved({ofSize(LongestAcl + 1)}, Local));
+    void anAddressHasALimit() {
         QVERIFY(resolved({{31, "ip", "010.000.000.001/008"}}, Local));
         QVERIFY(!resolved({{31, "ip", std::string(100, '0') + "10.0.0.1"}}, Local));
     }
