@@ -166,22 +166,26 @@ void ClientLinks::join(Link& link, Fault& fault) {
 }
 
 /// Finds out by the connect request whether a client with a fault comes back, before the replica hears of it.
-void ClientLinks::recognize(Link& link, std::string_view bytes) {
+/// Returns true if these bytes have shown that the client is delayed.
+bool ClientLinks::recognize(Link& link, std::string_view bytes) {
     constexpr std::size_t Begin = 20;  // behind the length, the version, the zxid and the timeout
     constexpr std::size_t End = Begin + sizeof(std::uint64_t);
-    if (link.greeting.size() >= End) return;
+    if (link.greeting.size() >= End) return false;
     link.greeting += bytes.substr(0, End - link.greeting.size());
-    if (link.greeting.size() < End) return;
+    if (link.greeting.size() < End) return false;
     std::uint64_t session = 0;
     for (std::size_t i = Begin; i < End; ++i)
         session = session << 8U | static_cast<unsigned char>(link.greeting[i]);
     const auto fault = m_faults.find(SessionId{static_cast<std::int64_t>(session)});
-    if (fault != m_faults.end()) join(link, fault->second);
+    if (fault == m_faults.end()) return false;
+    join(link, fault->second);
+    return fault->second.order.by.us > 0;
 }
 
 void ClientLinks::hear(ConnectionId connection, std::string_view bytes) {
     Link& link = m_links.at(connection);
-    if (!m_faults.empty() && !link.answered) recognize(link, bytes);
+    // A connect request that came on time would keep the session of a delayed client alive.
+    if (!m_faults.empty() && !link.answered && recognize(link, bytes)) return link.stream->putBack(bytes);
     if (link.answered) {
         link.heard = std::chrono::steady_clock::now();
     } else if ((link.early += bytes.size()) > MostWaiting) {

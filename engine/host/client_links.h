@@ -79,7 +79,7 @@ private:
     };
 
     static bool takesLastFiles(Stream& client);
-    void recognize(Link& link, std::string_view bytes);
+    bool recognize(Link& link, std::string_view bytes);
     static void join(Link& link, Fault& fault);
     static void apply(const control::ChangeClient& order, Stream& stream);
     void onAccepted(const StreamPtr& stream);

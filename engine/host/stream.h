@@ -40,6 +40,9 @@ public:
     }
     void hold(bool on) override;
     void delay(std::chrono::microseconds by) override;
+    /// Hands out the bytes of the present call again, after the delay. Requires: there is a delay, and nothing waits
+    /// for it.
+    void putBack(std::string_view bytes) { queueLate(std::string(bytes), {}); }
     /// The same as delay() for what is written: flushed bytes leave after `by`.
     void delayWriting(std::chrono::microseconds by);
     /// While `on`, nothing is read and nothing leaves, not even the end of the connection after finish(). Calls no

@@ -75,6 +75,14 @@ class Programs:
         self.assertLess(time.monotonic() - begin, 0.4)
         self.assertEqual(self.states, [KazooState.CONNECTED])
 
+    def test_a_delay_beyond_its_timeout_ends_its_session(self):
+        other = client(self.ensemble.servers)
+        self.addCleanup(stop, other)
+        self.ensemble.ok("delay client %s 200s" % NAME)
+        require(lambda: found(other, "/mine") is False, "its session expires")
+        self.ensemble.ok("delay client %s ok" % NAME)
+        require(lambda: KazooState.LOST in self.states, "kazoo learns of its loss")
+
     def test_it_is_cut_off_until_its_session_is_gone(self):
         other = client(self.ensemble.servers)
         self.addCleanup(stop, other)
