@@ -98,6 +98,7 @@ class Programs:
     def test_a_newcomer_does_not_inherit_its_cut(self):
         other = client(self.ensemble.servers)
         self.addCleanup(stop, other)
+        self.require_client(NAME + "-2")
         self.ensemble.ok("cut client " + NAME)
         self.ensemble.ok("expire client " + NAME)
         require(lambda: found(other, "/mine") is False, "its session ends")
