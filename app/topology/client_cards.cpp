@@ -130,20 +130,23 @@ ClientCard cardOf(const PlacedClient& client, const CardMoment& moment) {
         return out;
     }
     if (!client.last) return out;
+    if (isWritten && client.last->at < moment.cutAt) {  // on an island it would seem to be that island's answer
+        out.answer = CardWords::tr("written before the cut");
+        out.sign = AnswerSign::Past;
+        return out;
+    }
     out.answer = answerWords(client, moment.stands);
     out.sign = isOver(client) ? AnswerSign::Past : signOf(*client.last);
     return out;
 }
 
 /// Errors are nothing special to a program outside, which goes on by itself.
-bool hasNews(const PlacedClient& client, const CardMoment& moment) {
-    const VirtualTime now = moment.now;
+bool hasNews(const PlacedClient& client, VirtualTime now) {
     if (client.lostAt) return client.since <= *client.lostAt || now - client.since < NewsFor;
     if (client.isFrozen || client.link != ClientLink::Good) return true;
     if (!client.last) return false;
     const VirtualTime answered = client.last->at;
     const AnswerSign sign = signOf(*client.last);
-    if (sign == AnswerSign::Good && answered < moment.cutAt) return false;
     if (sign == AnswerSign::Waits || sign == AnswerSign::Unknown || now - answered < NewsFor) return true;
     if (sign == AnswerSign::Good || client.outside) return false;
     return client.since <= answered || now - client.since < NewsFor;
@@ -160,7 +163,7 @@ std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const Card
     std::map<NodeId, int> count;
     for (std::size_t i = 0; i < clients.size(); ++i) {
         const PlacedClient& client = clients[i];
-        if (client.name.empty() || !(hasNews(client, moment) || client.node == selected)) continue;
+        if (client.name.empty() || !(hasNews(client, moment.now) || client.node == selected)) continue;
         ++count[client.node];
         const auto [best, isFirst] = chosen.try_emplace(client.node, i);
         if (!isFirst && newsAt(clients[best->second]) < newsAt(client)) best->second = i;

@@ -14,7 +14,7 @@
 
 namespace qs::app {
 
-/// Past: a refusal whose cause has ended.
+/// Past: a refusal whose cause has ended, or a write from before a cut.
 enum class AnswerSign { Waits, Good, Bad, Unknown, Past };
 
 /// The symbol of a client at its node.
@@ -47,8 +47,7 @@ struct CardMoment {
 };
 
 /// The cards of a moment, at most one for each node: that of the client with the latest news. A client without news has
-/// no card unless `selected` is its node. An answer is news for some seconds, a good one only until the network is
-/// cut: on an island it would seem to be that island's answer. A refusal stays news until some seconds
+/// no card unless `selected` is its node. An answer is news for some seconds. A refusal stays news until some seconds
 /// after the client was served again, and a write without an answer until the client asks something else: both need an
 /// explanation. The clients that have cards are removed from `clients`.
 std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const CardMoment& moment, NodeId selected);

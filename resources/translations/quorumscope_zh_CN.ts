@@ -1544,6 +1544,10 @@
         <source>your client</source>
         <translation>你的客户端</translation>
     </message>
+    <message>
+        <source>written before the cut</source>
+        <translation>切断之前已写入</translation>
+    </message>
 </context>
 <context>
     <name>ChallengeBox</name>

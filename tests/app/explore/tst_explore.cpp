@@ -47,15 +47,15 @@ private slots:
         Bench b;
         b.writer.writeNext();
         b.pass(0);
-        QCOMPARE(b.cards(true), QStringList{u"client window, not connected: waits: time stands still"_s});
+        QCOMPARE(b.cards(true), QStringList{u"your client, not connected: waits: time stands still"_s});
         b.pass(1000);
-        QCOMPARE(b.cards(), QStringList{u"client window, at node 1: written"_s});
+        QCOMPARE(b.cards(), QStringList{u"your client, at node 1: written"_s});
         b.pass(10'000);
         QCOMPARE(b.cards(), QStringList());
         b.writer.writeNext();
         b.pass(0);
-        QCOMPARE(b.cards(true), QStringList{u"client window, at node 1: waits: time stands still"_s});
-        QCOMPARE(b.cards(), QStringList{u"client window, at node 1: waits for an answer"_s});
+        QCOMPARE(b.cards(true), QStringList{u"your client, at node 1: waits: time stands still"_s});
+        QCOMPARE(b.cards(), QStringList{u"your client, at node 1: waits for an answer"_s});
     }
 
     /// The refusal stands for as long as the class talks about it. After healing, its card folds like any other.
@@ -88,7 +88,7 @@ private slots:
         b.pass(3);  // the request has arrived at node 1
         b.order("kill 1");
         b.pass(1);
-        QCOMPARE(b.cards(), QStringList{u"client window, not connected: no answer: unknown"_s});
+        QCOMPARE(b.cards(), QStringList{u"your client, not connected: no answer: unknown"_s});
         b.pass(60'000);
         QCOMPARE(b.cards().size(), 1);
         QVERIFY2(b.cards().first().endsWith(u": no answer: unknown"_s), qPrintable(b.cards().first()));

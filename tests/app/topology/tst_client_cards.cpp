@@ -96,12 +96,12 @@ private slots:
     }
 
     /// A class needs time to talk about a refusal. Programs outside meet errors every day.
-    void a_write_from_before_a_cut_is_no_news() {
+    void a_write_from_before_a_cut_says_so() {
         const VirtualTime cutAt = Now - VirtualTime::ofMs(500);
         std::vector before{client("ada", Now - VirtualTime::ofMs(1000))};
-        QVERIFY(takeCards(before, {Now, false, {}, cutAt}, {}).empty());
+        QCOMPARE(takeCards(before, {Now, false, {}, cutAt}, {}).at(0).answer, u"written before the cut"_s);
         std::vector after{client("ada")};
-        QCOMPARE(takeCards(after, {Now, false, {}, cutAt}, {}).size(), std::size_t{1});
+        QCOMPARE(takeCards(after, {Now, false, {}, cutAt}, {}).at(0).answer, u"written"_s);
     }
 
     void a_refusal_is_news_until_the_client_is_served_again() {
