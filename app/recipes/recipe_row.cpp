@@ -7,6 +7,7 @@
 #include "app/models/beliefs.h"
 #include "app/models/text.h"
 #include "app/widgets/large_button.h"
+#include "app/widgets/type.h"
 
 namespace qs::app {
 
@@ -16,6 +17,7 @@ using command::Recipe;
 
 namespace {
 
+constexpr int SpareMargins = 28;  ///< width that a button can give up beside its words
 constexpr int RowRefreshMs = 100;
 /// Client that deletes the znodes of unique names.
 constexpr const char* Cleaner = "mop";
@@ -58,7 +60,7 @@ void RecipeRow::refresh() {
     int room = contentsRect().marginsRemoved(layout()->contentsMargins()).width() + layout()->spacing();
     for (const Act& act : m_acts) {
         const bool isShown = act.recipe == m_shown->recipe;
-        if (isShown) room -= act.button->sizeHint().width() + layout()->spacing();
+        if (isShown) room -= act.button->sizeHint().width() - scaled(SpareMargins) + layout()->spacing();
         // Beside the column of a lesson on a stage, the last buttons go, so that the first ones keep their words.
         act.button->setVisible(isShown && (room >= 0 || !isVisible()));
         if (!isShown) continue;
