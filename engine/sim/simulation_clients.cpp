@@ -251,7 +251,8 @@ void Simulation::freeParked() {
         if (link.parked.empty() || isCut(link)) continue;
         std::ranges::move(std::exchange(link.parked, {}), std::back_inserter(freed));
     }
-    std::ranges::stable_partition(freed, [](const Planned& e) { return std::holds_alternative<NodeReachesClient>(e); });
+    std::stable_partition(freed.begin(), freed.end(),
+                          [](const Planned& e) { return std::holds_alternative<NodeReachesClient>(e); });
     for (const Planned& event : freed)
         handle(event);
 }
