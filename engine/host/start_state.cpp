@@ -22,7 +22,12 @@ node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, 
         out.zab.membership = Membership::ofSize(1, 0);
         out.zab.finalizeWait = VirtualTime{};
     } else {
-        if (config.finalizeWait) out.zab.finalizeWait = *config.finalizeWait;
+        if (config.finalizeWait) {
+            out.zab.finalizeWait = *config.finalizeWait;
+            // A vote that is repeated during the wait would begin it anew.
+            const VirtualTime behindWait{2 * config.finalizeWait->us};
+            out.zab.minNotificationInterval = std::max(out.zab.minNotificationInterval, behindWait);
+        }
         const zab::EnsemblePtr kept = keptEnsemble(config);
         out.zab.ensemble = kept ? kept : std::make_shared<const zab::Ensemble>(config.ensemble);
         out.zab.membership = out.zab.ensemble->membership;
