@@ -208,7 +208,7 @@ class Ensemble(unittest.TestCase):
             zk.create("/kept", b"1")
             servers.freeze(*others)
             for number in range(3000):
-                zk.create_async("/lost-%d" % number, b"x" * 10000)
+                zk.create_async("/lost-%d" % number, b"x" * 5000)  # a server takes 16 MB without an answer
             require(lambda: servers.logged(old, b"/lost-2999"), "the leader logs what nobody acknowledges")
             servers.kill(old)
             servers.thaw(*others)
