@@ -79,26 +79,27 @@ std::string_view Reader::take(std::size_t bytes) {
     return out;
 }
 
-std::uint64_t Reader::bigEndian(std::size_t bytes) {
-    if (!ok() || bytes > remaining()) {
-        take(bytes);
+template <std::size_t Bytes>
+std::uint64_t Reader::bigEndian() {
+    if (!ok() || Bytes > remaining()) {
+        take(Bytes);
         return 0;
     }
     std::uint64_t value = 0;
-    std::memcpy(reinterpret_cast<char*>(&value) + sizeof value - bytes, m_bytes.data() + m_at, bytes);
-    m_at += bytes;
+    std::memcpy(&value, m_bytes.data() + m_at, Bytes);
+    m_at += Bytes;
     if constexpr (std::endian::native == std::endian::little) value = __builtin_bswap64(value);
-    return value;
+    return value >> (64 - 8 * Bytes);
 }
 
 bool Reader::boolean() {
-    return bigEndian(1) != 0;
+    return bigEndian<1>() != 0;
 }
 std::int32_t Reader::i32() {
-    return static_cast<std::int32_t>(bigEndian(4));
+    return static_cast<std::int32_t>(bigEndian<4>());
 }
 std::int64_t Reader::i64() {
-    return static_cast<std::int64_t>(bigEndian(8));
+    return static_cast<std::int64_t>(bigEndian<8>());
 }
 
 std::size_t Reader::length(const char* what, bool& null) {

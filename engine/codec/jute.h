@@ -83,7 +83,8 @@ public:
     std::size_t remaining() const { return m_bytes.size() - m_at; }
 
 private:
-    std::uint64_t bigEndian(std::size_t bytes);
+    template <std::size_t Bytes>
+    std::uint64_t bigEndian();
     std::string_view take(std::size_t count);
     std::size_t length(const char* what, bool& null);
     /// Reads the number of elements of a vector, each of at least `minimum` bytes. `null`: the vector was null.

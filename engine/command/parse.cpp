@@ -38,38 +38,38 @@ Result<Selection> Parser::parseNodes() {
 
 Command Parser::dispatch(const Token& verb) {
     if (m_failed) return HealAll{};
+    const std::string_view word = verb.text;
     if (const auto act = clientAct(verb.text)) return *act;
-    if (verb.text == "kill") return Kill{nodes()};
-    if (verb.text == "restart") return Restart{nodes()};
-    if (verb.text == "freeze") return Freeze{nodes()};
-    if (verb.text == "thaw") return Thaw{nodes()};
-    if (verb.text == "poweroff") return command::PowerOff{nodes()};
-    if (verb.text == "cut" && take("client")) return ofClient<CutClient>();
-    if (verb.text == "cut") return link<Cut>(keyword(Phrase::ALinkOfEitherForm));
-    if (verb.text == "heal") {
+    if (word == "kill") return Kill{nodes()};
+    if (word == "restart") return Restart{nodes()};
+    if (word == "freeze") return Freeze{nodes()};
+    if (word == "thaw") return Thaw{nodes()};
+    if (word == "poweroff") return command::PowerOff{nodes()};
+    if (word == "cut" && take("client")) return ofClient<CutClient>();
+    if (word == "cut") return link<Cut>(keyword(Phrase::ALinkOfEitherForm));
+    if (word == "heal") {
         if (take("client")) return ofClient<HealClient>();
         const Token t = keyword(Phrase::ALinkOrAll);
         if (t.text == "all") return HealAll{};
         return link<Heal>(t);
     }
-    if (verb.text == "hold" || verb.text == "release" || verb.text == "deliver" || verb.text == "drop" ||
-        verb.text == "duplicate") {
+    if (word == "hold" || word == "release" || word == "deliver" || word == "drop" || word == "duplicate") {
         return hold(verb.text);
     }
-    if (verb.text == "delay") return delay();
-    if (verb.text == "clog") return clog();
-    if (verb.text == "reset") return reset();
-    if (verb.text == "expire") return expire();
-    if (verb.text == "slow") return slow();
-    if (verb.text == "skew") return skew();
-    if (verb.text == "drift") return drift();
-    if (verb.text == "conn") return connection();
-    if (verb.text == "disk") return disk();
-    if (verb.text == "fire") return fire();
-    if (verb.text == "propose") return propose();
-    if (verb.text == "client") return client();
-    if (verb.text == "name") return nameClient();
-    if (verb.text == "recipe") return recipe();
+    if (word == "delay") return delay();
+    if (word == "clog") return clog();
+    if (word == "reset") return reset();
+    if (word == "expire") return expire();
+    if (word == "slow") return slow();
+    if (word == "skew") return skew();
+    if (word == "drift") return drift();
+    if (word == "conn") return connection();
+    if (word == "disk") return disk();
+    if (word == "fire") return fire();
+    if (word == "propose") return propose();
+    if (word == "client") return client();
+    if (word == "name") return nameClient();
+    if (word == "recipe") return recipe();
     fail(verb, Phrase::ACommandOfList);
     return HealAll{};
 }

@@ -492,9 +492,8 @@ private:
     }
 
     Answer open(const command::ConnectionOpen& c) {
-        const auto m = m_simulation.computers.find(c.node);
-        if (m == m_simulation.computers.end()) return refuse(say<Phrase::NoSuchNode>(c.node));
-        if (!m->second.process) return refuse(say<Phrase::NodeIsDead>(c.node));
+        if (!m_simulation.membership.all().contains(c.node)) return refuse(say<Phrase::NoSuchNode>(c.node));
+        if (!m_simulation.computer(c.node).process) return refuse(say<Phrase::NodeIsDead>(c.node));
         if (m_simulation.links.contains(c.connection)) return refuse(say<Phrase::ConnectionNumberInUse>());
         accept();
         m_simulation.openOutside(c.connection, c.node);

@@ -109,20 +109,20 @@ void Lab::runUntil(VirtualTime until) {
 // --- Questions -----------------------------------------------------------------------------------------------------
 
 bool Lab::alive(NodeId node) const {
-    return m_simulation->computers.at(node).process.has_value();
+    return m_simulation->computer(node).process.has_value();
 }
 trace::Role Lab::role(NodeId node) const {
-    const Computer& computer = m_simulation->computers.at(node);
+    const Computer& computer = m_simulation->computer(node);
     return computer.process ? computer.process->status().role : trace::Role::Down;
 }
 bool Lab::frozen(NodeId node) const {
-    return m_simulation->computers.at(node).frozen;
+    return m_simulation->computer(node).frozen;
 }
 bool Lab::poweredOff(NodeId node) const {
-    return m_simulation->computers.at(node).poweredOff;
+    return m_simulation->computer(node).poweredOff;
 }
 bool Lab::canStart(NodeId node) const {
-    const Computer& computer = m_simulation->computers.at(node);
+    const Computer& computer = m_simulation->computer(node);
     return computer.process || computer.disk.problem().empty();
 }
 bool Lab::converged() const {
@@ -155,7 +155,7 @@ Activity Lab::activity() const {
 }
 
 bool Lab::serving(NodeId node) const {
-    const Computer& computer = m_simulation->computers.at(node);
+    const Computer& computer = m_simulation->computer(node);
     return computer.process && !computer.frozen && computer.process->serving();
 }
 
@@ -175,7 +175,7 @@ NodeId Lab::leader() const {
 }
 
 const tree::Tree* Lab::treeOf(NodeId node) const {
-    const Computer& computer = m_simulation->computers.at(node);
+    const Computer& computer = m_simulation->computer(node);
     return computer.process ? computer.process->tree() : nullptr;
 }
 

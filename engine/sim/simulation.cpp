@@ -15,8 +15,9 @@ Simulation::Simulation(const LabConfig& labConfig)
       agreement(labConfig),
       m_rng(labConfig.seed ^ 0x5eedULL),
       m_diskRng(labConfig.seed ^ 0xd15cULL) {
+    computers.reserve(static_cast<std::size_t>(membership.all().size()));
     for (const NodeId id : membership.all().nodes())
-        computers.emplace(id, Computer(config.protocol));
+        computers.emplace_back(id, Computer(config.protocol));
     if (config.protocol == Protocol::Paxos) journal.setRoles(config.paxos.rules);
 }
 
@@ -72,7 +73,7 @@ void Simulation::endProcess(NodeId id, bool power) {
     node.poweredOff = power;
     node.timers.clear();
     node.outbox = {};
-    const std::deque<Planned> unheard = std::exchange(node.backlog, {});
+    const std::list<Planned> unheard = std::exchange(node.backlog, {});
     node.syncWaits = false;
     node.disk.crash();
     network.abandonDials(id);

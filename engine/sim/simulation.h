@@ -2,9 +2,10 @@
 // simulation applies these to the simulated network, disks and clocks, and writes the trace.
 #pragma once
 
-#include <deque>
+#include <list>
 #include <map>
 #include <optional>
+#include <stdexcept>
 
 #include "engine/command/client_fault.h"
 #include "engine/machine/outbox.h"
@@ -34,8 +35,8 @@ struct Computer {
     std::map<trace::TimerKind, Timer> timers;
     bool timersHeld = false;  ///< timers that run out wait for fireTimer() or for the end of the hold
     machine::Outbox<Message> outbox;
-    std::deque<Planned> backlog;  ///< events that arrived while the process was frozen or busy
-    bool poweredOff = false;      ///< the computer is off, so nothing answers for the dead process
+    std::list<Planned> backlog;  ///< events that arrived while the process was frozen or busy
+    bool poweredOff = false;     ///< the computer is off, so nothing answers for the dead process
 
     VirtualTime cost;       ///< virtual time that each event takes; 0: none
     VirtualTime busyUntil;  ///< time at which the node is done with its latest event
@@ -85,7 +86,7 @@ public:
     Journal journal;
     Schedule schedule;
     Network network;
-    std::map<NodeId, Computer> computers;
+    std::vector<std::pair<NodeId, Computer>> computers;  ///< sorted by id
     std::map<ConnectionId, ClientLink> links;
     std::map<std::string, SimClient> clients;
     recipe::Crew crew;                              ///< those of `clients` that run recipes
@@ -128,7 +129,13 @@ public:
     void expireSession(NodeId leader, SessionId session) { feed(leader, ExpireSession{session}); }
     void freezeNode(NodeId id);
     void thawNode(NodeId id);
-    Computer& computer(NodeId id) { return computers.at(id); }
+    /// Requires: the node exists.
+    const Computer& computer(NodeId id) const {
+        for (const auto& [each, node] : computers)
+            if (each == id) return node;
+        throw std::out_of_range("no such node");
+    }
+    Computer& computer(NodeId id) { return const_cast<Computer&>(std::as_const(*this).computer(id)); }
     /// The roles by which commands select nodes. `leader` is the node that the word "leader" means.
     command::Standing standing(NodeId leader) const;
 
