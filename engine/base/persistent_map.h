@@ -84,9 +84,14 @@ public:
     template <class Q>
     bool erase(const Q& key) {
         if (!find(key)) return false;
+        erasePresent(key);
+        return true;
+    }
+    /// Requires: the map has this key.
+    template <class Q>
+    void erasePresent(const Q& key) {
         eraseFrom(m_root, key);
         --m_size;
-        return true;
     }
 
     /// Calls f(key, value) in ascending order from the first key not less than `from`, until f returns false.

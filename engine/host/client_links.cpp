@@ -7,6 +7,7 @@
 
 #include "engine/control/link_name.h"
 #include "engine/host/log.h"
+#include "engine/host/turns.h"
 
 namespace qs::host {
 
@@ -34,8 +35,6 @@ constexpr std::size_t MostOutstanding = std::size_t{16} << 20U;
 /// Limit for the bytes of requests that wait in memory, and for those that come before a session is granted. Above it,
 /// nothing more is read from the client.
 constexpr std::size_t MostWaiting = std::size_t{64} << 10U;
-/// Time for clients in one round of the event loop. After it, all other requests wait until the loop has done the rest.
-constexpr std::chrono::milliseconds Slice{2};
 
 }  // namespace
 
@@ -236,8 +235,6 @@ void ClientLinks::resumeSoon() {
     });
 }
 
-/// Goes on with the connections that are due, each once at most, and leaves those for which there is no time to the
-/// next round of the event loop.
 void ClientLinks::resume() {
     for (std::size_t left = m_resumed.size(); left > 0 && m_worked <= Slice; --left) {
         const ConnectionId connection = m_resumed.front();

@@ -32,6 +32,9 @@ public:
     void flush();
     /// Gives these clients their next ClientTurn soon, or as soon as they have taken their answers.
     void giveTurns(const std::vector<ConnectionId>& clients);
+    /// Goes on with the connections that are due, each once at most. Those for which the Slice has no more time wait
+    /// for the next round of the event loop.
+    void resume();
     /// Breaks the connection of the session, if there is one.
     void drop(SessionId session);
     /// Simulates a fault between the session's client and this server.
@@ -99,7 +102,6 @@ private:
     bool crowded() const;
     void resumeLater(ConnectionId connection);
     void resumeSoon();
-    void resume();
     void goOn(ConnectionId connection, Link& link);
     void lookAround();
     static bool isUnheard(const Link& link);

@@ -11,16 +11,19 @@ namespace {
 
 constexpr std::chrono::milliseconds LeaderPatience{80};  ///< time that an elected leader gets to begin listening
 constexpr std::size_t MostLinks = 256;
+/// Limit for the bytes by which a learner falls behind once it is up to date. Beyond it, it synchronizes anew.
+constexpr std::size_t MostBehind = std::size_t{256} << 20U;
 
 }  // namespace
 
 QuorumLinks::QuorumLinks(asio::io_context& loop, const config::ZooConfig& config, const wire::Speaker& speaker,
-                         const Members& members, const LinkFaults& faults, OnInput onInput)
+                         const Members& members, const LinkFaults& faults, Turns& turns, OnInput onInput)
     : m_loop(loop),
       m_config(config),
       m_speaker(speaker),
       m_members(members),
       m_faults(faults),
+      m_turns(turns),
       m_onInput(std::move(onInput)),
       m_claims(loop) {}
 
@@ -63,6 +66,7 @@ void QuorumLinks::abandon(NodeId peer) {
 void QuorumLinks::heedFaults(NodeId peer) {
     for (const auto& [connection, link] : m_links)
         if (link.peer == peer) heedFaults(link);
+    if (!m_paused.empty()) m_turns.soon();
     if (!m_faults.blocksDialing(peer)) {
         if (m_parked.erase(peer) > 0) dial(peer);
     } else if (m_dialers.erase(peer) > 0) {
@@ -71,7 +75,7 @@ void QuorumLinks::heedFaults(NodeId peer) {
 }
 
 void QuorumLinks::heedFaults(const Link& link) const {
-    link.stream->hold(m_faults.isDeafTo(link.peer));
+    link.stream->hold(link.isPaused || m_faults.isDeafTo(link.peer));
     link.stream->delay(m_faults.lateness(link.peer));
 }
 
@@ -134,6 +138,10 @@ void QuorumLinks::takePackets(std::uint32_t connection) {
         const auto it = m_links.find(connection);  // the last input may have closed the connection
         if (it == m_links.end() || it->second.introduction) return;
         Link& link = it->second;
+        if (link.peer && !m_turns.isOpen()) {
+            if (!std::exchange(link.isPaused, true)) m_paused.push_back(connection);
+            return heedFaults(link);
+        }
         auto packet = link.packets.next();
         if (!link.packets.problem().empty()) {
             logLine(Level::Warn, "quorum connection with " + link.stream->address() + ": " + link.packets.problem());
@@ -160,6 +168,24 @@ void QuorumLinks::takePackets(std::uint32_t connection) {
         }
         admit(connection, std::move(*packet));
     }
+}
+
+bool QuorumLinks::resume() {
+    for (std::size_t left = m_paused.size(); left > 0 && m_turns.isOpen(); --left) {
+        const std::uint32_t connection = m_paused.front();
+        m_paused.pop_front();
+        const auto it = m_links.find(connection);
+        if (it == m_links.end()) continue;
+        if (m_faults.isDeafTo(it->second.peer)) {
+            m_paused.push_back(connection);
+            continue;
+        }
+        it->second.isPaused = false;
+        it->second.heard = std::chrono::steady_clock::now();
+        heedFaults(it->second);
+        takePackets(connection);
+    }
+    return !m_paused.empty() && !m_turns.isOpen();
 }
 
 /// Whether the learner has a connection on which it was heard within the last tick. A learner that connects again has
@@ -225,8 +251,10 @@ void QuorumLinks::send(std::uint32_t connection, const zab::QuorumPacket& packet
     const auto it = m_links.find(connection);
     if (it == m_links.end()) return;
     Link& link = it->second;
+    if (std::holds_alternative<zab::UpToDate>(packet)) link.mostUnsent = link.stream->unsent() + MostBehind;
     if (link.snapshot) {
-        link.behind += wire::encodeQuorumPacket(packet, !link.fromLeader, m_speaker);
+        if (link.behind.empty() || link.behind.back().size() > Stream::Piece) link.behind.emplace_back();
+        link.behind.back() += wire::encodeQuorumPacket(packet, !link.fromLeader, m_speaker);
         return;
     }
     if (!link.stream->hasGathered()) m_unflushed.push_back(link.stream);
@@ -246,12 +274,14 @@ void QuorumLinks::sendSnapshotOn(std::uint32_t connection) {
     Link& link = it->second;
     if (const auto piece = link.snapshot->next()) {
         link.stream->write(*piece);
-    } else {
-        link.snapshot.reset();
-        link.stream->whenWritten(nullptr);
-        link.stream->write(std::exchange(link.behind, {}));
+        return link.stream->flush();
     }
-    link.stream->flush();
+    link.snapshot.reset();
+    link.stream->whenWritten(nullptr);
+    for (std::string& packets : std::exchange(link.behind, {})) {
+        link.stream->hand(std::move(packets));
+        link.stream->flush();
+    }
 }
 
 std::optional<control::LinkName> QuorumLinks::nameOf(std::uint32_t connection) const {
@@ -264,6 +294,12 @@ std::optional<control::LinkName> QuorumLinks::nameOf(std::uint32_t connection) c
 
 void QuorumLinks::flush() {
     flushAll(m_unflushed);
+    const auto lags = [](const auto& each) { return each.second.stream->unsent() > each.second.mostUnsent; };
+    const auto slow = std::ranges::find_if(m_links, lags);
+    if (slow == m_links.end()) return;
+    logLine(Level::Warn, "server " + toString(slow->second.peer) + " has fallen too far behind: connection closed");
+    slow->second.stream->close();
+    onEnd(slow->first, {});
 }
 
 }  // namespace qs::host

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <asio/steady_timer.hpp>
+#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -18,6 +19,7 @@
 #include "engine/host/link_faults.h"
 #include "engine/host/members.h"
 #include "engine/host/stream.h"
+#include "engine/host/turns.h"
 #include "engine/wire/peer_packets.h"
 #include "engine/zab/effects.h"
 
@@ -28,7 +30,7 @@ public:
     using OnInput = std::function<void(zab::Input)>;
 
     QuorumLinks(asio::io_context& loop, const config::ZooConfig& config, const wire::Speaker& speaker,
-                const Members& members, const LinkFaults& faults, OnInput onInput);
+                const Members& members, const LinkFaults& faults, Turns& turns, OnInput onInput);
     /// Resolves this server's own quorum address, which can block on a name server. Closes the quorum port if it is
     /// open; setListening() then opens it at the new address. Returns the system's error message; empty: success.
     std::string resolveOwn();
@@ -40,7 +42,10 @@ public:
     void close(std::uint32_t connection);
     /// Gathers the packet until flush().
     void send(std::uint32_t connection, const zab::QuorumPacket& packet);
+    /// Also breaks the connections of learners that have fallen too far behind.
     void flush();
+    /// Goes on with the packets for which the last turn had no time. Returns whether some wait for another one.
+    bool resume();
     /// Applies the simulated faults of the link to `peer`. To be called when they have changed.
     void heedFaults(NodeId peer);
     /// Breaks all connections with `peer`.
@@ -59,7 +64,9 @@ private:
         /// The introduction of a learner that waits, because another connection of the same learner lives.
         std::optional<zab::QuorumPacket> introduction = {};
         std::unique_ptr<codec::SnapshotStream> snapshot = {};  ///< the rest of a snapshot on its way; null: none is
-        std::string behind = {};                               ///< packets that leave after the snapshot
+        std::vector<std::string> behind = {};                  ///< packets that leave after the snapshot, in pieces
+        std::size_t mostUnsent = SIZE_MAX;  ///< limit in bytes; initLimit bounds a learner that is not up to date
+        bool isPaused = false;              ///< `packets` may hold some that wait for a turn, and nothing is read
     };
 
     void onDialed(NodeId peer, const StreamPtr& stream);
@@ -84,6 +91,7 @@ private:
     const wire::Speaker& m_speaker;
     const Members& m_members;
     const LinkFaults& m_faults;
+    Turns& m_turns;
     OnInput m_onInput;
     asio::ip::tcp::endpoint m_own;
     std::unique_ptr<Listener> m_listener;
@@ -91,6 +99,7 @@ private:
     std::set<NodeId> m_parked;  ///< peers to dial as soon as the link to them is no longer cut
     std::map<std::uint32_t, Link> m_links;
     std::vector<StreamPtr> m_unflushed;  ///< streams to be written by flush(), even after close()
+    std::deque<std::uint32_t> m_paused;  ///< connections that wait for a turn, the next one first
     std::uint32_t m_last = 0;
     asio::steady_timer m_claims;  ///< runs while the introduction of a learner waits
 };

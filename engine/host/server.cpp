@@ -100,6 +100,13 @@ Server::Server(asio::io_context& loop, const config::ZooConfig& config, const no
       m_replica(replica, found.state, VirtualTime{}),
       m_clients(
           loop, m_config, [this](const node::Input& input) { feed(input); }, m_replica),
+      m_turns(loop,
+              [this] {
+                  m_clients.resume();
+                  flush();
+              },
+              {[this] { return reportDurable(); }, [this] { return doChores(); },
+               [this] { return m_quorum && m_quorum->resume(); }}),
       m_electionPort(loop),
       m_sinceSnapshot(found.sinceSnapshot),
       m_supervisor(std::move(supervisor)),
@@ -136,7 +143,7 @@ Server::Server(asio::io_context& loop, const config::ZooConfig& config, const no
     };
     m_election =
         std::make_unique<ElectionLinks>(m_electionPort, m_config, m_speaker, m_members, m_faults, std::move(votes));
-    m_quorum = std::make_unique<QuorumLinks>(loop, m_config, m_speaker, m_members, m_faults,
+    m_quorum = std::make_unique<QuorumLinks>(loop, m_config, m_speaker, m_members, m_faults, m_turns,
                                              [this](zab::Input input) { feed(node::Input{std::move(input)}); });
 }
 
@@ -259,6 +266,11 @@ void Server::feed(const node::Input& input) {
         carryOut(effect);
     effects.clear();
     m_effects = std::move(effects);
+    // ClientLinks counts the time for clients. A long step for one of them delays the other work, too.
+    const std::chrono::microseconds taken((now() - at).us);
+    if (std::holds_alternative<zab::Input>(input) || taken > Slice) m_turns.spend(taken);
+    m_turns.hold(m_replica.appliesAhead());
+    if (m_replica.hasChores()) m_turns.soon();
     noteStatus();
     flushSoon();
 }
@@ -282,12 +294,7 @@ void Server::carryOut(node::Effect& effect) {
     std::visit(
         overload{
             [&](zab::Send& e) { m_outbox.send(std::move(e), [this](const zab::Send& send) { transmit(send); }); },
-            [&](zab::Persist& e) {
-                if (std::holds_alternative<zab::AppendTxn>(e.op)) ++m_sinceSnapshot;
-                if (m_recorder) m_recorder->ordered(e);
-                if (const auto* save = std::get_if<zab::SaveSnapshot>(&e.op); save && save->isOther) keepOtherData();
-                m_ordered.push_back(std::move(e));
-            },
+            [&](zab::Persist& e) { order(std::move(e)); },
             [&](zab::SetTimer& e) {
                 if (m_recorder) m_recorder->timerSet(e);
                 setTimer(e);
@@ -345,14 +352,51 @@ void Server::transmit(const zab::Send& send) {
     }
 }
 
-void Server::onDurable(std::uint64_t id) {
-    if (m_recorder) {
-        m_recorder->clock();
-        m_recorder->durable(id);
+void Server::order(zab::Persist&& persist) {
+    constexpr std::size_t Commit = ClientLinks::Turn / 16;  // work for any transaction, which may fire many watches
+    if (const auto* append = std::get_if<zab::AppendTxn>(&persist.op)) {
+        ++m_sinceSnapshot;
+        const std::uint64_t lastStop = m_stops.empty() ? m_outbox.persisted() : m_stops.back();
+        if (persist.id - 1 > lastStop && m_replica.isLong(*append->txn)) m_stops.push_back(persist.id - 1);
+        m_sinceStop += Commit + tree::memoryOf(append->txn->body);
     }
-    m_outbox.onPersisted(id, [this](const zab::Send& send) { transmit(send); });
-    feed(zab::Input{zab::Persisted{id}});
-    saveSnapshotWhenDue();
+    if (m_sinceStop >= ClientLinks::Turn) {
+        m_stops.push_back(persist.id);
+        m_sinceStop = 0;
+    }
+    if (m_recorder) m_recorder->ordered(persist);
+    if (const auto* save = std::get_if<zab::SaveSnapshot>(&persist.op); save && save->isOther) keepOtherData();
+    m_ordered.push_back(std::move(persist));
+}
+
+void Server::onDurable(std::uint64_t id) {
+    m_durable = std::max(m_durable, id);
+    reportDurable();
+}
+
+/// Tells the replica what is durable, as far as the turn allows. Returns whether more is.
+bool Server::reportDurable() {
+    while (m_outbox.persisted() < m_durable && m_turns.isOpen()) {
+        std::uint64_t id = m_durable;
+        if (!m_stops.empty() && m_stops.front() <= id) {
+            id = m_stops.front();
+            m_stops.pop_front();
+        }
+        if (m_recorder) {
+            m_recorder->clock();
+            m_recorder->durable(id);
+        }
+        m_outbox.onPersisted(id, [this](const zab::Send& send) { transmit(send); });
+        feed(zab::Input{zab::Persisted{id}});
+        saveSnapshotWhenDue();
+    }
+    return m_outbox.persisted() < m_durable;
+}
+
+/// Lets the replica do one turn of its chores. Returns whether more are left.
+bool Server::doChores() {
+    if (m_replica.hasChores() && m_turns.hasTime()) feed(node::ClientTurn{});
+    return m_replica.hasChores();
 }
 
 void Server::saveSnapshotWhenDue() {
@@ -450,6 +494,7 @@ void Server::flush() {
     if (!m_ordered.empty()) m_disk->order(m_ordered);
     if (m_quorum) m_quorum->flush();
     m_clients.flush();
+    m_turns.endRound();
 }
 
 void Server::fail(const std::string& why) {

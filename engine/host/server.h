@@ -4,6 +4,7 @@
 
 #include <array>
 #include <asio/io_context.hpp>
+#include <deque>
 #include <functional>
 #include <memory>
 
@@ -16,6 +17,7 @@
 #include "engine/host/quorum_links.h"
 #include "engine/host/recorder.h"
 #include "engine/host/socket_transport.h"
+#include "engine/host/turns.h"
 #include "engine/machine/outbox.h"
 #include "engine/replay/input_log.h"
 
@@ -75,7 +77,10 @@ private:
     void carryOut(node::Effect& effect);
     void tellSurroundings(const node::AskSurroundings& asked);
     void transmit(const zab::Send& send);
+    void order(zab::Persist&& persist);
     void onDurable(std::uint64_t id);
+    bool reportDurable();
+    bool doChores();
     void setTimer(const zab::SetTimer& timer);
     void arm(TimerKind timer);
     void onTimer(TimerKind timer);
@@ -105,6 +110,7 @@ private:
     node::Replica m_replica;
     std::array<Timer, Timers> m_timers;
     ClientLinks m_clients;
+    Turns m_turns;
     LinkFaults m_faults;
     SocketTransport m_electionPort;
     std::unique_ptr<ElectionLinks> m_election;
@@ -112,6 +118,11 @@ private:
     std::unique_ptr<DiskThread> m_disk;   ///< null until begin()
     std::vector<zab::Persist> m_ordered;  ///< persists that the disk thread has not received yet
     machine::Outbox<zab::PeerMessage> m_outbox;
+    std::uint64_t m_durable = 0;  ///< id of the last persist that is durable; the replica may not know it yet
+    /// Persists after which a report to the replica ends, so that one step commits little, and a long transaction
+    /// not together with those before it. Ascending.
+    std::deque<std::uint64_t> m_stops;
+    std::size_t m_sinceStop = 0;  ///< work for the transactions after the last of them, as in ReplicaConfig::turn
     std::size_t m_sinceSnapshot = 0;
     bool m_flushing = false;
     control::Status m_status;

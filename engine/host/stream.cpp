@@ -155,7 +155,7 @@ void Stream::releaseLate() {
             break;
         }
         m_leaving->size -= bytes.size();
-        m_released += bytes;
+        release(bytes);
         m_leaving->late.pop_front();
     }
     send();
@@ -179,16 +179,28 @@ void Stream::flush() {
         if (m_leaving->late.size() == 1) releaseLate();
         return;
     }
-    if (m_released.empty()) {
-        std::swap(m_released, m_gathered);
-    } else {
-        m_released += std::exchange(m_gathered, {});
-    }
+    release(m_gathered);
     send();
+}
+
+/// Moves the bytes behind those that wait to be written, and leaves `bytes` empty.
+void Stream::release(std::string& bytes) {
+    if (m_released.size() > Piece) {
+        m_inPieces += m_released.size();
+        m_pieces.push_back(std::exchange(m_released, {}));
+    }
+    if (m_released.empty()) return std::swap(m_released, bytes);
+    m_released += std::exchange(bytes, {});
 }
 
 void Stream::send() {
     if (!m_underWay.empty() || m_closed || m_cut) return;
+    if (!m_pieces.empty()) {
+        m_underWay = std::move(m_pieces.front());
+        m_pieces.pop_front();
+        m_inPieces -= m_underWay.size();
+        return writeOn();
+    }
     if (!m_released.empty()) {
         asio::error_code error;  // ignored: async_write() reports it again
         const std::size_t sent = m_socket.write_some(asio::buffer(m_released), error);
@@ -248,6 +260,8 @@ void Stream::close() {
     m_onEnd = nullptr;
     m_onWritten = nullptr;
     m_written = 0;
+    m_pieces.clear();
+    m_inPieces = 0;
     for (std::string* buffer : {&m_gathered, &m_released, &m_underWay})
         empty(*buffer);  // the owner may keep this stream for a while
 }

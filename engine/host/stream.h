@@ -6,6 +6,7 @@
 #include <chrono>
 #include <deque>
 #include <functional>
+#include <list>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -18,6 +19,9 @@ namespace qs::host {
 
 class Stream final : public Connection, public Readiness::Reader, public std::enable_shared_from_this<Stream> {
 public:
+    /// Size in bytes above which a buffer does not grow for bytes that must wait: growing copies it.
+    static constexpr std::size_t Piece = std::size_t{1} << 20U;
+
     explicit Stream(asio::ip::tcp::socket socket);
 
     void start(OnBytes onBytes, OnEnd onEnd) override;
@@ -35,7 +39,7 @@ public:
     void flush() override;
     bool hasGathered() const { return !m_gathered.empty(); }
     std::size_t unsent() const override {
-        return m_gathered.size() + m_released.size() + m_underWay.size() - m_written +
+        return m_gathered.size() + m_released.size() + m_inPieces + m_underWay.size() - m_written +
                (m_leaving ? m_leaving->size : 0);
     }
     void hold(bool on) override;
@@ -67,6 +71,7 @@ private:
     void handOutLate();
     bool leavesLate() const { return m_leaving && (m_leaving->by.count() > 0 || !m_leaving->late.empty()); }
     void releaseLate();
+    void release(std::string& bytes);
     void end(const std::string& why);
     void send();
     void writeOn();
@@ -82,9 +87,11 @@ private:
     std::uint16_t m_port = 0;
     std::uint16_t m_ownPort = 0;
     std::string m_gathered;
-    std::string m_released;     ///< flushed bytes, to be written after m_underWay
-    std::string m_underWay;     ///< bytes that are being written; empty: none
-    std::size_t m_written = 0;  ///< bytes of m_underWay that the system has taken
+    std::string m_released;           ///< the last flushed bytes, to be written after m_pieces
+    std::list<std::string> m_pieces;  ///< earlier flushed bytes, to be written after m_underWay
+    std::size_t m_inPieces = 0;       ///< number of bytes in m_pieces
+    std::string m_underWay;           ///< bytes that are being written; empty: none
+    std::size_t m_written = 0;        ///< bytes of m_underWay that the system has taken
     OnBytes m_onBytes;
     OnEnd m_onEnd;
     std::function<void()> m_onWritten;

@@ -130,15 +130,9 @@ std::string Replica::serverLines() const {
 // --- Watches -------------------------------------------------------------------------------------------------------
 
 std::string Replica::watchSummary() const {
-    std::set<ConnectionId> connections;
-    std::set<std::string> paths;
-    const auto watches = m_watches.dataWatches();
-    for (const auto& [path, connection] : watches) {
-        connections.insert(connection);
-        paths.insert(path);
-    }
-    return std::to_string(connections.size()) + " connections watching " + std::to_string(paths.size()) +
-           " paths\nTotal watches:" + std::to_string(watches.size()) + "\n";
+    const tree::WatchTable::Counts counts = m_watches.dataCounts();
+    return std::to_string(counts.connections) + " connections watching " + std::to_string(counts.paths) +
+           " paths\nTotal watches:" + std::to_string(counts.watches) + "\n";
 }
 
 std::string Replica::watchesByConnection() const {

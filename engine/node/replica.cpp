@@ -33,8 +33,8 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
     m_now = now;
     m_worked = 0;
     m_eventBytes = 0;
-    m_excessEventBytes.clear();
-    m_permissions.clear();
+    if (!m_excessEventBytes.empty()) m_excessEventBytes.clear();
+    if (!m_permissions.empty()) m_permissions.clear();
     m_turnsOver.clear();
     std::visit(overload{
                    [&](const zab::Input& peerInput) {
@@ -42,7 +42,7 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
                        if (timer && timer->timer == trace::TimerKind::SessionTick) {
                            expireSessions(out);
                        } else if (timer && timer->timer == trace::TimerKind::ContainerTick) {
-                           removeOutlived(out);
+                           beginScan(out);
                        } else if (timer && timer->timer == trace::TimerKind::ReadOnlyWait) {
                            beginReadOnly(out);
                        } else {
@@ -65,14 +65,35 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
                    },
                    [&](const ClientReceived& m) { onClientBytes(m.connection, m.bytes, out); },
                    [&](const ClientClosed& m) { dropConnection(m.connection, say<Phrase::ClientClosed>(), out); },
-                   [&](const ClientTurn& m) { takeTurn(m.connection, out); },
+                   [&](const ClientTurn& m) { m.connection ? takeTurn(m.connection, out) : doChores(out); },
                    [&](const ExpireSession& m) {
                        if (m_readOnly || !m_sessions.active(m.session)) return;
                        m_sessions.setClosing(m.session);
-                       expire(m.session, out);
+                       m_expired.push_back(m.session);
+                       endExpired(out);
                    },
                },
                input);
+}
+
+bool Replica::hasChores() const {
+    return mustQueue() || !m_expired.empty() || m_scan || !m_watches.isSwept() || appliesAhead();
+}
+
+bool Replica::appliesAhead() const {
+    const zab::Core& core = m_peer.core();
+    if (m_lastLong <= core.appliedZxid() || !serving()) return false;
+    const tree::TxnPtr next = core.nextToApply();
+    return next && !core.isAppliedAhead(next) && isLong(*next);
+}
+
+void Replica::doChores(Effects& out) {
+    m_watches.sweep(m_config.turn);
+    if (appliesAhead()) return m_peer.applyAhead(changesInTurn());
+    if (isInLongWrite()) return goOnWithLongWrite(out);
+    removeOutlived(out);
+    endExpired(out);
+    takeQueued(out);
 }
 
 void Replica::emitEvent(Effects& out, trace::Event event, std::optional<Text> text) const {
@@ -111,7 +132,11 @@ void Replica::takeEffects(zab::Effects& effects, Effects& out) {
     for (zab::Effect& effect : effects) {
         std::visit(overload{
                        [&](zab::Send& e) { pass(e); },
-                       [&](zab::Persist& e) { pass(e); },
+                       [&](zab::Persist& e) {
+                           const auto* append = std::get_if<zab::AppendTxn>(&e.op);
+                           if (append && isLong(*append->txn)) m_lastLong = append->txn->zxid;
+                           pass(e);
+                       },
                        [&](zab::SetTimer& e) { pass(e); },
                        [&](zab::CancelTimer& e) { pass(e); },
                        [&](zab::Dial& e) { pass(e); },
@@ -131,7 +156,7 @@ void Replica::takeEffects(zab::Effects& effects, Effects& out) {
                        [&](zab::ServiceDown&) { onServiceDown(out); },
                        [&](zab::StartAgain& e) { pass(e); },
                        [&](zab::EnsembleChanged& e) { pass(e); },
-                       [&](zab::PacketForReplica& e) { onPacket(e.from, e.packet, out); },
+                       [&](zab::PacketForReplica& e) { onPacket(e.from, std::move(e.packet), out); },
                    },
                    effect);
     }
@@ -157,10 +182,13 @@ void Replica::onServiceDown(Effects& out) {
     out.push_back(zab::CancelTimer{trace::TimerKind::SessionTick});
     while (!m_connections.empty())
         closeConnection(m_connections.begin()->first, say<Phrase::ServerStoppedServing>(), out);
-    m_watches.clear();
     m_touched.clear();
     m_syncs.clear();
     m_pendingSyncs.clear();
+    m_longWrite = {};
+    m_queued.clear();
+    m_expired.clear();
+    m_scan.reset();
     m_sessions.clear();
     m_speculative = {};
 }
@@ -168,15 +196,16 @@ void Replica::onServiceDown(Effects& out) {
 void Replica::shareTrees() {
     constexpr std::size_t Apart = 64;  // fewest transactions between two rebuilds of m_speculative
     if (++m_deliveredApart < Apart || m_deliveredApart / 16 < m_peer.core().unapplied()) return;
+    if (m_lastLong > m_peer.core().appliedZxid()) return;  // treeOfLog() would apply it in one step
     m_deliveredApart = 0;
     m_speculative = m_peer.core().treeOfLog();
 }
 
-void Replica::onPacket(NodeId from, const zab::QuorumPacket& packet, Effects& out) {
-    if (const auto* request = std::get_if<zab::Request>(&packet)) {
-        handleAtLeader(from, *request, out);
+void Replica::onPacket(NodeId from, zab::QuorumPacket&& packet, Effects& out) {
+    if (auto* request = std::get_if<zab::Request>(&packet)) {
+        mustQueue() ? queue(from, std::move(*request)) : handleAtLeader(from, std::move(*request), out);
     } else if (const auto* revalidate = std::get_if<zab::Revalidate>(&packet)) {
-        onRevalidate(from, *revalidate, out);
+        mustQueue() ? queue(from, *revalidate) : onRevalidate(from, *revalidate, out);
     } else if (std::holds_alternative<zab::Sync>(packet)) {
         resolveSync(out);
     } else if (const auto* ping = std::get_if<zab::Ping>(&packet)) {

@@ -5,6 +5,7 @@
 
 #include <deque>
 #include <limits>
+#include <list>
 #include <map>
 #include <optional>
 #include <set>
@@ -60,7 +61,8 @@ using machine::ClientClosed;
 using machine::ClientOpened;
 using machine::ClientReceived;
 /// The replica may go on with the requests of a client whose turn was over. The driver waits with this input until it
-/// has room for more answers, and lets others have their turn before.
+/// has room for more answers, and lets others have their turn before. Without a connection, the turn is for the
+/// replica's own chores (Replica::hasChores()).
 struct ClientTurn {
     ConnectionId connection;
 };
@@ -113,6 +115,14 @@ public:
     bool awaitsLeader(ConnectionId connection) const;
     /// Connections whose turn has ended in the last step, with requests that wait for a ClientTurn.
     const std::vector<ConnectionId>& turnsOver() const { return m_turnsOver; }
+    /// Whether work that was too much for one step waits for a ClientTurn without a connection: a long transaction and
+    /// the requests behind it, sessions that have expired, a scan for containers, watches of closed connections.
+    bool hasChores() const;
+    /// Whether the transaction has more changes than one turn should make.
+    bool isLong(const tree::Txn& txn) const { return m_peer.core().tree().takesMore(txn, changesInTurn()); }
+    /// Whether the next transaction to commit is long, and the chores have not applied it in advance yet. Until then a
+    /// driver holds back the inputs that could commit it, because that step would do all the rest.
+    bool appliesAhead() const;
     /// The connection on which the session's client is here; none: it is not.
     ConnectionId connectionOf(SessionId session) const;
     /// Time that the client may be silent: the timeout of its session, or SessionlessTimeout.
@@ -121,6 +131,9 @@ public:
     std::string describe(std::string_view word, const Surroundings& around) const;
 
 private:
+    /// Work for changing one znode, in the unit of ReplicaConfig::turn.
+    static constexpr std::size_t Change = 256;
+
     /// One request of a client between its arrival and its reply; replies leave in order of arrival.
     struct Waiting {
         codec::ClientFrame frame;
@@ -133,6 +146,7 @@ private:
         std::uint64_t content = 0;  ///< hash of the answer, for the trace
         std::uint32_t doubt = 0;    ///< number of the last SentSync that judges this write, see doubtWrite(); 0: none
         std::size_t bytes = 0;      ///< share in outstandingBytes()
+        std::size_t restored = 0;   ///< setWatches: number of watches that earlier turns have restored
     };
     enum class Stage : std::uint8_t { Fresh, Opening, Revalidating, Up };
     struct Connection {
@@ -172,15 +186,44 @@ private:
         NodeId from;
         std::uint32_t link = 0;  ///< quorum connection that the sync came on; the answer belongs to it
     };
+    /// A long write that the chores validate. Nothing else is proposed meanwhile.
+    struct Validating {
+        zab::Request request;
+        std::optional<tree::MultiPreparation> multi = {};
+    };
+    /// A long transaction that the chores apply to m_speculative, and then propose. Nothing else is proposed meanwhile.
+    struct Speculating {
+        tree::Tree::Application application;
+        std::size_t size = 0;  ///< bytes of the transaction without its digest
+        /// The transaction of `application`, which gets its digest in the end. A copy of the replica shares it, and
+        /// finds the same digest.
+        std::shared_ptr<tree::Txn> txn;
+    };
+    /// A request or a REVALIDATE that has reached the leader behind a long write.
+    struct Queued {
+        NodeId from;
+        std::uint32_t link = 0;  ///< quorum connection that it came on; it is lost with that
+        std::variant<zab::Request, zab::Revalidate> packet;
+    };
+    /// A scan for outlived znodes that is under way.
+    struct Scan {
+        std::string from;      ///< path at which it goes on
+        std::size_t left = 0;  ///< number of znodes that it may still remove
+    };
+    /// The watch events of one connection for a transaction with many changes, as frames.
+    using Gathered = std::map<ConnectionId, std::string>;
 
     // The functions are grouped by the file that defines them.
 
     // replica.cpp: effects and packets of the peer
     void feedPeer(const zab::Input& input, Effects& out);
     void takeEffects(zab::Effects& effects, Effects& out);
+    void doChores(Effects& out);
+    std::size_t workLeft() const { return m_config.turn - std::min(m_worked, m_config.turn); }
+    std::size_t changesInTurn() const { return m_config.turn / Change; }
     void onServiceUp(bool leading, Effects& out);
     void onServiceDown(Effects& out);
-    void onPacket(NodeId from, const zab::QuorumPacket& packet, Effects& out);
+    void onPacket(NodeId from, zab::QuorumPacket&& packet, Effects& out);
     /// Rebuilds m_speculative from the committed tree from time to time, so that the two share memory again. They come
     /// apart because each transaction is applied to both, which stores its znodes twice.
     void shareTrees();
@@ -193,11 +236,18 @@ private:
     std::int64_t wallMs() const { return m_config.clockOriginMs + m_now.ms(); }
 
     // replica_leader.cpp: tasks of a leader
-    void handleAtLeader(NodeId from, const zab::Request& request, Effects& out);
+    bool isInLongWrite() const { return !std::holds_alternative<std::monostate>(m_longWrite); }
+    bool mustQueue() const { return isInLongWrite() || !m_queued.empty(); }
+    void queue(NodeId from, std::variant<zab::Request, zab::Revalidate> packet);
+    void takeQueued(Effects& out);
+    void handleAtLeader(NodeId from, zab::Request&& request, Effects& out);
+    void goOnWithLongWrite(Effects& out);
     void propose(SessionId session, std::int32_t cxid, tree::TxnBody body, Effects& out);
     tree::TxnBody prepare(const zab::Request& request, const tree::WriteRequest& write) const;
+    void broadcast(const std::shared_ptr<tree::Txn>& txn, std::size_t size, const tree::Outcome& outcome, Effects& out);
     void expireSessions(Effects& out);
-    void expire(SessionId session, Effects& out);
+    void endExpired(Effects& out);
+    void beginScan(Effects& out);
     void removeOutlived(Effects& out);
     void answerSyncs(Effects& out);
     void answerSync(const PendingSync& sync, Effects& out);
@@ -230,7 +280,7 @@ private:
     void judgeWrite(ConnectionId id, std::uint32_t doubt, Effects& out);
     void answer(Waiting& w, const codec::ReplyHeader& header, const codec::ReplyBody& body) const;
     void reply(ConnectionId id, Waiting w, Effects& out);
-    void sendTo(ConnectionId id, std::string bytes, Effects& out, bool isEvent = false);
+    void sendTo(ConnectionId id, std::string bytes, Effects& out);
     void touch(const Connection& c);
     bool authenticate(ConnectionId id, const codec::AuthRequest& r, Effects& out);
 
@@ -253,10 +303,13 @@ private:
 
     // replica_watches.cpp: registration of watches, and their events
     void fireWatches(const tree::Outcome& outcome, Effects& out);
-    bool hasRoomFor(const tree::FiredWatch& event);
+    void deliver(const tree::Firing& firing, Gathered* gathered, std::set<ConnectionId>& flooded, Effects& out);
+    bool hasRoomFor(ConnectionId id, std::size_t pathSize);
+    bool hasTooManyWatches(ConnectionId id) const;
     void watch(ConnectionId id, tree::WatchKind kind, const std::string& path, Effects& out);
-    void notify(ConnectionId id, tree::WatchEventType type, const std::string& path, Effects& out);
-    void setWatches(ConnectionId id, const codec::SetWatchesRequest& r, Effects& out);
+    void noteEvent(ConnectionId id, const codec::WatcherEvent& event, std::size_t frameSize, Effects& out);
+    bool restoreWatches(ConnectionId id, Waiting& w, Effects& out);
+    void restoreWatch(ConnectionId id, tree::WatchKind kind, const std::string& path, Zxid seen, Effects& out);
 
     // replica_readonly.cpp: read-only mode, while there is no leader
     void noteRole(Effects& out);
@@ -313,7 +366,7 @@ private:
     std::map<SessionId, ConnectionId> m_bySession;
     tree::WatchTable m_watches;
     std::map<SessionId, std::int32_t> m_touched;  ///< learner: sessions to report with the next PING, timeouts in ms
-    std::deque<SentSync> m_syncs;                 ///< syncs without an answer, oldest first
+    std::list<SentSync> m_syncs;                  ///< syncs without an answer, oldest first
     std::uint32_t m_doubts = 0;                   ///< greatest Waiting::doubt so far
     std::int64_t m_nextSession = 0;
 
@@ -324,17 +377,23 @@ private:
     std::size_t m_eventBytes = 0;        ///< memory for the watch events of this step, see hasRoomFor()
     std::map<ConnectionId, std::size_t> m_excessEventBytes;  ///< shares in the part of m_eventBytes that is too much
     mutable std::map<ConnectionId, tree::Permissions> m_permissions;  ///< what has been looked up in this step
-    mutable std::size_t m_worked = 0;        ///< work for clients in this step, in the unit of ReplicaConfig::turn
-    std::vector<ConnectionId> m_turnsOver;   ///< see turnsOver()
-    std::size_t m_deliveredApart = 0;        ///< transactions delivered since shareTrees() last rebuilt m_speculative
-    std::deque<PendingSync> m_pendingSyncs;  ///< leader: syncs that wait for a commit, oldest first
+    mutable std::size_t m_worked = 0;       ///< work for clients in this step, in the unit of ReplicaConfig::turn
+    std::vector<ConnectionId> m_turnsOver;  ///< see turnsOver()
+    std::size_t m_deliveredApart = 0;       ///< transactions delivered since shareTrees() last rebuilt m_speculative
+    std::list<PendingSync> m_pendingSyncs;  ///< leader: syncs that wait for a commit, oldest first
+    std::variant<std::monostate, Validating, Speculating>
+        m_longWrite;                 ///< leader: the next proposal, if it takes turns
+    std::list<Queued> m_queued;      ///< leader: oldest first
+    Zxid m_lastLong;                 ///< the last long transaction that was logged
+    std::list<SessionId> m_expired;  ///< leader: expired sessions whose end is not proposed yet
+    std::optional<Scan> m_scan;      ///< leader: see Scan
 
     Statistics m_statistics;
-    LastMinMax m_proposalSizes;                            ///< leader: sizes of proposals since service began or srst
-    VirtualTime m_ledSince;                                ///< leader: time at which its service began
-    std::optional<VirtualTime> m_lookingSince;             ///< when the present search for a leader began
-    std::optional<VirtualTime> m_downSince;                ///< the same until the search has led to service
-    std::deque<std::pair<Zxid, std::uint64_t>> m_digests;  ///< digests of the tree at every 128th zxid; the newest 1024
+    LastMinMax m_proposalSizes;                           ///< leader: sizes of proposals since service began or srst
+    VirtualTime m_ledSince;                               ///< leader: time at which its service began
+    std::optional<VirtualTime> m_lookingSince;            ///< when the present search for a leader began
+    std::optional<VirtualTime> m_downSince;               ///< the same until the search has led to service
+    std::list<std::pair<Zxid, std::uint64_t>> m_digests;  ///< digests of the tree at every 128th zxid; the newest 1024
     /// Trace mask that stmk sets and gtmk shows. It has no effect; the initial value is ZooKeeper's.
     std::int64_t m_traceMask = 306;
 };

@@ -196,6 +196,7 @@ void Replica::dropConnection(ConnectionId id, Text why, Effects& out) {
         m_outstandingBytes -= each.bytes;
     m_connections.erase(it);
     m_watches.remove(id);
+    m_worked += m_watches.sweep(workLeft());
     emitEvent(out, trace::ClientDisconnected{id, session, {}}, std::move(why));
 }
 

@@ -14,9 +14,38 @@ tree::TxnBody insteadOf(const tree::TxnBody& tooLong) {
     return tree::ErrorTxn{tree::ErrorCode::MarshallingError};
 }
 
+/// Number of parts or ACL entries that the validation of the write goes through.
+std::size_t lengthOf(const tree::WriteRequest& write) {
+    const auto of = [](const auto& r) -> std::size_t {
+        if constexpr (requires { r.parts; }) return r.parts.size();
+        if constexpr (requires { r.acl; }) return r.acl.size();
+        return 1;
+    };
+    return std::visit(of, write);
+}
+
 }  // namespace
 
-void Replica::handleAtLeader(NodeId from, const zab::Request& request, Effects& out) {
+void Replica::queue(NodeId from, std::variant<zab::Request, zab::Revalidate> packet) {
+    if (const auto* leader = m_peer.asLeader())
+        m_queued.push_back({from, leader->connectionOf(from), std::move(packet)});
+}
+
+/// Goes on with the packets that have waited for a long write. To their senders this is a delay of the link.
+void Replica::takeQueued(Effects& out) {
+    while (!m_queued.empty() && !isInLongWrite() && workLeft() > 0) {
+        Queued next = std::move(m_queued.front());
+        m_queued.pop_front();
+        m_worked += Change;
+        const auto* leader = m_peer.asLeader();
+        if (!leader || leader->connectionOf(next.from) != next.link) continue;
+        std::visit(overload{[&](zab::Request& m) { handleAtLeader(next.from, std::move(m), out); },
+                            [&](const zab::Revalidate& m) { onRevalidate(next.from, m, out); }},
+                   next.packet);
+    }
+}
+
+void Replica::handleAtLeader(NodeId from, zab::Request&& request, Effects& out) {
     const auto* leader = m_peer.asLeader();
     if (!leader || !leader->proposes()) return;  // this leadership is ending, and with it the connection
     if (std::holds_alternative<zab::SyncRequest>(request.op)) {
@@ -43,9 +72,31 @@ void Replica::handleAtLeader(NodeId from, const zab::Request& request, Effects& 
         return;
     }
     m_sessions.setOwner(request.session, from);
-    tree::TxnBody body = prepare(request, write);
     if (std::holds_alternative<tree::CloseSessionRequest>(write)) m_sessions.setClosing(request.session);
-    propose(request.session, request.cxid, std::move(body), out);
+    if (lengthOf(write) <= changesInTurn()) return propose(request.session, request.cxid, prepare(request, write), out);
+    m_longWrite = Validating{std::move(request)};
+}
+
+void Replica::goOnWithLongWrite(Effects& out) {
+    if (!m_peer.proposes()) {
+        m_longWrite = {};
+    } else if (auto* validating = std::get_if<Validating>(&m_longWrite)) {
+        const zab::Request& request = validating->request;
+        const auto& write = std::get<tree::WriteRequest>(request.op);
+        const auto* multi = std::get_if<tree::MultiRequest>(&write);
+        if (multi && !validating->multi) validating->multi.emplace(m_speculative);
+        std::optional<tree::TxnBody> body =
+            multi ? validating->multi->goOn({request.session, request.who}, *multi, m_config.rules, changesInTurn())
+                  : prepare(request, write);
+        if (!body) return;
+        const SessionId session = request.session;
+        const std::int32_t cxid = request.cxid;
+        m_longWrite = {};
+        propose(session, cxid, std::move(*body), out);
+    } else if (std::get<Speculating>(m_longWrite).application.goOn(changesInTurn())) {
+        Speculating done = std::get<Speculating>(std::exchange(m_longWrite, {}));
+        broadcast(done.txn, done.size, std::move(done.application).finish(m_speculative), out);
+    }
 }
 
 tree::TxnBody Replica::prepare(const zab::Request& request, const tree::WriteRequest& write) const {
@@ -69,15 +120,25 @@ void Replica::propose(SessionId session, std::int32_t cxid, tree::TxnBody body, 
         txn.body = insteadOf(txn.body);
         size = codec::encodeTxn(txn).size();
     }
-    const tree::Outcome outcome = m_speculative.apply(txn);
+    if (m_speculative.takesMore(txn, changesInTurn())) {
+        m_longWrite = Speculating{{m_speculative, made}, size, made};
+    } else {
+        broadcast(made, size, m_speculative.apply(txn), out);
+    }
+}
+
+/// Hands a transaction to the peer. `size`: its bytes without a digest. Requires: m_speculative ends with it.
+void Replica::broadcast(const std::shared_ptr<tree::Txn>& txn, std::size_t size, const tree::Outcome& outcome,
+                        Effects& out) {
     // An error transaction carries no digest (zookeeper-protocol.md 5.1).
-    if (!std::holds_alternative<tree::ErrorTxn>(txn.body)) {
-        txn.treeDigest = m_speculative.digest();
+    if (!std::holds_alternative<tree::ErrorTxn>(txn->body)) {
+        txn->treeDigest = m_speculative.digest();
         size += codec::DigestBytes;
     }
+    m_worked += Change * (1 + outcome.changes.size()) + size;
     m_proposalSizes.add(size);
-    feedPeer(zab::Propose{made}, out);
-    if (QS_MUTANT(AnswersBeforeCommit)) resolveWrite(connectionOf(session), made, outcome, out);
+    feedPeer(zab::Propose{txn}, out);
+    if (QS_MUTANT(AnswersBeforeCommit)) resolveWrite(connectionOf(txn->session), txn, outcome, out);
 }
 
 void Replica::expireSessions(Effects& out) {
@@ -85,25 +146,39 @@ void Replica::expireSessions(Effects& out) {
     if (!m_peer.proposes()) return;
     const std::vector<SessionId> expired = m_sessions.expire(m_now);
     out.push_back(zab::SetTimer{trace::TimerKind::SessionTick, m_sessions.untilNextTick(m_now)});
-    for (const SessionId session : expired)
-        expire(session, out);
+    m_expired.insert(m_expired.end(), expired.begin(), expired.end());
+    endExpired(out);
 }
 
-void Replica::expire(SessionId session, Effects& out) {
+void Replica::endExpired(Effects& out) {
+    while (!m_expired.empty() && !isInLongWrite() && workLeft() > 0) {
+        const SessionId session = m_expired.front();
+        m_expired.pop_front();
+        if (!m_peer.proposes()) continue;
+        ++m_statistics.staleSessionsExpired;
+        emitEvent(out, trace::SessionExpired{session});
+        propose(session, 0, tree::prepare(m_speculative, {session, {}}, tree::CloseSessionRequest{}), out);
+    }
+}
+
+void Replica::beginScan(Effects& out) {
     if (!m_peer.proposes()) return;
-    ++m_statistics.staleSessionsExpired;
-    emitEvent(out, trace::SessionExpired{session});
-    propose(session, 0, tree::prepare(m_speculative, {session, {}}, tree::CloseSessionRequest{}), out);
+    out.push_back(zab::SetTimer{trace::TimerKind::ContainerTick, m_config.containerCheckInterval});
+    if (!m_scan) m_scan = Scan{{}, m_config.containersPerCheck};
+    removeOutlived(out);
 }
 
 /// Deletes containers that lost their last child, and TTL znodes that have expired. Outstanding proposals count: their
 /// clients may be told that the write is done. A new leader gives each TTL znode its full time, as it does with
 /// sessions: the clock of an earlier leader may have been behind its own. ZooKeeper's leader trusts that clock.
 void Replica::removeOutlived(Effects& out) {
-    if (!m_peer.proposes()) return;
-    out.push_back(zab::SetTimer{trace::TimerKind::ContainerTick, m_config.containerCheckInterval});
+    if (!m_scan || isInLongWrite()) return;
+    tree::Tree::Outlived found = m_speculative.outlived(wallMs(), m_scan->from, changesInTurn() / 2);
+    found.paths.resize(std::min(found.paths.size(), m_scan->left));
+    *m_scan = {std::move(found.next), m_scan->left - found.paths.size()};
+    if (m_scan->from.empty() || m_scan->left == 0) m_scan.reset();
     const std::int64_t ledMs = (m_now - m_ledSince).ms();
-    for (const std::string& path : m_speculative.outlived(wallMs(), m_config.containersPerCheck)) {
+    for (const std::string& path : found.paths) {
         if (!m_peer.proposes()) return;
         const tree::Znode* znode = m_speculative.find(path);
         if (znode && znode->kind == tree::ZnodeKind::Ttl && ledMs <= znode->ttlMs()) continue;

@@ -50,7 +50,6 @@ void Replica::endReadOnly(Effects& out) {
     emitEvent(out, trace::ReadOnlyChanged{false, m_view->zxid});
     m_readOnly = false;
     m_view.reset();
-    m_watches.clear();
     m_sessions.clear();
 }
 

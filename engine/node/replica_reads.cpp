@@ -54,10 +54,7 @@ void Replica::answerLocally(ConnectionId id, Waiting& w, Effects& out) {
                            header.zxid = {};
                            return ok(r);
                        },
-                       [&](const codec::SetWatchesRequest& r) {
-                           setWatches(id, r, out);
-                           return ErrorCode::Ok;
-                       },
+                       [&](const codec::SetWatchesRequest& r) { return ok(r); },  // see restoreWatches()
                        [&](const codec::AddWatchRequest& r) { return addWatch(id, r, out); },
                        [&](const codec::CheckWatchesRequest& r) {
                            const auto type = watcherType(r.type);
@@ -164,7 +161,8 @@ ErrorCode Replica::getAcl(ConnectionId id, const codec::GetAclRequest& r, codec:
     const bool admin = may(id, node->acl, Perm::Admin) || QS_MUTANT(AclShowsHashes);
     if (!admin && !may(id, node->acl, Perm::Read)) return ErrorCode::NoAuth;
     body.stat = tree::statOf(*node);
-    body.acl = admin ? *node->acl : tree::maskDigests(*node->acl);
+    body.acl = *node->acl;
+    if (!admin) body.acl = tree::maskDigests(body.acl);
     return ErrorCode::Ok;
 }
 

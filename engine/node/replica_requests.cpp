@@ -59,6 +59,7 @@ std::vector<codec::ReplyBody::Part> resultsOf(const tree::MultiRequest& request,
     const auto* multi = std::get_if<tree::MultiTxn>(&txn->body);
     const bool failed = multi && multi->failed();
     std::vector<codec::ReplyBody::Part> out;
+    out.reserve(outcome.parts.size());
     for (std::size_t i = 0; i < outcome.parts.size() && i < request.parts.size(); ++i) {
         codec::ReplyBody::Part part;
         part.opcode = codec::resultOpcodeOf(request.parts[i]);
@@ -129,7 +130,7 @@ void Replica::enqueue(ConnectionId id, codec::ClientFrame frame, std::size_t fra
 
 void Replica::submit(zab::Request request, Effects& out) {
     if (m_peer.leading()) {
-        handleAtLeader(m_config.zab.self, request, out);
+        onPacket(m_config.zab.self, std::move(request), out);
     } else {
         sendPacket(m_peer.leader(), std::move(request), out);
     }
@@ -181,6 +182,7 @@ void Replica::pump(ConnectionId id, Effects& out) {
         if (head.forwarded && !head.done) return;
         if (!head.forwarded) {
             if (turnIsOver(id)) return;
+            if (!restoreWatches(id, head, out)) continue;
             answerLocally(id, head, out);
             m_worked += head.reply.size();
         }
@@ -220,12 +222,13 @@ void Replica::reply(ConnectionId id, Waiting w, Effects& out) {
         closeConnection(id, say<Phrase::AuthenticationFailed>(), out);
     }
     if (unknown) closeConnection(id, say<Phrase::UnknownOpcode>(), out);
+    if (hasTooManyWatches(id)) closeConnection(id, say<Phrase::TooManyWatches>(), out);
 }
 
-void Replica::sendTo(ConnectionId id, std::string bytes, Effects& out, bool isEvent) {
+void Replica::sendTo(ConnectionId id, std::string bytes, Effects& out) {
     ++m_connections.at(id).statistics.sent;
     ++m_statistics.sent;
-    out.push_back(ClientSend{id, std::move(bytes), isEvent});
+    out.push_back(ClientSend{id, std::move(bytes), false});
 }
 
 // --- Writes and syncs that come back -------------------------------------------------------------------------------

@@ -11,73 +11,116 @@ void Replica::watch(ConnectionId id, tree::WatchKind kind, const std::string& pa
     emitEvent(out, trace::WatchSet{id, m_connections.at(id).session, kind, {}}, path);
 }
 
-void Replica::notify(ConnectionId id, tree::WatchEventType type, const std::string& path, Effects& out) {
-    emitEvent(out, trace::WatchFired{id, m_connections.at(id).session, type, {}}, path);
-    std::string event = codec::encodeWatcherEvent({type, path});
-    m_statistics.responseSizes.add(event.size() - codec::LengthSize);
-    m_statistics.watchBytes += event.size() - codec::LengthSize;
-    sendTo(id, std::move(event), out, true);
+/// Whether the connection must go, because the watches of all take too much memory and it has a large share.
+bool Replica::hasTooManyWatches(ConnectionId id) const {
+    constexpr std::size_t ManyBytes = std::size_t{512} << 20U;
+    constexpr std::size_t Share = std::size_t{64} << 20U;
+    return m_watches.bytes() > ManyBytes && m_watches.bytesOf(id) > Share;
 }
 
-/// Sends the watch events of one transaction. A client without READ permission on the znode that an event names does
-/// not get the event, but its one-shot watch is used up all the same (CVE-2024-23944). A connection is closed if there
-/// is no room for one of its events.
+/// Traces and counts an event that the caller sends.
+void Replica::noteEvent(ConnectionId id, const codec::WatcherEvent& event, std::size_t frameSize, Effects& out) {
+    Connection& c = m_connections.at(id);
+    if (m_config.traced != trace::Level::Off)
+        emitEvent(out, trace::WatchFired{id, c.session, event.type, {}}, event.path);
+    ++c.statistics.sent;
+    ++m_statistics.sent;
+    m_statistics.responseSizes.add(frameSize - codec::LengthSize);
+    m_statistics.watchBytes += frameSize - codec::LengthSize;
+}
+
+/// Sends the watch events of one transaction. A connection is closed if there is no room for one of its events. If the
+/// changes are many, each connection gets all its events in one effect, which costs far less.
 void Replica::fireWatches(const tree::Outcome& outcome, Effects& out) {
+    constexpr std::size_t Many = 100;
+    if (m_watches.size() == 0) return;
+    Gathered gathered;
     std::set<ConnectionId> flooded;
     for (const tree::Change& change : outcome.changes) {
         std::map<tree::WatchEventType, std::int64_t> watchers;
-        for (const tree::FiredWatch& fired : m_watches.fire(change)) {
-            ++watchers[fired.type];
-            if (!hasRoomFor(fired)) {
-                flooded.insert(fired.connection);
-                m_watches.remove(fired.connection);
-                continue;
-            }
-            const bool mayHear = may(fired.connection, fired.readable, tree::Perm::Read);
-            if (mayHear || QS_MUTANT(EventsIgnoreAcl)) notify(fired.connection, fired.type, fired.path, out);
+        for (const tree::Firing& firing : m_watches.fire(change)) {
+            watchers[firing.type] += std::ssize(firing.connections);
+            deliver(firing, outcome.changes.size() >= Many ? &gathered : nullptr, flooded, out);
         }
         for (const auto& [type, count] : watchers)
             m_statistics.watchers[type].add(count);
     }
+    for (auto& [id, frames] : gathered)
+        out.push_back(ClientSend{id, std::move(frames), true});
     for (const ConnectionId id : flooded)
         closeConnection(id, say<Phrase::TooManyEvents>(), out);
+}
+
+/// Sends one event, or adds it to `gathered` unless that is null. A client without READ permission on the znode that
+/// the event names does not get it, but its one-shot watch is used up all the same (CVE-2024-23944).
+void Replica::deliver(const tree::Firing& firing, Gathered* gathered, std::set<ConnectionId>& flooded, Effects& out) {
+    const codec::WatcherEvent event{firing.type, firing.path};
+    const std::string frame = codec::encodeWatcherEvent(event);
+    const bool isOpen = firing.readable == tree::openAcl();
+    for (const ConnectionId id : firing.connections) {
+        if (!hasRoomFor(id, event.path.size())) {
+            flooded.insert(id);
+            m_watches.remove(id);
+            continue;
+        }
+        if (!isOpen && !may(id, firing.readable, tree::Perm::Read) && !QS_MUTANT(EventsIgnoreAcl)) continue;
+        noteEvent(id, event, frame.size(), out);
+        if (gathered) {
+            (*gathered)[id] += frame;
+        } else {
+            out.push_back(ClientSend{id, frame, true});
+        }
+    }
 }
 
 /// Counts an event against the limits of this step, which may deliver many transactions. Beyond ManyBytes each
 /// connection still has a share, so that a crowd of watchers with few events each is served. After one refusal, all
 /// further events of the connection are refused.
-bool Replica::hasRoomFor(const tree::FiredWatch& event) {
+bool Replica::hasRoomFor(ConnectionId id, std::size_t pathSize) {
     constexpr std::size_t Event = 128;  // bytes that an event counts besides its path
     constexpr std::size_t ManyBytes = std::size_t{32} << 20U;
     constexpr std::size_t Share = std::size_t{256} << 10U;
     constexpr std::size_t MostBytes = std::size_t{128} << 20U;
-    const std::size_t bytes = Event + event.path.size();
+    const std::size_t bytes = Event + pathSize;
     m_eventBytes += bytes;
     if (m_eventBytes <= ManyBytes) return true;
-    return (m_excessEventBytes[event.connection] += bytes) <= Share && m_eventBytes <= MostBytes;
+    return (m_excessEventBytes[id] += bytes) <= Share && m_eventBytes <= MostBytes;
 }
 
-/// Restores the watches of a client that has reconnected, and sends the events that it missed. Departs from 3.8.6: such
-/// an event needs READ permission, too.
-void Replica::setWatches(ConnectionId id, const codec::SetWatchesRequest& r, Effects& out) {
-    const auto each = [&](tree::WatchKind kind, const std::vector<std::string>& paths) {
-        for (const std::string& path : paths) {
-            emitEvent(out, trace::WatchRestored{id, m_connections.at(id).session, kind, r.relativeZxid, {}}, path);
-            const auto missed = tree::missedEvent(tree(), kind, path, r.relativeZxid);
-            if (!missed) {
-                watch(id, kind, path, out);
-                continue;
-            }
-            const tree::Znode* node = tree().find(path);
-            const bool mayHear = !node || may(id, node->acl, tree::Perm::Read);
-            if (mayHear || QS_MUTANT(EventsIgnoreAcl)) notify(id, *missed, path, out);
+/// Goes on with the watches of a setWatches request, by which a client that has reconnected restores them. Returns
+/// false if the turn was over before the last one; true for any other request.
+bool Replica::restoreWatches(ConnectionId id, Waiting& w, Effects& out) {
+    const auto* r = std::get_if<codec::SetWatchesRequest>(&w.frame.request);
+    if (!r) return true;
+    using enum tree::WatchKind;
+    std::size_t first = 0;  // number of the watches in the lists before
+    for (const auto& [kind, paths] : {std::pair{DataWatch, &r->data},
+                                      {ExistsWatch, &r->exist},
+                                      {ChildWatch, &r->child},
+                                      {Persistent, &r->persistent},
+                                      {PersistentRecursive, &r->persistentRecursive}}) {
+        for (; w.restored < first + paths->size(); ++w.restored) {
+            if (workLeft() == 0) return false;
+            restoreWatch(id, kind, (*paths)[w.restored - first], r->relativeZxid, out);
         }
-    };
-    each(tree::WatchKind::DataWatch, r.data);
-    each(tree::WatchKind::ExistsWatch, r.exist);
-    each(tree::WatchKind::ChildWatch, r.child);
-    each(tree::WatchKind::Persistent, r.persistent);
-    each(tree::WatchKind::PersistentRecursive, r.persistentRecursive);
+        first += paths->size();
+    }
+    return true;
+}
+
+/// Registers the watch, or sends the event that its client has missed since the zxid `seen`. Departs from 3.8.6: such
+/// an event needs READ permission, too.
+void Replica::restoreWatch(ConnectionId id, tree::WatchKind kind, const std::string& path, Zxid seen, Effects& out) {
+    m_worked += tree::WatchTable::bytesFor(path);
+    emitEvent(out, trace::WatchRestored{id, m_connections.at(id).session, kind, seen, {}}, path);
+    const auto missed = tree::missedEvent(tree(), kind, path, seen);
+    if (!missed) return watch(id, kind, path, out);
+    const tree::Znode* node = tree().find(path);
+    if (node && !may(id, node->acl, tree::Perm::Read) && !QS_MUTANT(EventsIgnoreAcl)) return;
+    const codec::WatcherEvent event{*missed, path};
+    std::string frame = codec::encodeWatcherEvent(event);
+    noteEvent(id, event, frame.size(), out);
+    out.push_back(ClientSend{id, std::move(frame), true});
 }
 
 }  // namespace qs::node

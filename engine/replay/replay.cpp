@@ -38,7 +38,9 @@ std::string words(const node::Input& input) {
             [&](const node::ClientOpened& e) { return "the begin" + on(e.connection); },
             [&](const node::ClientReceived& e) { return std::to_string(e.bytes.size()) + " bytes" + on(e.connection); },
             [&](const node::ClientClosed& e) { return "the end" + on(e.connection); },
-            [&](const node::ClientTurn& e) { return "the turn" + on(e.connection); },
+            [&](const node::ClientTurn& e) {
+                return e.connection ? "the turn" + on(e.connection) : "a turn for chores";
+            },
             [](const node::ExpireSession& e) { return "the order to end session " + toString(e.session); },
         },
         input);

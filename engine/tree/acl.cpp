@@ -11,10 +11,13 @@
 #include <functional>
 #include <tuple>
 
+#include "engine/base/rng.h"
+
 namespace qs::tree {
 
 namespace {
 
+using namespace std::string_view_literals;
 using Address = std::uint32_t;
 
 /// Parses "a.b.c.d"; nullopt for any other text, IPv6 included.
@@ -39,6 +42,10 @@ struct Network {
     bool contains(Address other) const { return (other & mask) == (address & mask); }
 };
 
+Address maskOf(unsigned bits) {
+    return bits == 0 ? 0 : ~Address{0} << (32 - bits);
+}
+
 /// Parses "a.b.c.d" or "a.b.c.d/bits"; nullopt for any other text.
 std::optional<Network> parseNetwork(std::string_view text) {
     constexpr std::size_t Longest = 32;  // a number may begin with zeros, and each access would read them all
@@ -52,7 +59,7 @@ std::optional<Network> parseNetwork(std::string_view text) {
         const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), bits);
         if (error != std::errc{} || end != digits.data() + digits.size() || bits > 32) return std::nullopt;
     }
-    return Network{*address, bits == 0 ? 0 : ~Address{0} << (32 - bits)};
+    return Network{*address, maskOf(bits)};
 }
 
 bool inNetwork(const std::string& address, const std::string& network) {
@@ -66,15 +73,57 @@ bool stands(const Identity& who, const Acl& acl) {
     return acl.scheme == "ip" ? inNetwork(who.id, acl.id) : who.id == acl.id;
 }
 
-/// Whether the list grants the permission to the caller. `namesCaller(entry)` judges the entries of other schemes than
+bool isSuper(const Identities& who) {
+    return std::ranges::any_of(who, [](const Identity& w) { return w.scheme == SuperScheme; });
+}
+
+/// Whether the entry grants the permission to the caller. `namesCaller(entry)` judges entries of other schemes than
 /// `world`.
 template <class F>
-bool grants(const AclList& acl, Perm perm, const Identities& who, const F& namesCaller) {
-    const auto isSuper = [](const Identity& w) { return w.scheme == SuperScheme; };
-    if (acl->empty() || std::any_of(who.begin(), who.end(), isSuper)) return true;
-    return std::any_of(acl->begin(), acl->end(), [&](const Acl& a) {
-        if ((a.perms & static_cast<std::int32_t>(perm)) == 0) return false;
-        return a.scheme == "world" ? a.id == "anyone" : namesCaller(a);
+bool grants(const Acl& entry, Perm perm, const F& namesCaller) {
+    if ((entry.perms & static_cast<std::int32_t>(perm)) == 0) return false;
+    return entry.scheme == "world"sv ? entry.id == "anyone"sv : namesCaller(entry);
+}
+
+constexpr std::size_t Indexed = 64;  ///< fewest entries of a list with an index
+constexpr std::uint64_t Position = 0xffffffff;
+
+std::uint64_t keyOf(std::string_view id) {
+    return std::hash<std::string_view>()(id) & ~Position;
+}
+
+std::uint64_t keyOf(Network network) {
+    return mixHash(mixHash(0, network.mask), network.address & network.mask) & ~Position;
+}
+
+/// See AclEntries::index.
+std::vector<std::uint64_t> indexOf(const std::vector<Acl>& list) {
+    std::vector<std::uint64_t> out;
+    out.reserve(list.size());
+    for (const Acl& each : list) {
+        const auto network = each.scheme == "ip"sv ? parseNetwork(each.id) : std::nullopt;
+        out.push_back((network ? keyOf(*network) : keyOf(each.id)) | out.size());
+    }
+    std::ranges::sort(out);
+    return out;
+}
+
+/// Whether a list with an index grants the permission. An address is looked up as each of the 33 networks around it.
+bool indexGrants(const AclEntries& list, Perm perm, const Identities& who) {
+    const auto grantsTo = [&](const Identity& w, std::uint64_t key) {
+        const auto names = [&w](const Acl& entry) { return stands(w, entry); };
+        for (auto it = std::ranges::lower_bound(list.index, key); it != list.index.end() && *it <= (key | Position);
+             ++it)
+            if (grants(list[*it & Position], perm, names)) return true;
+        return false;
+    };
+    if (grantsTo({}, keyOf("anyone"))) return true;
+    return std::ranges::any_of(who, [&](const Identity& w) {
+        if (w.scheme != "ip"sv) return grantsTo(w, keyOf(w.id));
+        const auto address = parseAddress(w.id);
+        for (unsigned bits = 0; address && bits <= 32; ++bits)
+            if (grantsTo(w, keyOf(Network{*address, maskOf(bits)}))) return true;
+        return false;
     });
 }
 
@@ -85,39 +134,42 @@ std::pair<std::string_view, std::string_view> nameOf(const Named& named) {
 }
 
 bool validId(const Acl& a) {
-    if (a.scheme == "world") return a.id == "anyone";
-    if (a.scheme == "digest") return std::count(a.id.begin(), a.id.end(), ':') == 1 && a.id.back() != ':';
-    if (a.scheme == "ip") return parseNetwork(a.id).has_value();
+    if (a.scheme == "world"sv) return a.id == "anyone"sv;
+    if (a.scheme == "digest"sv) {
+        const std::size_t colon = a.id.find(':');
+        return colon != std::string::npos && colon + 1 < a.id.size() && a.id.find(':', colon + 1) == std::string::npos;
+    }
+    if (a.scheme == "ip"sv) return parseNetwork(a.id).has_value();
     return false;
 }
 
-/// Removes entries that the list has already. Sorts by a hash first: most entries of a long list differ in a few of
-/// many bytes.
+/// Removes entries that the list has already. Compares only those whose hashes are equal.
 void dropRepeated(std::vector<Acl>& list) {
     if (list.size() < 2) return;
-    struct Entry {
-        std::size_t hash;
-        const Acl* acl;
+    std::vector<std::uint64_t> index = indexOf(list);
+    const auto contentOf = [&](std::uint64_t each) {
+        const Acl& entry = list[each & Position];
+        return std::tie(entry.id, entry.perms, entry.scheme);
     };
-    std::vector<Entry> sorted;
-    sorted.reserve(list.size());
-    for (const Acl& each : list)
-        sorted.push_back({std::hash<std::string>()(each.id), &each});
-    const auto contentOf = [](const Entry& e) { return std::tie(e.acl->id, e.acl->perms, e.acl->scheme); };
-    std::ranges::sort(sorted, [&](const Entry& a, const Entry& b) {
-        if (a.hash != b.hash) return a.hash < b.hash;
-        return *a.acl == *b.acl ? a.acl < b.acl : contentOf(a) < contentOf(b);
-    });
     std::vector<bool> isRepeated(list.size());
-    for (std::size_t i = 1; i < sorted.size(); ++i)
-        isRepeated[static_cast<std::size_t>(sorted[i].acl - list.data())] = *sorted[i].acl == *sorted[i - 1].acl;
+    for (auto first = index.begin(); first != index.end();) {
+        const auto end =
+            std::find_if(first, index.end(), [&](std::uint64_t each) { return each > (*first | Position); });
+        if (end - first > 1) std::stable_sort(first, end, [&](auto a, auto b) { return contentOf(a) < contentOf(b); });
+        while (++first != end)
+            isRepeated[*first & Position] = contentOf(*first) == contentOf(first[-1]);
+    }
     std::erase_if(list, [&](const Acl& each) { return isRepeated[static_cast<std::size_t>(&each - list.data())]; });
 }
 
 }  // namespace
 
+AclEntries::AclEntries(std::vector<Acl> entries) : vector(std::move(entries)) {
+    if (size() >= Indexed) index = indexOf(*this);
+}
+
 const AclList& unknownAcl() {
-    static const AclList list(std::vector<Acl>(1, Acl{0, "world", "anyone"}));
+    static const AclList list = makeAcl({{0, "world", "anyone"}});
     return list;
 }
 
@@ -127,9 +179,12 @@ const AclList& readAcl() {
 }
 
 bool permits(const AclList& acl, Perm perm, const Identities& who) {
-    return grants(acl, perm, who, [&](const Acl& a) {
-        return std::any_of(who.begin(), who.end(), [&](const Identity& w) { return stands(w, a); });
-    });
+    if (acl->empty() || isSuper(who)) return true;
+    if (!acl->index.empty()) return indexGrants(*acl, perm, who);
+    const auto names = [&](const Acl& a) {
+        return std::ranges::any_of(who, [&](const Identity& w) { return stands(w, a); });
+    };
+    return std::ranges::any_of(*acl, [&](const Acl& a) { return grants(a, perm, names); });
 }
 
 bool Permissions::permits(const AclList& acl, Perm perm, const Identities& who) {
@@ -137,8 +192,13 @@ bool Permissions::permits(const AclList& acl, Perm perm, const Identities& who) 
     if (m_known.empty()) index(who);
     const auto [known, isNew] = m_known.try_emplace({&*acl, perm}, Known{acl, false});
     if (!isNew) return known->second.permitted;
+    if (!acl->index.empty() || isSuper(who)) {
+        m_looked += Indexed + who.size();
+        return known->second.permitted = tree::permits(acl, perm, who);
+    }
     m_looked += acl->size();
-    return known->second.permitted = grants(acl, perm, who, [&](const Acl& a) { return namesCaller(a, who); });
+    const auto names = [&](const Acl& a) { return namesCaller(a, who); };
+    return known->second.permitted = std::ranges::any_of(*acl, [&](const Acl& a) { return grants(a, perm, names); });
 }
 
 void Permissions::index(const Identities& who) {
@@ -166,15 +226,15 @@ std::size_t sizeOfAuth(const Identities& who) {
 }
 
 std::optional<std::vector<Acl>> resolveAcl(const std::vector<Acl>& acl, const Identities& who, std::size_t& room) {
-    const std::size_t more = sizeOfAuth(who);
     std::vector<Acl> out;
     out.reserve(acl.size());
     for (const Acl& a : acl) {
-        if (a.scheme != "auth") {
+        if (a.scheme != "auth"sv) {
             if (!validId(a)) return std::nullopt;
             out.push_back(a);
             continue;
         }
+        const std::size_t more = sizeOfAuth(who);
         if (more == 0 || more > room) return std::nullopt;
         room -= more;
         for (const Identity& w : who)

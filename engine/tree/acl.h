@@ -39,14 +39,14 @@ inline constexpr std::string_view HashedScheme = "hashed";
 
 bool permits(const AclList& acl, Perm perm, const Identities& who);
 
-/// Remembers the answers of permits() for one caller, whose identities stay the same. A long list is looked through
-/// once, although a request can name its znode thousands of times.
+/// Remembers the answers of permits() for one caller, whose identities stay the same. A long list is asked once,
+/// although a request can name its znode thousands of times.
 class Permissions {
 public:
     /// Whether comparing each entry with each identity takes longer than remembering.
     static bool isLong(const AclList& acl, const Identities& who) { return acl->size() * who.size() >= 32; }
     bool permits(const AclList& acl, Perm perm, const Identities& who);
-    /// Number of entries of long lists that were looked at.
+    /// Number of entries of long lists that were looked at; a search in an index counts as one.
     std::size_t looked() const { return m_looked; }
 
 private:

@@ -21,9 +21,9 @@ constexpr std::size_t Large = 16 * 1024;
 std::uint32_t product(std::uint32_t a, std::uint32_t b) {
     constexpr std::uint32_t Polynomial = 0xedb88320;
     std::uint32_t out = 0;
-    for (std::uint32_t bit = 1U << 31U; bit != 0; bit >>= 1U) {
-        if ((a & bit) != 0) out ^= b;
-        b = (b & 1U) != 0 ? (b >> 1U) ^ Polynomial : b >> 1U;
+    for (int bit = 31; bit >= 0; --bit) {
+        out ^= b & (0U - ((a >> bit) & 1U));  // no branches: they could not be predicted
+        b = (b >> 1U) ^ (Polynomial & (0U - (b & 1U)));
     }
     return out;
 }

@@ -58,12 +58,7 @@ std::optional<Mode> modeOf(std::int32_t flags) {
     return std::nullopt;
 }
 
-/// State that the parts of a multi share.
-struct OfAllParts {
-    Permissions permissions;
-    std::size_t roomForAuth = RoomForAuth;
-    std::size_t newQuotas = 0;  ///< number of stats znodes that the parts create
-};
+using OfAllParts = MultiPreparation::OfAllParts;
 
 /// Validates single writes against a tree. For a part of a multi, the tree is a copy with the earlier parts applied.
 class Preparer {
@@ -181,52 +176,52 @@ private:
     OfAllParts& m_shared;
 };
 
-TxnBody prepareMulti(const Tree& tree, const Caller& caller, const MultiRequest& r, const Rules& rules) {
-    MultiTxn out;
-    OfAllParts shared;
-    Tree scratch = tree.forTrial();
-    bool failed = false;
-    for (const MultiRequest::Part& part : r.parts) {
-        if (failed) {
-            out.parts.emplace_back(ErrorTxn{ErrorCode::RuntimeInconsistency});
+}  // namespace
+
+std::optional<TxnBody> MultiPreparation::goOn(const Caller& caller, const MultiRequest& request, const Rules& rules,
+                                              std::size_t parts) {
+    m_txn.parts.reserve(request.parts.size());
+    while (m_txn.parts.size() < request.parts.size()) {
+        if (m_failed) {
+            m_txn.parts.emplace_back(ErrorTxn{ErrorCode::RuntimeInconsistency});
             continue;
         }
-        TxnPart one = std::visit(Preparer(scratch, caller, rules, shared), part);
-        failed = std::holds_alternative<ErrorTxn>(one);
-        if (!failed && !std::holds_alternative<CheckTxn>(one)) {
+        if (parts-- == 0) return std::nullopt;
+        TxnPart one = std::visit(Preparer(m_trial, caller, rules, m_shared), request.parts[m_txn.parts.size()]);
+        m_failed = std::holds_alternative<ErrorTxn>(one);
+        if (!m_failed && !std::holds_alternative<CheckTxn>(one)) {
             Txn step;
             step.session = caller.session;
-            step.zxid = scratch.lastZxid();
+            step.zxid = m_trial.lastZxid();
             step.body = bodyOf(one);
-            scratch.apply(step);
+            m_trial.apply(step);
         }
-        out.parts.push_back(std::move(one));
+        m_txn.parts.push_back(std::move(one));
     }
-    return out;
+    return std::move(m_txn);
 }
-
-}  // namespace
 
 TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& request, const Rules& rules) {
     OfAllParts shared;
     const Preparer preparer(tree, caller, rules, shared);
-    return std::visit(overload{
-                          [&](const CreateRequest& r) { return bodyOf(preparer(r)); },
-                          [&](const DeleteRequest& r) { return bodyOf(preparer(r)); },
-                          [&](const SetDataRequest& r) { return bodyOf(preparer(r)); },
-                          [&](const SetAclRequest& r) { return preparer.setAcl(r); },
-                          [&](const MultiRequest& r) { return prepareMulti(tree, caller, r, rules); },
-                          [&](const DeleteContainerRequest& r) { return preparer.deleteContainer(r); },
-                          [](const CreateSessionRequest& r) -> TxnBody { return CreateSessionTxn{r.timeoutMs}; },
-                          [&](const CloseSessionRequest&) -> TxnBody {
-                              std::vector<std::string> paths = tree.ephemeralsOf(caller.session);
-                              if (QS_MUTANT(CloseLeavesEphemeral) && !paths.empty()) paths.pop_back();
-                              return CloseSessionTxn{std::move(paths)};
-                          },
-                          [](const RefusedRequest& r) -> TxnBody { return ErrorTxn{r.code}; },
-                          [](const ReconfigRequest&) -> TxnBody { return ErrorTxn{ErrorCode::ReconfigDisabled}; },
-                      },
-                      request);
+    return std::visit(
+        overload{
+            [&](const CreateRequest& r) { return bodyOf(preparer(r)); },
+            [&](const DeleteRequest& r) { return bodyOf(preparer(r)); },
+            [&](const SetDataRequest& r) { return bodyOf(preparer(r)); },
+            [&](const SetAclRequest& r) { return preparer.setAcl(r); },
+            [&](const MultiRequest& r) { return *MultiPreparation(tree).goOn(caller, r, rules, SIZE_MAX); },
+            [&](const DeleteContainerRequest& r) { return preparer.deleteContainer(r); },
+            [](const CreateSessionRequest& r) -> TxnBody { return CreateSessionTxn{r.timeoutMs}; },
+            [&](const CloseSessionRequest&) -> TxnBody {
+                std::vector<std::string> paths = tree.ephemeralsOf(caller.session);
+                if (QS_MUTANT(CloseLeavesEphemeral) && !paths.empty()) paths.pop_back();
+                return CloseSessionTxn{std::move(paths)};
+            },
+            [](const RefusedRequest& r) -> TxnBody { return ErrorTxn{r.code}; },
+            [](const ReconfigRequest&) -> TxnBody { return ErrorTxn{ErrorCode::ReconfigDisabled}; },
+        },
+        request);
 }
 
 std::size_t hiddenCost(const WriteRequest& request, const Identities& who) {

@@ -109,6 +109,29 @@ struct Rules {
 /// Replica::prepareReconfig() handles it instead.
 TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& request, const Rules& rules = {});
 
+/// Does the same as prepare() for a multi, in several calls.
+class MultiPreparation {
+public:
+    /// State that the parts of a multi share.
+    struct OfAllParts {
+        Permissions permissions;
+        std::size_t roomForAuth = RoomForAuth;
+        std::size_t newQuotas = 0;  ///< number of stats znodes that the parts create
+    };
+
+    explicit MultiPreparation(const Tree& tree) : m_trial(tree.forTrial()) {}
+    /// Validates up to `parts` more parts. Returns the transaction after the last one. Requires: all other arguments
+    /// are the same in each call.
+    std::optional<TxnBody> goOn(const Caller& caller, const MultiRequest& request, const Rules& rules,
+                                std::size_t parts);
+
+private:
+    Tree m_trial;  ///< the tree with the parts so far applied
+    OfAllParts m_shared;
+    MultiTxn m_txn;
+    bool m_failed = false;
+};
+
 /// Estimates in bytes what a write costs the servers besides its own length: the entries that `auth` stands for, and
 /// the counting for a new quota. Any server can tell, because it needs no tree.
 std::size_t hiddenCost(const WriteRequest& request, const Identities& who);

@@ -7,6 +7,7 @@
 #include <bit>
 #include <cstring>
 #include <set>
+#include <span>
 
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
@@ -152,23 +153,27 @@ void Tree::forEachChild(std::string_view path, const std::function<bool(std::str
     });
 }
 
-std::vector<std::string> Tree::ephemeralsOf(SessionId session) const {
+std::vector<std::string> Tree::ephemeralsOf(SessionId session, std::size_t most) const {
     std::vector<std::string> out;
     m_ephemerals.forEachFrom(std::make_pair(session, std::string()), [&](const auto& key, bool) {
-        if (key.first != session) return false;
+        if (key.first != session || out.size() == most) return false;
         out.push_back(key.second);
         return true;
     });
     return out;
 }
 
-std::vector<std::string> Tree::outlived(std::int64_t nowMs, std::size_t limit) const {
-    std::vector<std::string> out;
-    m_mortals.forEach([&](std::string_view path, bool) {
+Tree::Outlived Tree::outlived(std::int64_t nowMs, std::string_view from, std::size_t most) const {
+    Outlived out;
+    m_mortals.forEachFrom(from, [&](std::string_view path, bool) {
+        if (most-- == 0) {
+            out.next = path;
+            return false;
+        }
         const Znode& n = *find(path);
-        if (n.childCount > 0 || out.size() == limit) return;
         const bool over = n.kind == ZnodeKind::Container ? n.cversion > 0 : nowMs - n.mtimeMs > n.ttlMs();
-        if (over) out.emplace_back(path);
+        if (over && n.childCount == 0) out.paths.emplace_back(path);
+        return true;
     });
     return out;
 }
@@ -217,24 +222,59 @@ std::int32_t Tree::descendants(std::string_view path) const {
 
 Outcome Tree::apply(const Txn& txn) {
     Outcome out;
-    applyBody(txn, txn.body, out);
-    m_lastZxid = txn.zxid;
+    Share all;
+    apply(txn, all, out);
     return out;
 }
 
-void Tree::applyBody(const Txn& txn, const TxnBody& body, Outcome& out) {
+bool Tree::apply(const Txn& txn, Share& share, Outcome& out) {
+    bool isLast = true;
     std::visit(overload{
                    [&](const CreateTxn& b) { create(txn, b, out); },
                    [&](const DeleteTxn& b) { remove(txn, b.path, out); },
                    [&](const SetDataTxn& b) { setData(txn, b, out); },
                    [&](const SetAclTxn& b) { setAcl(b, out); },
-                   [&](const MultiTxn& b) { multi(txn, b, out); },
+                   [&](const MultiTxn& b) { isLast = multi(txn, b, share, out); },
                    [&](const CreateSessionTxn& b) { m_sessions.insertOrAssign(txn.session, {b.timeoutMs}); },
-                   [&](const CloseSessionTxn& b) { closeSession(txn, b, out); },
+                   [&](const CloseSessionTxn& b) { isLast = closeSession(txn, b, share, out); },
                    [&](const ErrorTxn& b) { out.code = b.code; },
                    [&](const ReconfigTxn& b) { setData(txn, b.asSetData(), out); },
                },
-               body);
+               txn.body);
+    m_lastZxid = txn.zxid;
+    return isLast;
+}
+
+bool Tree::takesMore(const Txn& txn, std::size_t changes) const {
+    if (const auto* multi = std::get_if<MultiTxn>(&txn.body)) return multi->parts.size() > changes;
+    const auto* close = std::get_if<CloseSessionTxn>(&txn.body);
+    if (!close) return false;
+    return (close->paths.empty() ? ephemeralsOf(txn.session, changes + 1).size() : close->paths.size()) > changes;
+}
+
+bool Tree::Application::goOn(std::size_t changes) {
+    if (m_isDone) return true;
+    m_share.most = changes;
+    m_isDone = m_tree.apply(*m_txn, m_share, m_outcome);
+    m_share.first += changes;
+    return m_isDone;
+}
+
+Outcome Tree::Application::finish(Tree& tree) && {
+    goOn(SIZE_MAX);
+    tree = std::move(m_tree);
+    return std::move(m_outcome);
+}
+
+void Tree::applyPart(const Txn& txn, const TxnPart& part, Outcome& out) {
+    std::visit(overload{
+                   [&](const CreateTxn& b) { create(txn, b, out); },
+                   [&](const DeleteTxn& b) { remove(txn, b.path, out); },
+                   [&](const SetDataTxn& b) { setData(txn, b, out); },
+                   [](const CheckTxn&) {},
+                   [](const ErrorTxn&) {},
+               },
+               part);
 }
 
 // --- Indexes -------------------------------------------------------------------------------------------------------
@@ -262,6 +302,13 @@ void Tree::unindex(std::string_view path, const Znode& node) {
 
 namespace {
 
+/// Up to `most` elements from number `first` on.
+template <class T>
+std::span<const T> shareOf(const std::vector<T>& all, std::size_t first, std::size_t most) {
+    const auto rest = std::span(all).subspan(std::min(first, all.size()));
+    return rest.first(std::min(most, rest.size()));
+}
+
 SessionId ownerOf(const Txn& txn, const CreateTxn& body) {
     switch (body.kind) {
         case ZnodeKind::Persistent:
@@ -279,7 +326,7 @@ SessionId ownerOf(const Txn& txn, const CreateTxn& body) {
 }  // namespace
 
 void Tree::create(const Txn& txn, const CreateTxn& body, Outcome& out) {
-    const std::string parent(parentPath(body.path));
+    const std::string_view parent = parentPath(body.path);
     const bool isNew = !find(body.path);
     AclList parentAcl = openAcl();
     change(parent, [&](Znode& n) {
@@ -324,7 +371,7 @@ void Tree::remove(const Txn& txn, const std::string& path, Outcome& out) {
     if (existed) {
         unindex(path, *node);
         countOut(path, *node);
-        m_nodes.erase(path);
+        m_nodes.erasePresent(path);
     }
     change(parentPath(path), [&](Znode& n) {
         n.pzxid = std::max(n.pzxid, txn.zxid);
@@ -372,19 +419,20 @@ void Tree::setAcl(const SetAclTxn& body, Outcome& out) {
     if (!found) out.code = ErrorCode::NoNode;
 }
 
-void Tree::multi(const Txn& txn, const MultiTxn& body, Outcome& out) {
-    const bool failed = body.failed();
-    for (const TxnPart& part : body.parts) {
-        Outcome one;
-        if (const auto* error = std::get_if<ErrorTxn>(&part)) {
-            one.code = error->code;
-        } else if ((!failed || QS_MUTANT(MultiHalfApplied)) && !std::holds_alternative<CheckTxn>(part)) {
-            applyBody(txn, bodyOf(part), one);
-        }
-        out.changes.insert(out.changes.end(), one.changes.begin(), one.changes.end());
-        one.changes.clear();
-        out.parts.push_back(std::move(one));
+bool Tree::multi(const Txn& txn, const MultiTxn& body, Share& share, Outcome& out) {
+    if (share.first == 0) share.failed = body.failed();
+    const bool failed = share.failed;
+    out.parts.reserve(body.parts.size());
+    out.changes.reserve(failed ? 0 : body.parts.size());
+    for (const TxnPart& part : shareOf(body.parts, share.first, share.most)) {
+        Outcome& one = out.parts.emplace_back();
+        if (const auto* error = std::get_if<ErrorTxn>(&part)) one.code = error->code;
+        if (failed && !QS_MUTANT(MultiHalfApplied)) continue;
+        std::swap(one.changes, out.changes);  // the part appends to the changes of all
+        applyPart(txn, part, one);
+        std::swap(one.changes, out.changes);
     }
+    if (out.parts.size() < body.parts.size()) return false;
     // Once for each quota: a part that creates its stats znode may be there thousands of times.
     std::set<std::string_view> created;
     for (const TxnPart& part : body.parts) {
@@ -392,20 +440,25 @@ void Tree::multi(const Txn& txn, const MultiTxn& body, Outcome& out) {
         const bool mayBeStats = create && !failed && create->path.starts_with(QuotaRoot);
         if (mayBeStats && created.insert(create->path).second) countUsage(create->path);
     }
+    return true;
 }
 
-void Tree::closeSession(const Txn& txn, const CloseSessionTxn& body, Outcome& out) {
+bool Tree::closeSession(const Txn& txn, const CloseSessionTxn& body, Share share, Outcome& out) {
     m_sessions.erase(txn.session);
+    Outcome one;
     const auto removeOne = [&](const std::string& path) {
-        Outcome one;
+        std::swap(one.changes, out.changes);
         remove(txn, path, one);
-        out.changes.insert(out.changes.end(), one.changes.begin(), one.changes.end());
+        std::swap(one.changes, out.changes);
     };
-    for (const std::string& path : body.paths)
+    const auto listed = shareOf(body.paths, share.first, share.most);
+    for (const std::string& path : listed)
         removeOne(path);
-    if (QS_MUTANT(CloseLeavesEphemeral)) return;
-    for (const std::string& path : ephemeralsOf(txn.session))
+    if (QS_MUTANT(CloseLeavesEphemeral)) return true;
+    const std::vector<std::string> others = ephemeralsOf(txn.session, share.most - listed.size());
+    for (const std::string& path : others)
         removeOne(path);
+    return listed.size() + others.size() < share.most;
 }
 
 }  // namespace qs::tree

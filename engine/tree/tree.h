@@ -139,12 +139,17 @@ public:
     std::int64_t approximateDataSize() const { return m_dataSize; }
 
     const PersistentMap<SessionId, SessionInfo>& sessions() const { return m_sessions; }
-    /// Paths of the session's ephemerals in path order.
-    std::vector<std::string> ephemeralsOf(SessionId session) const;
+    /// Paths of the session's ephemerals in path order; the first `most` of them.
+    std::vector<std::string> ephemeralsOf(SessionId session, std::size_t most = SIZE_MAX) const;
     std::size_t ephemeralCount() const { return m_ephemerals.size(); }
-    /// Paths of the znodes that the leader removes in a scan at `nowMs` (ms since 1970): empty containers that once had
-    /// a child, and childless TTL znodes whose ttl has passed since their mtime. In path order, at most `limit`.
-    std::vector<std::string> outlived(std::int64_t nowMs, std::size_t limit) const;
+    struct Outlived {
+        std::vector<std::string> paths;  ///< sorted by their bytes
+        std::string next;                ///< path at which the scan goes on; empty: it is complete
+    };
+    /// The znodes that the leader removes in a scan at `nowMs` (ms since 1970): empty containers that once had a child,
+    /// and childless TTL znodes whose ttl has passed since their mtime. Looks at no more than `most` containers and TTL
+    /// znodes, from the path `from` on.
+    Outlived outlived(std::int64_t nowMs, std::string_view from = {}, std::size_t most = SIZE_MAX) const;
     /// Number of znodes below `path`, at any depth; 0 when there is no znode at `path`.
     std::int32_t descendants(std::string_view path) const;
 
@@ -169,13 +174,25 @@ public:
     /// requires (zookeeper-protocol.md 9.12): creating a znode that exists or deleting one that is missing changes at
     /// most cversion and pzxid of the parent, and the ACL of the znode.
     Outcome apply(const Txn& txn);
+    /// Whether apply() has more than `changes` parts or ephemerals to go through.
+    bool takesMore(const Txn& txn, std::size_t changes) const;
+    /// Does the same as apply() in several calls.
+    class Application;
 
 private:
     using Nodes = PersistentMap<std::string, Znode, PathLess>;
     struct Empty {};
     explicit Tree(Empty) {}
 
-    void applyBody(const Txn& txn, const TxnBody& body, Outcome& out);
+    /// The parts of a multi, or the ephemerals of a session, that one call handles: `most` of them from number `first`.
+    struct Share {
+        std::size_t first = 0;
+        std::size_t most = SIZE_MAX;
+        bool failed = false;  ///< MultiTxn::failed(), which the first call finds out
+    };
+    /// This function, multi() and closeSession() return whether the share was the last one.
+    bool apply(const Txn& txn, Share& share, Outcome& out);
+    void applyPart(const Txn& txn, const TxnPart& part, Outcome& out);
     /// Share of a znode in approximateDataSize().
     static std::int64_t sizeOf(std::string_view path, const Znode& node);
     /// Adds a znode. Requires: there is none at `path`.
@@ -205,8 +222,8 @@ private:
     void remove(const Txn& txn, const std::string& path, Outcome& out);
     void setData(const Txn& txn, const SetDataTxn& body, Outcome& out);
     void setAcl(const SetAclTxn& body, Outcome& out);
-    void multi(const Txn& txn, const MultiTxn& body, Outcome& out);
-    void closeSession(const Txn& txn, const CloseSessionTxn& body, Outcome& out);
+    bool multi(const Txn& txn, const MultiTxn& body, Share& share, Outcome& out);
+    bool closeSession(const Txn& txn, const CloseSessionTxn& body, Share share, Outcome& out);
 
     Nodes m_nodes;
     PersistentMap<SessionId, SessionInfo> m_sessions;
@@ -217,6 +234,25 @@ private:
     Zxid m_lastZxid;
     std::uint64_t m_digest = 0;
     std::int64_t m_dataSize = 0;
+};
+
+/// Works on a tree of its own, so that nobody sees a part of the transaction.
+class Tree::Application {
+public:
+    Application(Tree before, TxnPtr txn) : m_tree(std::move(before)), m_txn(std::move(txn)) {}
+    /// Goes through up to `changes` more parts or ephemerals. Returns isDone().
+    bool goOn(std::size_t changes);
+    bool isDone() const { return m_isDone; }
+    const TxnPtr& txn() const { return m_txn; }
+    /// Does the rest, replaces `tree` by the tree after the transaction, and returns the outcome.
+    Outcome finish(Tree& tree) &&;
+
+private:
+    Tree m_tree;
+    TxnPtr m_txn;
+    Outcome m_outcome;
+    Share m_share;
+    bool m_isDone = false;
 };
 
 class Tree::Builder {

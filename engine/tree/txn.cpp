@@ -115,6 +115,28 @@ std::string bytesOf(const Data& data) {
     return std::to_string(data.size()) + (data.size() == 1 ? " byte" : " bytes");
 }
 
+/// Bytes of memory that the body of a transaction, or a part of a multi, holds outside its own fields.
+template <class Body>
+std::size_t memoryOfFields(const Body& body) {
+    std::size_t out = 0;
+    if constexpr (requires { body.path; }) out += body.path.size();
+    if constexpr (requires { body.data; }) out += body.data.size();
+    if constexpr (requires { body.acl; }) {
+        if (body.acl != openAcl())  // all transactions share that one
+            for (const Acl& entry : *body.acl)
+                out += sizeof(entry) + entry.id.size();
+    }
+    if constexpr (requires { body.paths; }) {
+        for (const std::string& path : body.paths)
+            out += sizeof(path) + path.size();
+    }
+    if constexpr (requires { body.parts; }) {
+        for (const TxnPart& part : body.parts)
+            out += sizeof(part) + std::visit([](const auto& each) { return memoryOfFields(each); }, part);
+    }
+    return out;
+}
+
 }  // namespace
 
 std::string toString(ErrorCode code) {
@@ -131,12 +153,12 @@ std::optional<ErrorCode> errorNamed(std::string_view name) {
 }
 
 const AclList& openAcl() {
-    static const AclList list(std::vector<Acl>(1, Acl{AllPerms, "world", "anyone"}));
+    static const AclList list(AclEntries({{AllPerms, "world", "anyone"}}));
     return list;
 }
 
 AclList makeAcl(std::vector<Acl> acl) {
-    return acl == *openAcl() ? openAcl() : AclList(std::move(acl));
+    return acl == *openAcl() ? openAcl() : AclList(AclEntries(std::move(acl)));
 }
 
 std::uint64_t contentHash(const Txn& txn) {
@@ -149,6 +171,10 @@ std::uint64_t contentHash(const Txn& txn) {
     std::visit([&h](const auto& body) { h.body(body); }, txn.body);
     h.number(static_cast<std::int64_t>(txn.treeDigest));
     return h.value();
+}
+
+std::size_t memoryOf(const TxnBody& body) {
+    return std::visit([](const auto& each) { return memoryOfFields(each); }, body);
 }
 
 SetDataTxn ReconfigTxn::asSetData() const {

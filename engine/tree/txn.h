@@ -53,9 +53,16 @@ struct Acl {
     bool operator==(const Acl&) const = default;
 };
 inline constexpr std::int32_t AllPerms = 31;
-using AclList = Shared<std::vector<Acl>>;  ///< shared between znodes; never null in a znode
-const AclList& openAcl();                  ///< world:anyone, all permissions
-AclList makeAcl(std::vector<Acl> acl);     ///< list of these entries; for those of openAcl(), openAcl() itself
+/// The entries of an ACL. A long list has an index, so that a check need not look at all of them (acl.cpp).
+struct AclEntries : std::vector<Acl> {
+    explicit AclEntries(std::vector<Acl> entries);
+    /// For each entry a hash of the identity or network that it names in the upper 32 bits, and its position in the
+    /// lower ones. Sorted. Empty: the list is short.
+    std::vector<std::uint64_t> index;
+};
+using AclList = Shared<AclEntries>;     ///< shared between znodes; never null in a znode
+const AclList& openAcl();               ///< world:anyone, all permissions
+AclList makeAcl(std::vector<Acl> acl);  ///< list of these entries; for those of openAcl(), openAcl() itself
 
 enum class ZnodeKind : std::uint8_t { Persistent, Ephemeral, Container, Ttl };
 
@@ -130,6 +137,8 @@ using TxnPtr = std::shared_ptr<const Txn>;
 
 /// Hash over every field. It tells apart two transactions that got the same zxid in a faulty run.
 std::uint64_t contentHash(const Txn& txn);
+/// Bytes of memory that the body holds outside its own fields.
+std::size_t memoryOf(const TxnBody& body);
 
 /// The transaction as one readable line: "create /a (3 bytes, ephemeral)", "refused: NoNode".
 std::string describe(const TxnBody& body);

@@ -1,5 +1,8 @@
 #include "engine/tree/watch_table.h"
 
+#include <algorithm>
+#include <utility>
+
 #include "engine/base/mutant.h"
 
 namespace qs::tree {
@@ -35,11 +38,20 @@ std::string_view toString(WatchKind kind) {
 }
 
 void WatchTable::put(Table& table, ConnectionId connection, Mode mode, const std::string& path) {
-    if (table[path].insert_or_assign(connection, mode).second) ++m_size;
-    m_pathsOf[connection].insert(path);
+    Watcher& watcher = m_watchers[connection];
+    const auto [watch, isNew] = table[path].try_emplace(connection, Mode::Once);
+    if (std::exchange(watch->second, mode) == Mode::Recursive) --m_recursive;
+    if (mode == Mode::Recursive) ++m_recursive;
+    if (!isNew) return;
+    ++m_size;
+    if (&table == &m_dataTable) ++watcher.dataWatches;
+    if (!watcher.paths.insert(path).second) return;
+    watcher.bytes += bytesFor(path);
+    m_bytes += bytesFor(path);
 }
 
 void WatchTable::add(ConnectionId connection, WatchKind kind, const std::string& path) {
+    if (m_ended.contains(connection)) sweep(connection, SIZE_MAX);  // a new connection has the id of a closed one
     switch (kind) {
         case WatchKind::DataWatch:
         case WatchKind::ExistsWatch:
@@ -59,38 +71,53 @@ void WatchTable::add(ConnectionId connection, WatchKind kind, const std::string&
 }
 
 void WatchTable::remove(ConnectionId connection) {
-    const auto found = m_pathsOf.find(connection);
-    if (found == m_pathsOf.end()) return;
-    const auto paths = std::move(found->second);
-    m_pathsOf.erase(found);
-    for (const std::string& path : paths) {
+    if (m_watchers.contains(connection)) m_ended.insert(connection);
+}
+
+std::size_t WatchTable::sweep(std::size_t bytes) {
+    std::size_t freed = 0;
+    while (!m_ended.empty() && freed < bytes)
+        freed += sweep(*m_ended.begin(), bytes - freed);
+    return freed;
+}
+
+std::size_t WatchTable::sweep(ConnectionId connection, std::size_t bytes) {
+    const std::size_t before = m_bytes;
+    while (m_ended.contains(connection) && before - m_bytes < bytes) {
+        const std::string path = *m_watchers.at(connection).paths.begin();
         erase(m_dataTable, connection, path);
         erase(m_childTable, connection, path);
     }
+    return before - m_bytes;
 }
 
+/// Returns false if there is no such watch.
 bool WatchTable::erase(Table& table, ConnectionId connection, std::string_view path) {
     const auto it = table.find(path);
-    if (it == table.end() || it->second.erase(connection) == 0) return false;
-    --m_size;
+    if (it == table.end()) return false;
+    const auto watch = it->second.extract(connection);
+    if (!watch) return false;
     if (it->second.empty()) table.erase(it);
+    --m_size;
+    if (watch.mapped() == Mode::Recursive) --m_recursive;
+    Watcher& watcher = m_watchers.at(connection);
+    const bool isData = &table == &m_dataTable;
+    if (isData) --watcher.dataWatches;
+    if (holds(isData ? m_childTable : m_dataTable, connection, path)) return true;
+    watcher.paths.erase(watcher.paths.find(path));
+    watcher.bytes -= bytesFor(path);
+    m_bytes -= bytesFor(path);
+    if (watcher.paths.empty()) {
+        m_watchers.erase(connection);
+        m_ended.erase(connection);
+    }
     return true;
 }
 
-/// Removes a path of m_pathsOf, unless the connection still has a watch on it.
-void WatchTable::forgetPath(ConnectionId connection, std::string_view path) {
-    const auto paths = m_pathsOf.find(connection);
-    if (paths == m_pathsOf.end() || holds(m_dataTable, connection, path) || holds(m_childTable, connection, path))
-        return;
-    const auto it = paths->second.find(path);
-    if (it != paths->second.end()) paths->second.erase(it);
-    if (paths->second.empty()) m_pathsOf.erase(paths);
-}
-
 bool WatchTable::remove(ConnectionId connection, const std::string& path, WatcherType type) {
+    if (m_ended.contains(connection)) return false;
     const bool data = type != WatcherType::ChildWatches && erase(m_dataTable, connection, path);
     const bool child = type != WatcherType::DataWatches && erase(m_childTable, connection, path);
-    forgetPath(connection, path);
     return data || child;
 }
 
@@ -100,59 +127,71 @@ bool WatchTable::holds(const Table& table, ConnectionId connection, std::string_
 }
 
 bool WatchTable::contains(ConnectionId connection, const std::string& path, WatcherType type) const {
+    if (m_ended.contains(connection)) return false;
     return (type != WatcherType::ChildWatches && holds(m_dataTable, connection, path)) ||
            (type != WatcherType::DataWatches && holds(m_childTable, connection, path));
 }
 
-/// Appends one event for each connection that watches the path, or an ancestor of it recursively; connections in `skip`
-/// get none. Removes the one-shot watches that fire.
+/// Appends the event for the connections that watch the path, or an ancestor of it recursively. Those that have
+/// the same event already are left out. Removes the one-shot watches that fire, and the ended ones that it passes.
 void WatchTable::take(Table& table, std::string_view path, WatchEventType type, const AclList& readable,
-                      const std::set<ConnectionId>& skip, Fired& out) {
+                      std::vector<Firing>& out) {
     if (table.empty()) return;
-    std::set<ConnectionId> hear;
+    const bool firesRecursive = type != WatchEventType::NodeChildrenChanged;
+    std::vector<ConnectionId> hear;
     for (std::string_view at = path;; at = parentPath(at)) {
-        const auto it = table.find(at);
-        if (it != table.end()) {
+        if (const auto it = table.find(at); it != table.end()) {
             std::vector<ConnectionId> usedUp;
             for (const auto& [connection, mode] : it->second) {
-                const bool fires = mode == Mode::Recursive ? type != WatchEventType::NodeChildrenChanged : at == path;
-                if (fires) hear.insert(connection);
-                if (fires && mode == Mode::Once && !QS_MUTANT(WatchStays)) usedUp.push_back(connection);
+                const bool hasEnded = m_ended.contains(connection);
+                const bool fires = !hasEnded && (mode == Mode::Recursive ? firesRecursive : at.size() == path.size());
+                if (fires) hear.push_back(connection);
+                if (hasEnded || (fires && mode == Mode::Once && !QS_MUTANT(WatchStays))) usedUp.push_back(connection);
             }
-            for (const ConnectionId connection : usedUp) {
+            for (const ConnectionId connection : usedUp)
                 erase(table, connection, at);
-                forgetPath(connection, at);
-            }
         }
-        if (at.size() <= 1) break;
+        if (at.size() <= 1 || m_recursive == 0 || !firesRecursive) break;
     }
-    for (const ConnectionId c : hear) {
-        if (!skip.contains(c)) out.push_back({c, type, std::string(path), readable});
-    }
+    if (hear.empty()) return;
+    if (!std::ranges::is_sorted(hear)) std::ranges::sort(hear);
+    hear.erase(std::unique(hear.begin(), hear.end()), hear.end());
+    if (!out.empty() && out.back().type == type)
+        std::erase_if(hear, [&](ConnectionId c) { return std::ranges::binary_search(out.back().connections, c); });
+    if (!hear.empty()) out.push_back({type, std::string(path), readable, std::move(hear)});
 }
 
-std::vector<FiredWatch> WatchTable::fire(const Change& change) {
-    Fired out;
+std::vector<Firing> WatchTable::fire(const Change& change) {
+    std::vector<Firing> out;
     switch (change.kind) {
         case ChangeKind::Created:
-            take(m_dataTable, change.path, WatchEventType::NodeCreated, change.acl, {}, out);
-            take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.parentAcl, {}, out);
+            take(m_dataTable, change.path, WatchEventType::NodeCreated, change.acl, out);
+            take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.parentAcl, out);
             break;
-        case ChangeKind::Deleted: {
-            take(m_dataTable, change.path, WatchEventType::NodeDeleted, change.acl, {}, out);
-            std::set<ConnectionId> notified;
-            for (const FiredWatch& f : out)
-                notified.insert(f.connection);
-            take(m_childTable, change.path, WatchEventType::NodeDeleted, change.acl, notified, out);
-            take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.parentAcl, {}, out);
+        case ChangeKind::Deleted:
+            take(m_dataTable, change.path, WatchEventType::NodeDeleted, change.acl, out);
+            take(m_childTable, change.path, WatchEventType::NodeDeleted, change.acl, out);
+            take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.parentAcl, out);
             break;
-        }
         case ChangeKind::DataChanged:
-            take(m_dataTable, change.path, WatchEventType::NodeDataChanged, change.acl, {}, out);
-            if (QS_MUTANT(EventForParent)) {
-                take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.acl, {}, out);
-            }
+            take(m_dataTable, change.path, WatchEventType::NodeDataChanged, change.acl, out);
+            if (QS_MUTANT(EventForParent))
+                take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.acl, out);
             break;
+    }
+    return out;
+}
+
+std::size_t WatchTable::bytesOf(ConnectionId connection) const {
+    const auto it = m_watchers.find(connection);
+    return it == m_watchers.end() ? 0 : it->second.bytes;
+}
+
+WatchTable::Counts WatchTable::dataCounts() const {
+    Counts out{0, m_dataTable.size(), 0};
+    for (const auto& [connection, watcher] : m_watchers) {
+        if (watcher.dataWatches > 0) ++out.connections;
+        out.watches += watcher.dataWatches;
     }
     return out;
 }
@@ -161,16 +200,10 @@ std::vector<std::pair<std::string, ConnectionId>> WatchTable::dataWatches() cons
     std::vector<std::pair<std::string, ConnectionId>> out;
     for (const auto& [path, watchers] : m_dataTable) {
         for (const auto& [connection, mode] : watchers)
-            out.emplace_back(path, connection);
+            if (!m_ended.contains(connection)) out.emplace_back(path, connection);
     }
+    std::ranges::sort(out);
     return out;
-}
-
-void WatchTable::clear() {
-    m_dataTable.clear();
-    m_childTable.clear();
-    m_pathsOf.clear();
-    m_size = 0;
 }
 
 std::optional<WatchEventType> missedEvent(const Tree& tree, WatchKind kind, std::string_view path, Zxid relativeZxid) {

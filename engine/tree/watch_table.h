@@ -30,49 +30,81 @@ std::string_view toString(WatchKind kind);
 /// Selects the watches for removeWatches and checkWatches.
 enum class WatcherType : std::int32_t { ChildWatches = 1, DataWatches = 2, AnyWatches = 3 };
 
-struct FiredWatch {
-    ConnectionId connection;
+/// One event, and the connections whose watches it has fired.
+struct Firing {
     WatchEventType type;
     std::string path;
-    AclList readable;  ///< ACL that must grant the client READ for the event; a one-shot watch is used up in any case
+    AclList readable;  ///< ACL that must grant a client READ for the event; a one-shot watch is used up in any case
+    std::vector<ConnectionId> connections;  ///< sorted, and never empty
 };
 
 class WatchTable {
 public:
     /// Registers a watch; exists watches share the data table, persistent ones are in both.
     void add(ConnectionId connection, WatchKind kind, const std::string& path);
-    /// Drops every watch of a closed connection, in a time that does not depend on the watches of the others.
+    /// Ends every watch of a closed connection, in constant time. The watches fire no more, but they are counted until
+    /// sweep() has freed them.
     void remove(ConnectionId connection);
+    /// Frees ended watches of about `bytes` bytes, see bytes(). Returns the bytes that it has freed.
+    std::size_t sweep(std::size_t bytes);
+    bool isSwept() const { return m_ended.empty(); }
     /// Drops the connection's watches of this type on exactly that path; false when there was none.
     bool remove(ConnectionId connection, const std::string& path, WatcherType type);
     /// Whether the connection has a watch of this type on exactly that path, as checkWatches asks.
     bool contains(ConnectionId connection, const std::string& path, WatcherType type) const;
     /// Returns the events of one change, in the order of zookeeper-protocol.md 2.6; a connection gets at most one for
     /// each path. Removes the one-shot watches that fired.
-    std::vector<FiredWatch> fire(const Change& change);
+    std::vector<Firing> fire(const Change& change);
+
     /// Number of watches in both tables. A persistent watch is in both, so it counts twice.
     std::size_t size() const { return m_size; }
-    /// Path and connection of each watch in the data table, sorted by path, then by connection.
+    /// Estimate of the memory that the watches of a connection on this path take, in bytes.
+    static std::size_t bytesFor(std::string_view path) { return 384 + 3 * path.size(); }
+    /// The same for all watches, and for those of one connection.
+    std::size_t bytes() const { return m_bytes; }
+    std::size_t bytesOf(ConnectionId connection) const;
+    struct Counts {
+        std::size_t connections = 0;
+        std::size_t paths = 0;
+        std::size_t watches = 0;
+    };
+    /// The numbers of the data table.
+    Counts dataCounts() const;
+    /// Path and connection of each watch in the data table that has not ended, sorted by path, then by connection.
     std::vector<std::pair<std::string, ConnectionId>> dataWatches() const;
-    void clear();
 
 private:
+    /// Tells most paths apart without reading them. The ancestors of a deep znode begin with the same thousands of
+    /// bytes, and each is looked up for its recursive watches.
+    struct ShorterFirst {
+        using is_transparent = void;
+        bool operator()(std::string_view a, std::string_view b) const {
+            return a.size() != b.size() ? a.size() < b.size() : a < b;
+        }
+    };
     enum class Mode : std::uint8_t { Once, Persistent, Recursive };
-    using Watchers = std::map<ConnectionId, Mode>;
-    using Table = std::map<std::string, Watchers, std::less<>>;
-    using Fired = std::vector<FiredWatch>;
+    using Table = std::map<std::string, std::map<ConnectionId, Mode>, ShorterFirst>;
+    /// The watches of one connection.
+    struct Watcher {
+        std::set<std::string, ShorterFirst> paths;  ///< Invariant: one of the tables has a watch on each
+        std::size_t dataWatches = 0;
+        std::size_t bytes = 0;  ///< Invariant: the sum of bytesFor() of `paths`
+    };
+
     void put(Table& table, ConnectionId connection, Mode mode, const std::string& path);
     void take(Table& table, std::string_view path, WatchEventType type, const AclList& readable,
-              const std::set<ConnectionId>& skip, Fired& out);
+              std::vector<Firing>& out);
     static bool holds(const Table& table, ConnectionId connection, std::string_view path);
     bool erase(Table& table, ConnectionId connection, std::string_view path);
-    void forgetPath(ConnectionId connection, std::string_view path);
+    std::size_t sweep(ConnectionId connection, std::size_t bytes);
+
     Table m_dataTable;
     Table m_childTable;
-    /// The paths that each connection watches. Invariant: a path is here as long as one of the tables has a watch of
-    /// the connection on it.
-    std::map<ConnectionId, std::set<std::string, std::less<>>> m_pathsOf;
+    std::map<ConnectionId, Watcher> m_watchers;  ///< Invariant: each has a path
+    std::set<ConnectionId> m_ended;              ///< watchers that wait for sweep()
     std::size_t m_size = 0;
+    std::size_t m_recursive = 0;  ///< number of recursive watches, counted as in size()
+    std::size_t m_bytes = 0;
 };
 
 /// Event that a client missed while it was away, for one watch of its setWatches request; `relativeZxid` is the last

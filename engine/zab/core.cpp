@@ -155,6 +155,7 @@ void Core::activateEnsemble(const EnsemblePtr& ensemble, Effects& out) {
     m_inForce = ensemble;
     if (m_proposed && m_proposed->version() <= ensemble->version()) m_proposed = nullptr;
     describeEnsemble(m_tree);
+    m_ahead.reset();
     out.push_back(EnsembleChanged{m_inForce, m_proposed});
 }
 
@@ -182,39 +183,18 @@ EnsemblePtr Core::loggedEnsemble(std::uint64_t below) const {
 
 namespace {
 
-/// Bytes of memory that the body of a transaction, or a part of a multi, holds outside its own fields.
-template <class Body>
-std::size_t memoryOf(const Body& body) {
-    std::size_t out = 0;
-    if constexpr (requires { body.path; }) out += body.path.size();
-    if constexpr (requires { body.data; }) out += body.data.size();
-    if constexpr (requires { body.acl; }) {
-        if (body.acl != tree::openAcl())  // all transactions share that one
-            for (const tree::Acl& entry : *body.acl)
-                out += sizeof(entry) + entry.id.size();
-    }
-    if constexpr (requires { body.paths; }) {
-        for (const std::string& path : body.paths)
-            out += sizeof(path) + path.size();
-    }
-    if constexpr (requires { body.parts; }) {
-        for (const tree::TxnPart& part : body.parts)
-            out += sizeof(part) + std::visit([](const auto& each) { return memoryOf(each); }, part);
-    }
-    return out;
-}
-
 /// Number of places in the committedWindow that the transaction fills. A long one fills many, so that the history in
 /// memory has a limit in bytes, too.
 std::size_t placesOf(const tree::Txn& txn) {
     constexpr std::size_t OnePlace = std::size_t{64} << 10U;
-    return 1 + std::visit([](const auto& body) { return memoryOf(body); }, txn.body) / OnePlace;
+    return 1 + tree::memoryOf(txn.body) / OnePlace;
 }
 
 }  // namespace
 
 void Core::reloadTree(Effects& out) {
     m_tree = baseTree();
+    m_ahead.reset();
     m_applied = m_history.base().last;
     m_mark = nullptr;
     m_sinceMark = 0;
@@ -236,6 +216,7 @@ tree::TxnPtr Core::nextToApply() const {
 }
 
 void Core::fastForward(Zxid zxid, bool committed, Effects& out) {
+    m_ahead.reset();
     std::vector<tree::TxnPtr> due;
     for (auto next = nextToApply(); next && next->zxid <= zxid; next = nextToApply()) {
         m_applied = next;
@@ -261,9 +242,17 @@ void Core::fastForward(Zxid zxid, bool committed, Effects& out) {
     }
 }
 
+void Core::applyAhead(std::size_t changes) {
+    tree::TxnPtr next = nextToApply();
+    if (!m_ahead || m_ahead->txn() != next) m_ahead.emplace(m_tree, std::move(next));
+    m_ahead->goOn(changes);
+}
+
 void Core::deliver(const tree::TxnPtr& txn, Effects& out) {
     QS_CHECK(txn == nextToApply());
-    tree::Outcome outcome = m_tree.apply(*txn);
+    const bool hasBegun = m_ahead && m_ahead->txn() == txn;
+    tree::Outcome outcome = hasBegun ? std::move(*m_ahead).finish(m_tree) : m_tree.apply(*txn);
+    m_ahead.reset();
     m_applied = txn;
     m_sinceMark += placesOf(*txn);
     if (m_sinceMark >= config.committedWindow) mark(txn);

@@ -160,6 +160,11 @@ public:
     void fastForward(Zxid zxid, bool committed, Effects& out);
     /// Applies `txn` to the tree and emits Delivered. Requires: `txn` is nextToApply().
     void deliver(const tree::TxnPtr& txn, Effects& out);
+    /// Does a share of the work of the next deliver() in advance, on a copy of the tree: up to `changes` parts or
+    /// ephemerals. Nothing else changes. Requires: there is a nextToApply().
+    void applyAhead(std::size_t changes);
+    /// Whether applyAhead() has done all the work for this transaction.
+    bool isAppliedAhead(const tree::TxnPtr& txn) const { return m_ahead && m_ahead->txn() == txn && m_ahead->isDone(); }
     /// The transaction right after applied() in the history; null at the end.
     tree::TxnPtr nextToApply() const;
     /// Raises currentEpoch to the epoch of the last logged transaction. A crash between the writes of history and
@@ -205,6 +210,7 @@ private:
     EnsemblePtr m_inForce;
     EnsemblePtr m_proposed;  ///< proposed configuration. Invariant: null, or later than m_inForce
     tree::Tree m_tree;
+    std::optional<tree::Tree::Application> m_ahead;  ///< see applyAhead(). Invariant: it has begun with m_tree as it is
     tree::TxnPtr m_applied;
     SnapshotPtr m_mark;           ///< snapshot that becomes the next base of the history; null: none yet
     std::size_t m_sinceMark = 0;  ///< places of committedWindow that were filled since the last mark

@@ -23,6 +23,9 @@ public:
     void start(Effects& out);
     void step(const Input& input, VirtualTime now, Effects& out);
 
+    /// See Core::applyAhead().
+    void applyAhead(std::size_t changes) { m_core.applyAhead(changes); }
+
     trace::Role role() const;
     trace::Phase phase() const;
     /// Whether clients may be served.

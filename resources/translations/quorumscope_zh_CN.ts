@@ -10253,6 +10253,10 @@ token (czxid) %4</source>
         <source>expected at least one server</source>
         <translation>至少需要一个服务器</translation>
     </message>
+    <message>
+        <source>the watches of the client take too much memory</source>
+        <translation>该客户端的监听占用了过多内存</translation>
+    </message>
 </context>
 <context>
     <name>PlotView</name>

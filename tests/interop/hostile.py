@@ -16,11 +16,11 @@ import time
 
 from harness import require
 from servers import Servers
-from wire import Session, auth, create, delete, multi, number, set_data, text, watch
+from wire import EPHEMERAL, Session, auth, create, delete, multi, number, set_data, set_watches, text, watch
 
 MB = 1000000
 CREATE, DELETE, EXISTS, GET_DATA, SET_DATA, GET_CHILDREN, PING, MULTI, MULTI_READ = 1, 2, 3, 4, 5, 8, 11, 14, 22
-AUTH, COUNT, ADD_WATCH = 100, 104, 106
+AUTH, SET_WATCHES, COUNT, ADD_WATCH, CLOSE = 100, 101, 104, 106, -11
 PERIOD = 0.01  # seconds between two reads
 TIMEOUT_MS = 4000  # of all sessions
 
@@ -186,6 +186,40 @@ def long_refusals(_servers, port):
     return lambda: again(port, packet(1, SET_DATA, set_data("/nowhere", bytes(MB))))
 
 
+def refusals_by_acl(_servers, port):
+    entries = [(31, "ip", "10.1.%d.%d" % divmod(each, 256)) for each in range(40000)]
+    Session(port, TIMEOUT_MS).ask("create", CREATE, create("/acl", b"", entries))
+    return lambda: again(port, packet(1000, SET_DATA, set_data("/acl", b"")), 1000)
+
+
+def restored_watches(_servers, port):
+    paths = ["/%05x" % each for each in range(100000)]
+    return lambda: again(port, packet(1, SET_WATCHES, set_watches(0, [], paths, [])) + packet(1, CLOSE, b""), 3)
+
+
+def ephemerals(_servers, port):
+    creates = b"".join(packet(1, MULTI, multi(*[(CREATE, create("/%d" % each, flags=EPHEMERAL))
+                                                for each in range(first, first + 5000)]))
+                       for first in range(0, 50000, 5000))
+    return lambda: again(port, creates + packet(1, CLOSE, b""), 12)
+
+
+def events(_servers, port):
+    Session(port, TIMEOUT_MS).ask("create", CREATE, create("/a"))
+    changes = packet(1, MULTI, multi(*[(SET_DATA, set_data("/a", b""))] * 45000))
+
+    def forever():
+        while True:
+            sessions = [Session(port, TIMEOUT_MS) for _ in range(56)]
+            for each in sessions[1:]:
+                each.ask("watch", ADD_WATCH, number("/a", 0))
+            sessions[0].link.sendall(changes)
+            sessions[0].read()
+            for each in sessions:
+                each.link.close()
+    return forever
+
+
 ROWS = {  # name: (what the hostile client does, kinds of servers, the one that it asks, function)
     "nobody": ("nothing", "o", "alone", nobody),
     "counts": ("300 getAllChildrenNumber over 100,000 znodes in one packet", "o", "alone", counts),
@@ -194,6 +228,7 @@ ROWS = {  # name: (what the hostile client does, kinds of servers, the one that 
     "flood": ("500,000 requests before the session is granted", "ooo", "follower", flood),
     "acl": ("a create with 30,000 ACL entries", "o", "alone", long_acl),
     "multi": ("a multi with 15,000 children below a znode of 1 MB", "o", "alone", long_multi),
+    "multi3": ("the same at a follower", "ooo", "follower", long_multi),
     "names": ("four auth with user names of 1 MB, and a write", "ooo", "follower", long_identities),
     "watches": ("400,000 watches, and clients that come and go", "o", "alone", watches),
     "joins": ("an empty server joins an ensemble with 390 MB, and again", "ooo", "leader", joins),
@@ -202,6 +237,10 @@ ROWS = {  # name: (what the hostile client does, kinds of servers, the one that 
     "data": ("a write of 1 MB", "o", "alone", long_data),
     "data3": ("a write of 1 MB, three servers", "ooo", "leader", long_data),
     "refused": ("a write of 1 MB that is refused", "o", "alone", long_refusals),
+    "noauth": ("1,000 writes that an ACL of 40,000 entries refuses", "ooo", "follower", refusals_by_acl),
+    "restore": ("a setWatches of 100,000 paths, and the end of its session", "o", "alone", restored_watches),
+    "ephemerals": ("50,000 ephemerals, and the end of their session", "o", "alone", ephemerals),
+    "events": ("a multi of 45,000 changes that 55 connections watch", "o", "alone", events),
 }
 
 

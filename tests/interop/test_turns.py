@@ -10,7 +10,7 @@ import unittest
 from harness import main, require
 from kazoo_clients import client, stop, write
 from servers import Servers, word
-from wire import EPHEMERAL, Session, auth, create, delete, multi, number, set_acl, set_data, text, watch
+from wire import EPHEMERAL, SEQUENTIAL, Session, auth, create, delete, multi, number, set_acl, set_data, text, watch
 
 MB = 1 << 20
 CREATE, DELETE, EXISTS, GET_DATA, SET_DATA, SET_ACL, CHILDREN, MULTI, MULTI_READ = 1, 2, 3, 4, 5, 7, 8, 14, 22
@@ -289,6 +289,35 @@ class Turns(unittest.TestCase):
         for each in watchers:
             each.ask("watch", ADD_WATCH, number("/", 1))
         self.assertLess(self.growth(servers.processes[1], owner.close), 200 * MB)
+
+    def test_a_follower_that_falls_behind(self):
+        """syncLimit would let the leader keep all that the follower does not read."""
+        servers = self.servers("ooo", settings="syncLimit=1000\nforceSync=no\nmaxSessionTimeout=60000")
+        leader = servers.leader()
+        follower = next(each for each in servers.ids if each != leader)
+        session = Session(servers.port(leader), 60000)
+        session.ask("create", CREATE, create("/a"))
+        servers.freeze(follower)
+        for _ in range(300):
+            session.ask("set", SET_DATA, set_data("/a", bytes(1000000)))
+        self.assertIn("server %d has fallen too far behind" % follower, servers.log(leader))
+        servers.thaw(follower)
+        require(lambda: servers.fact(follower, "Zxid") == servers.fact(leader, "Zxid"), "the follower catches up")
+
+    def test_writes_between_long_ones(self):
+        """Long and short writes come from all servers at once. Each gets its own answer, and all have the same tree."""
+        servers = self.servers("ooo", settings="syncLimit=20\nmaxSessionTimeout=60000")
+        long = multi(*[(CREATE, create("/n", flags=SEQUENTIAL))] * 1500)
+        sessions = [(Session(servers.port(each), 60000), count, op, body) for each in servers.ids
+                    for count, op, body in ((5, MULTI, long), (300, CREATE, create("/n", flags=SEQUENTIAL)))]
+        before = int(servers.fact(1, "Node count"))
+        for session, count, op, body in sessions:
+            session.link.sendall(packet(count, op, body))
+        for session, count, _, _ in sessions:
+            self.answers(session, count)
+        for each in servers.ids:
+            require(lambda: int(servers.fact(each, "Node count")) == before + 3 * (5 * 1500 + 300), "all are there")
+            self.assertNotIn("other data", servers.log(each))
 
     def test_silent_connections(self):
         servers = self.servers("ooo", settings="initLimit=1000")

@@ -71,8 +71,8 @@ private slots:
         QCOMPARE(read->find("/a")->childCount, 1);
         QVERIFY(*read->find("/a")->acl == *before.tree.find("/a")->acl);
         const std::int64_t later = 1767225600000 + 60000;
-        QVERIFY(read->outlived(later, 10) == before.tree.outlived(later, 10));
-        QVERIFY((read->outlived(later, 10) == std::vector<std::string>{"/box", "/brief"}));
+        QVERIFY(read->outlived(later).paths == before.tree.outlived(later).paths);
+        QVERIFY((read->outlived(later).paths == std::vector<std::string>{"/box", "/brief"}));
         QCOMPARE(QString::fromStdString(read->quotaAbove("/a/mine")), QString("/a"));
         QCOMPARE(read->quotaUsage("/a").count, before.tree.quotaUsage("/a").count);
     }

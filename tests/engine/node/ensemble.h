@@ -19,10 +19,12 @@ namespace qs::node {
 /// that end an election run out.
 class Ensemble {
 public:
-    explicit Ensemble(int voters) {
+    /// `turn`: see ReplicaConfig. A client has its next turn at once, but chores wait for doChore().
+    explicit Ensemble(int voters, std::size_t turn = SIZE_MAX) {
         for (int n = 1; n <= voters; ++n) {
             ReplicaConfig config = memberOf(voters);
             config.zab.self = NodeId{static_cast<std::uint8_t>(n)};
+            config.turn = turn;
             m_servers.emplace(config.zab.self, Replica(config, {}, {}));
         }
         for (auto& [node, replica] : m_servers) {
@@ -58,6 +60,14 @@ public:
         feed(leader(), zab::Input{zab::ConnectionDown{follower, link}});
         feed(follower, zab::Input{zab::ConnectionDown{leader(), link}});
         run();
+    }
+
+    /// Gives the server one turn for its chores. Returns false if it has none.
+    bool doChore(NodeId node) {
+        if (!at(node).hasChores()) return false;
+        feed(node, ClientTurn{});
+        run();
+        return true;
     }
 
     ConnectionId open(NodeId node) {
@@ -122,7 +132,10 @@ private:
     void feed(NodeId node, const Input& input) {
         Effects out;
         m_servers.at(node).step(input, {}, out);
+        const std::vector<ConnectionId> waiting = at(node).turnsOver();
         take(node, out);
+        for (const ConnectionId id : waiting)
+            feed(node, ClientTurn{id});
     }
     /// Delivers messages until none is left but those held back. A timer runs out when nothing else happens.
     void run() {

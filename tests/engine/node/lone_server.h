@@ -71,6 +71,8 @@ public:
     void send(ConnectionId id, const std::string& bytes) { feed(ClientReceived{id, bytes}); }
     /// Everything that the server has sent on this connection.
     std::string received(ConnectionId id) { return m_sent[id]; }
+    /// Number of ClientSend effects so far.
+    std::size_t sends() const { return m_sends; }
     bool closed(ConnectionId id) { return m_closed.contains(id); }
 
     /// Sends a four-letter word on a new connection, and returns the answer; "still open" if the server does not close
@@ -127,7 +129,10 @@ private:
                         m_replica.step(zab::Input{zab::TimerFired{e.timer}}, m_now, more);
                     },
                     [&](const zab::Emit& e) { m_traced.push_back(e.what.event); },
-                    [&](const ClientSend& e) { m_sent[e.connection] += e.bytes; },
+                    [&](const ClientSend& e) {
+                        m_sent[e.connection] += e.bytes;
+                        ++m_sends;
+                    },
                     [&](const ClientClose& e) { m_closed.insert(e.connection); },
                     [&](const AskSurroundings& e) { m_sent[e.connection] += m_replica.describe(e.word, around); },
                     [](const auto&) {},
@@ -145,6 +150,7 @@ private:
     std::vector<trace::Event> m_traced;
     std::uint32_t m_last = 0;
     std::map<ConnectionId, std::string> m_sent;
+    std::size_t m_sends = 0;
     std::set<ConnectionId> m_closed;
     std::vector<tree::TxnPtr> m_logged;
 };

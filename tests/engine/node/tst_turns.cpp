@@ -1,7 +1,8 @@
 // Tests of the work and the memory that one client can cost in one step of a replica.
 #include <QTest>
 
-#include "tests/engine/node/lone_server.h"
+#include "engine/base/rng.h"
+#include "tests/engine/node/ensemble.h"
 
 namespace tst_turns {
 
@@ -33,6 +34,21 @@ struct Turns {
     }
 
     void goOn(ConnectionId client) { server.feed(ClientTurn{client}); }
+    /// Lets the server do all its chores, and returns the number of turns.
+    int doChores() {
+        int turns = 0;
+        for (; server.replica().hasChores(); ++turns)
+            goOn({});
+        return turns;
+    }
+    /// A multi that creates the znodes /0, /1 and so on.
+    static tree::MultiRequest creates(int count, tree::CreateMode mode = tree::CreateMode::Persistent) {
+        tree::MultiRequest out;
+        for (int i = 0; i < count; ++i)
+            out.parts.emplace_back(
+                tree::CreateRequest{"/" + std::to_string(i), {}, *tree::openAcl(), static_cast<std::int32_t>(mode)});
+        return out;
+    }
     /// Sends `count` equal requests in one packet, with xids from 1.
     void ask(int count, const codec::Request& request) {
         std::string packet;
@@ -52,6 +68,11 @@ struct Turns {
     }
     std::size_t answered(ConnectionId client) { return answers(client).size(); }
 };
+
+tree::MultiRequest sequentials(std::uint64_t count, bool ephemeral) {
+    const auto mode = ephemeral ? tree::CreateMode::EphemeralSequential : tree::CreateMode::PersistentSequential;
+    return {{count, tree::CreateRequest{"/n", {}, *tree::openAcl(), static_cast<std::int32_t>(mode)}}};
+}
 
 }  // namespace
 
@@ -84,10 +105,8 @@ private slots:
 
     void lookingAtZnodesIsWork() {
         Turns t;
-        tree::MultiRequest many;
-        for (int i = 0; i < 2000; ++i)
-            many.parts.emplace_back(tree::CreateRequest{"/" + std::to_string(i), {}, *tree::openAcl()});
-        t.server.ask(t.other, 2, many);
+        t.server.ask(t.other, 2, Turns::creates(2000));
+        t.doChores();
         t.ask(10, codec::GetAllChildrenNumberRequest{"/"});
         QCOMPARE(t.answered(t.greedy), std::size_t{1});
     }
@@ -154,10 +173,8 @@ private slots:
 
     void anAnswerWithTooManyShortNamesIsRefused() {
         Turns t(Large + 512);
-        tree::MultiRequest many;
-        for (int i = 0; i < 1000; ++i)
-            many.parts.emplace_back(tree::CreateRequest{"/" + std::to_string(i), {}, *tree::openAcl()});
-        t.server.ask(t.other, 2, many);
+        t.server.ask(t.other, 2, Turns::creates(1000));
+        t.doChores();
         t.ask(1, codec::MultiReadRequest{{100, codec::GetChildrenRequest{"/"}}});
         QVERIFY(t.answers(t.greedy).back().error == tree::ErrorCode::MarshallingError);
     }
@@ -187,6 +204,7 @@ private slots:
             const Replica& replica = t.server.replica();
             QCOMPARE(replica.outstanding(), std::size_t{1});
             QVERIFY(replica.outstandingBytes() > Turn);
+            t.doChores();
             t.server.holdDisk(false);
             QCOMPARE(replica.outstandingBytes(), std::size_t{0});
             t.server.holdDisk(true);
@@ -194,6 +212,180 @@ private slots:
             t.server.feed(ClientClosed{t.greedy});
             QCOMPARE(replica.outstandingBytes(), std::size_t{0});
         }
+    }
+
+    /// It is validated, applied to the leader's own tree, and applied in advance of its commit.
+    void aLongWriteTakesTurnsAndNobodySeesAPartOfIt() {
+        Turns t;
+        t.server.holdDisk(true);
+        t.ask(1, Turns::creates(2560));
+        int turns = 0;
+        for (; t.server.replica().hasChores(); ++turns) {
+            t.server.ask(t.other, 2, codec::ExistsRequest{"/0"});
+            QVERIFY(t.answers(t.other).back().error == tree::ErrorCode::NoNode);
+            t.goOn({});
+        }
+        QCOMPARE(turns, 30);
+        QCOMPARE(t.answered(t.greedy), std::size_t{0});
+        t.server.holdDisk(false);
+        QCOMPARE(t.answered(t.greedy), std::size_t{1});
+        QVERIFY(t.server.replica().tree().find("/2559"));
+    }
+
+    void theEndOfASessionWithManyEphemeralsTakesTurns() {
+        Turns t;
+        const std::size_t before = t.server.replica().tree().size();
+        t.ask(1, Turns::creates(2560, tree::CreateMode::Ephemeral));
+        t.doChores();
+        t.goOn(t.greedy);
+        t.server.holdDisk(true);
+        t.ask(1, tree::CloseSessionRequest{});
+        QVERIFY(t.doChores() >= 20);
+        QCOMPARE(t.server.replica().tree().size(), before + 2560);
+        t.server.holdDisk(false);
+        QCOMPARE(t.server.replica().tree().size(), before);
+    }
+
+    void nothingOvertakesALongWrite_data() {
+        QTest::addColumn<int>("what");
+        QTest::newRow("a write") << 0;
+        QTest::newRow("a sync") << 1;
+        QTest::newRow("the end of its session") << 2;
+        QTest::newRow("a scan") << 3;
+    }
+    void nothingOvertakesALongWrite() {
+        QFETCH(int, what);
+        Turns t;
+        const std::size_t before = t.server.logged().size();
+        t.ask(1, Turns::creates(2000));
+        if (what == 0) t.server.ask(t.other, 2, tree::CreateRequest{"/0", {}, *tree::openAcl()});
+        if (what == 1) t.server.ask(t.other, 2, codec::SyncRequest{"/"});
+        if (what == 2) t.server.feed(ExpireSession{t.server.logged().front()->session});
+        if (what == 3) t.server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
+        QCOMPARE(t.answered(t.other), std::size_t{1});
+        t.doChores();
+        QVERIFY(std::holds_alternative<tree::MultiTxn>(t.server.logged().at(before)->body));
+        QVERIFY(what != 0 || t.answers(t.other).back().error == tree::ErrorCode::NodeExists);
+        QCOMPARE(t.answered(t.other), std::size_t{what < 2 ? 2U : 1U});
+    }
+
+    /// A turn has four changes. Chores are done in any order, commits come in the middle of them, and links break.
+    void anEnsembleWithTurnsEndsWithTheTreeOfItsLog() {
+        for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+            Rng random(seed);
+            Ensemble e(3, 1024);
+            const auto anyNode = [&] { return NodeId{static_cast<std::uint8_t>(1 + random.below(3))}; };
+            std::vector<ConnectionId> clients{e.client(e.leader())};
+            for (std::int32_t xid = 1; xid <= 150; ++xid) {
+                const ConnectionId who = clients[random.below(clients.size())];
+                const std::uint64_t what = random.below(20);
+                if (what < 2) clients.push_back(e.client(anyNode(), what == 0 ? SessionId{} : e.session(who)));
+                if (what == 2) e.ask(who, xid, tree::CloseSessionRequest{});
+                if (what == 3) e.ask(who, xid, codec::SyncRequest{"/"});
+                if (what == 4) e.hold(NodeId{1}, e.leader()), e.hold(NodeId{2}, e.leader());
+                if (what == 5 || what == 6) e.release();
+                if (what == 7 && random.chance(1, 3)) e.release(), e.breakLink(NodeId{1});
+                if (what >= 8 && what < 12) e.ask(who, xid, sequentials(random.below(20), random.chance(1, 2)));
+                if (what >= 12) e.doChore(anyNode());
+            }
+            e.release();
+            while (e.doChore(NodeId{1}) || e.doChore(NodeId{2}) || e.doChore(NodeId{3})) {
+            }
+            const zab::History& history = e.at(e.leader()).peer().core().history();
+            tree::Tree plain = history.base().tree;
+            for (std::size_t i = 0; i < history.log().size(); ++i) {
+                const tree::Txn& txn = *history.log()[i];
+                for (const tree::Outcome& part : plain.apply(txn).parts)
+                    QVERIFY(part.code == tree::ErrorCode::Ok);
+                QVERIFY(txn.treeDigest == 0 || txn.treeDigest == plain.digest());
+            }
+            for (const NodeId node : {NodeId{1}, NodeId{2}, NodeId{3}}) {
+                QCOMPARE(e.at(node).tree().digest(), plain.digest());
+                QCOMPARE(e.at(node).outstanding(), std::size_t{0});
+            }
+        }
+    }
+
+    void aQueuedRequestIsLostWithItsLink() {
+        Ensemble e(3, 1024);
+        const ConnectionId atLeader = e.client(e.leader());
+        const ConnectionId atFollower = e.client(NodeId{1});
+        e.ask(atLeader, 1, sequentials(20, false));
+        e.create(atFollower, 1, "/late");
+        e.breakLink(NodeId{1});
+        while (e.doChore(e.leader())) {
+        }
+        QCOMPARE(e.at(e.leader()).outstanding(), std::size_t{0});
+        QVERIFY(!e.at(e.leader()).tree().find("/late"));
+    }
+
+    /// A znode that changes before its watch is restored has its event all the same.
+    void watchesAreRestoredAndFreedInTurns() {
+        Turns t;
+        codec::SetWatchesRequest all;
+        for (int i = 0; i < 5000; ++i)
+            all.exist.push_back("/" + std::to_string(i));
+        t.ask(1, all);
+        t.server.ask(t.other, 2, tree::CreateRequest{"/4999", {}, *tree::openAcl()});
+        int turns = 0;
+        for (; t.answered(t.greedy) < 2; ++turns)
+            t.goOn(t.greedy);
+        QVERIFY(turns > 20);
+        QCOMPARE(t.answers(t.greedy).front().xid, -1);
+        QCOMPARE(t.server.word("wchs"), std::string("1 connections watching 4999 paths\nTotal watches:4999\n"));
+        t.server.feed(ClientClosed{t.greedy});
+        QVERIFY(t.doChores() > 20);
+        QCOMPARE(t.server.word("wchs"), std::string("0 connections watching 0 paths\nTotal watches:0\n"));
+    }
+
+    void watchesHaveALimitInBytes() {
+        ReplicaConfig config = standalone();
+        config.traced = trace::Level::Off;
+        Server server(config);
+        const ConnectionId greedy = server.client(10000);
+        const ConnectionId modest = server.client(10000);
+        int asked = 0;
+        while (!server.closed(greedy) && ++asked < 200) {
+            server.ask(greedy, 1,
+                       codec::ExistsRequest{"/" + std::to_string(asked) + std::string(1'000'000, 'x'), true});
+            server.ask(modest, 1, codec::ExistsRequest{"/" + std::to_string(asked), true});
+        }
+        QVERIFY(asked > 100 && server.closed(greedy) && !server.closed(modest));
+    }
+
+    void containersAreScannedInTurns() {
+        Turns t;
+        t.server.ask(t.other, 2, Turns::creates(2000, tree::CreateMode::Container));
+        t.doChores();
+        t.server.ask(
+            t.greedy, 1,
+            tree::MultiRequest{{tree::CreateRequest{"/999/a", {}, *tree::openAcl()}, tree::DeleteRequest{"/999/a"}}});
+        t.server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
+        QVERIFY(t.server.replica().tree().find("/999"));
+        QVERIFY(t.doChores() > 10);
+        QVERIFY(!t.server.replica().tree().find("/999"));
+        QVERIFY(t.server.replica().tree().find("/998"));
+    }
+
+    void sessionsExpireInTurns() {
+        Turns t;
+        for (int i = 0; i < 2000; ++i)
+            t.server.client(10000);
+        t.server.passUntil(12000);
+        QVERIFY(t.server.replica().tree().sessions().size() > 1000 && t.server.replica().hasChores());
+        t.doChores();
+        QCOMPARE(t.server.replica().tree().sessions().size(), std::size_t{0});
+    }
+
+    void theEventsOfALongWriteLeaveTogetherAndBeforeItsAnswer() {
+        Turns t;
+        t.server.ask(t.greedy, 1, codec::AddWatchRequest{"/", 1});
+        const std::size_t before = t.server.sends();
+        t.server.ask(t.greedy, 2, Turns::creates(2000));
+        t.doChores();
+        QCOMPARE(t.server.sends(), before + 2);
+        QCOMPARE(t.answered(t.greedy), std::size_t{2002});
+        QCOMPARE(t.answers(t.greedy).back().xid, 2);
     }
 
     void eventsOfOneStepAreLimited_data() {

@@ -170,7 +170,34 @@ private slots:
         }
     }
 
-    void aLongListIsLookedThroughOnce() {
+    /// Against the same entry in a list of its own.
+    void anIndexPermitsTheSame() {
+        const Identities who{{"ip", "::1"}, {"ip", "10.0.0.7"}, {"digest", "bob:hash"}, {"sasl", "eve:hash"}};
+        std::vector<Acl> others{{2, "world", "anyone"}, {2, "digest", "bob:hash"}, {2, "ip", "10.0.0.7"}};
+        for (int i = 0; i < 100; ++i)
+            others.push_back({31, "ip", "11.0." + std::to_string(i) + ".0/24"});
+        for (const Acl& entry : std::vector<Acl>{{1, "ip", "10.9.9.9/8"},
+                                                 {1, "ip", "10.0.0.7"},
+                                                 {1, "ip", "10.0.0.8"},
+                                                 {1, "ip", "10.0.0.6/31"},
+                                                 {1, "ip", "9.9.9.9/0"},
+                                                 {1, "ip", "::1"},
+                                                 {1, "world", "anyone"},
+                                                 {1, "world", "bob:hash"},
+                                                 {1, "digest", "anyone"},
+                                                 {1, "digest", "bob:hash"},
+                                                 {1, "digest", "eve:hash"},
+                                                 {1, "sasl", "eve:hash"},
+                                                 {1, "digest", "10.0.0.7"}}) {
+            std::vector<Acl> all = others;
+            all.push_back(entry);
+            QVERIFY(!list(all)->index.empty());
+            QVERIFY2(qs::tree::permits(list(all), Perm::Read, who) == qs::tree::permits(list({entry}), Perm::Read, who),
+                     entry.id.c_str());
+        }
+    }
+
+    void aLongListIsNotLookedThrough() {
         std::vector<Acl> acl;
         for (int i = 0; i < 1000; ++i)
             acl.push_back({31, "digest", std::to_string(i) + ":hash"});
@@ -180,7 +207,7 @@ private slots:
             QVERIFY(!known.permits(one, Perm::Read, Local));
             QVERIFY(!known.permits(one, Perm::Write, Local));
         }
-        QCOMPARE(known.looked(), 2 * acl.size());
+        QVERIFY(known.looked() < acl.size() / 5);
     }
 
     void invalidLists() {

@@ -84,15 +84,15 @@ private slots:
         s.create("/k", CreateMode::Container);
         QVERIFY(s.tree.find("/k")->kind == ZnodeKind::Container);
         QVERIFY(!statOf(*s.tree.find("/k")).ephemeralOwner);
-        QVERIFY(s.tree.outlived(s.nowMs + 1000000, 10).empty());  // it never had a child
+        QVERIFY(s.tree.outlived(s.nowMs + 1000000).paths.empty());  // it never had a child
         s.create("/k/x");
-        QVERIFY(s.tree.outlived(s.nowMs, 10).empty());
+        QVERIFY(s.tree.outlived(s.nowMs).paths.empty());
         QVERIFY(s.run(DeleteContainerRequest{"/k"}).code == ErrorCode::NotEmpty);
         s.run(DeleteRequest{"/k/x", -1});
-        QCOMPARE(s.tree.outlived(s.nowMs, 10), (std::vector<std::string>{"/k"}));
+        QCOMPARE(s.tree.outlived(s.nowMs).paths, (std::vector<std::string>{"/k"}));
         QVERIFY(s.run(DeleteContainerRequest{"/k"}, {}, SessionId{}).code == ErrorCode::Ok);
         QVERIFY(!s.tree.find("/k"));
-        QVERIFY(s.tree.outlived(s.nowMs, 10).empty());
+        QVERIFY(s.tree.outlived(s.nowMs).paths.empty());
     }
 
     void ttlCountsFromTheLastSetData() {
@@ -100,15 +100,15 @@ private slots:
         s.create("/t", CreateMode::PersistentTtl, 500);
         QVERIFY(s.tree.find("/t")->kind == ZnodeKind::Ttl);
         QCOMPARE(s.tree.find("/t")->ttlMs(), std::int64_t{500});
-        QVERIFY(s.tree.outlived(1500, 10).empty());
-        QCOMPARE(s.tree.outlived(1501, 10), (std::vector<std::string>{"/t"}));
+        QVERIFY(s.tree.outlived(1500).paths.empty());
+        QCOMPARE(s.tree.outlived(1501).paths, (std::vector<std::string>{"/t"}));
         s.nowMs = 1400;
         s.run(SetDataRequest{"/t", Data("x"), -1});
-        QVERIFY(s.tree.outlived(1900, 10).empty());
+        QVERIFY(s.tree.outlived(1900).paths.empty());
         s.create("/t/child");
-        QVERIFY(s.tree.outlived(100000, 10).empty());
+        QVERIFY(s.tree.outlived(100000).paths.empty());
         s.run(DeleteRequest{"/t/child", -1});
-        QVERIFY(!s.tree.outlived(100000, 10).empty());
+        QVERIFY(!s.tree.outlived(100000).paths.empty());
     }
 
     void ttlRange() {

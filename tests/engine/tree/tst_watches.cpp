@@ -19,9 +19,10 @@ constexpr ConnectionId B{2};
 /// connection.
 std::string fired(WatchTable& w, ChangeKind kind, const std::string& path) {
     std::string out;
-    for (const FiredWatch& f : w.fire({kind, path, openAcl(), openAcl()})) {
-        out += (out.empty() ? "" : ", ") + std::to_string(f.connection.value) + ":" + std::string(toString(f.type)) +
-               " " + f.path;
+    for (const Firing& f : w.fire({kind, path, openAcl(), openAcl()})) {
+        for (const ConnectionId each : f.connections)
+            out += (out.empty() ? "" : ", ") + std::to_string(each.value) + ":" + std::string(toString(f.type)) + " " +
+                   f.path;
     }
     return out;
 }
@@ -79,6 +80,7 @@ private slots:
         QVERIFY(!w.remove(A, "/y", WatcherType::AnyWatches));
         QCOMPARE(w.size(), std::size_t{1});
         w.remove(B);
+        w.sweep(SIZE_MAX);
         QCOMPARE(w.size(), std::size_t{0});
     }
 
@@ -100,7 +102,9 @@ private slots:
         }
         for (const std::uint32_t each : {1U, 2U, 3U})
             w.remove(ConnectionId{each});
+        w.sweep(SIZE_MAX);
         QCOMPARE(w.size(), std::size_t{0});
+        QCOMPARE(w.bytes(), std::size_t{0});
     }
 
     /// All connections close at once when the leader changes. Nobody is served meanwhile.
@@ -116,8 +120,39 @@ private slots:
         const double atTheEnd = test::cpuMs();
         for (std::uint32_t i = 1; i <= Leavers; ++i)
             w.remove(ConnectionId{i});
+        w.sweep(SIZE_MAX);
         QVERIFY(test::cpuMs() - atTheEnd < toWatch);
         QCOMPARE(w.size(), std::size_t{100'000});
+    }
+
+    void endedWatchesDoNotFireWhileTheyWait() {
+        WatchTable w;
+        for (int i = 0; i < 10; ++i)
+            w.add(A, WatchKind::PersistentRecursive, "/" + std::to_string(i));
+        w.add(B, WatchKind::DataWatch, "/9");
+        w.remove(A);
+        QCOMPARE(w.sweep(1), WatchTable::bytesFor("/0"));
+        QVERIFY(!w.isSwept());
+        QCOMPARE(w.dataWatches().size(), std::size_t{1});
+        QCOMPARE(fired(w, ChangeKind::Deleted, "/9"), std::string("2:NodeDeleted /9"));
+        w.add(A, WatchKind::DataWatch, "/new");
+        QVERIFY(w.isSwept());
+        QCOMPARE(w.size(), std::size_t{1});
+    }
+
+    /// Against the same lookups among watches whose paths differ in their first bytes.
+    void theAncestorsOfADeepZnodeAreNotReadAgainAndAgain() {
+        const auto timeWith = [](const std::string& root) {
+            WatchTable w;
+            std::string deep;
+            for (int depth = 0; depth < 2000; ++depth)
+                w.add(A, WatchKind::PersistentRecursive, root + (deep += "/ddddddd") + "x");
+            const double before = test::cpuMs();
+            for (int i = 0; i < 50; ++i)
+                w.fire({ChangeKind::DataChanged, "/a" + deep, openAcl(), nullptr});
+            return test::cpuMs() - before;
+        };
+        QVERIFY(timeWith("/a") < 3 * timeWith("/b"));
     }
 
     void persistentOnesAreNeverReplayed() {

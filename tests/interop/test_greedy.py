@@ -1,0 +1,137 @@
+"""A greedy client asks quorumscope-replica and Apache ZooKeeper the same. Turns and limits change no answer. Inputs that
+end Apache's server, such as an answer larger than its memory, are only in test_turns.py."""
+
+import socket
+import struct
+import threading
+import unittest
+
+from harness import main, require
+from servers import APACHE_IS_HERE, Servers, ask
+from wire import EPHEMERAL, Session, auth, create, delete, multi, set_data, set_watches, text, watch
+
+CREATE, DELETE, EXISTS, GET_DATA, SET_DATA, GET_ACL, PING, MULTI = 1, 2, 3, 4, 5, 6, 11, 14
+AUTH, SET_WATCHES, COUNT = 100, 101, 104
+TIMEOUT_MS = 60000
+
+
+def pipelined(session, count, op, body):
+    """Sends the same request `count` times in one packet, and logs the answers."""
+    packet = b"".join(struct.pack(">iii", 8 + len(body), 1000 + each, op) + body for each in range(count))
+    sender = threading.Thread(target=session.link.sendall, args=(packet,))
+    sender.start()
+    for each in range(count):
+        session.heard("one of many", op, 1000 + each)
+    sender.join()
+
+
+def children(session, parent, numbers, flags=0):
+    session.ask("multi", MULTI, multi(*[(CREATE, create("%s/%d" % (parent, each), flags=flags)) for each in numbers]))
+
+
+@unittest.skipUnless(APACHE_IS_HERE, "Apache ZooKeeper is missing")
+class Greedy(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.ports = []
+        for kind in "oa":
+            servers = Servers(kind, settings="maxSessionTimeout=%d\nforceSync=no" % TIMEOUT_MS)
+            cls.addClassCleanup(servers.__exit__, None)
+            servers.start()
+            servers.serving()
+            cls.ports.append(servers.port(1))
+
+    def same(self, talk):
+        """Lets `talk` use a new session of each server. Returns the log, which must be the same."""
+        logs = []
+        for port in self.ports:
+            session = Session(port, TIMEOUT_MS)
+            talk(session)
+            session.close()
+            logs.append([line.replace("modified later", "modified as created") for line in session.log])
+        self.assertEqual(len(logs[0]), len(logs[1]))
+        for ours, apaches in zip(*logs):
+            self.assertTrue(ours == apaches, "\nours:   %.300s\nApache: %.300s" % (ours, apaches))
+        return logs[0]
+
+    def test_counting(self):
+        def talk(session):
+            session.ask("create", CREATE, create("/many"))
+            for first in range(0, 100000, 10000):
+                children(session, "/many", range(first, first + 10000))
+            pipelined(session, 300, COUNT, text("/many"))
+        self.assertEqual(self.same(talk).count("one of many: 0 at +11 100000"), 300)
+
+    def test_long_answers(self):
+        def talk(session):
+            session.ask("create", CREATE, create("/large", b"x" * 1000000))
+            pipelined(session, 50, GET_DATA, watch("/large"))
+        self.assertGreater(len(self.same(talk)[50]), 1000000)
+
+    def test_a_long_acl(self):
+        def talk(session):
+            entries = [(31, "digest", "%d:x" % (each % 29000)) for each in range(30000)]
+            session.ask("create", CREATE, create("/acl", b"", entries + [(17, "ip", "127.0.0.0/8")]))
+            session.ask("getACL", GET_ACL, text("/acl"))
+            pipelined(session, 100, SET_DATA, set_data("/acl", b""))
+        self.assertEqual(self.same(talk)[2], "one of many: -102 at +2")
+
+    def test_a_long_multi(self):
+        def talk(session):
+            session.ask("create", CREATE, create("/parent", b"x" * 10000))
+            session.ask("watch", EXISTS, watch("/parent/14999", True))
+            children(session, "/parent", [*range(15000), 7000])
+            children(session, "/parent", range(15000), EPHEMERAL)
+            session.ask("multi", MULTI, multi(*[(DELETE, delete("/parent/%d" % each)) for each in range(1, 15000)]))
+            session.ask("exists", EXISTS, watch("/parent"))
+        log = self.same(talk)
+        self.assertEqual(log[3], "  event 1 /parent/14999")
+        self.assertIn(" 1 children)", log[6])
+
+    def test_many_identities(self):
+        def talk(session):
+            for each in range(4):
+                session.ask("auth", AUTH, auth("digest", b"%d" % each + b"a" * 15000 + b":x"), -4)
+            session.ask("create", CREATE, create("/mine", b"", [(31, "auth", "")]))
+            session.ask("set", SET_DATA, set_data("/mine", b""))
+        self.assertTrue(self.same(talk)[5].startswith("set: 0 "))
+
+    def test_many_watches(self):
+        def talk(session):
+            for first in range(0, 400000, 50000):
+                paths = ["/w%d" % each for each in range(first, first + 50000)]
+                session.ask("setWatches", SET_WATCHES, set_watches(0, ["/gone"], paths, []), -8)
+            session.ask("create", CREATE, create("/w399999"))
+            session.log.append(ask(session.link.getpeername()[1], "wchs"))
+        self.assertIn("1 connections watching 399999 paths\nTotal watches:399999\n", self.same(talk))
+
+    def test_requests_before_the_session(self):
+        for port in self.ports:
+            with socket.create_connection(("127.0.0.1", port), 20) as link:
+                hello = struct.pack(">iiqiqi16s?", 45, 0, 0, TIMEOUT_MS, 0, 16, bytes(16), False)
+                link.sendall(hello + struct.pack(">iii", 8, -2, PING) * 5000)
+                with link.makefile("rb") as answers:
+                    self.assertEqual(len(answers.read(41 + 20 * 5000)), 41 + 20 * 5000)
+
+    def test_apache_follows_long_writes_and_joins_beside_silent_connections(self):
+        """An Apache server compares the digest of each transaction with its own tree."""
+        with Servers("aoo", settings="maxSessionTimeout=%d\nsyncLimit=20" % TIMEOUT_MS) as servers:
+            servers.start(2, 3)
+            session = Session(servers.port(servers.leader()), TIMEOUT_MS)
+            for each in range(50):
+                session.ask("create", CREATE, create("/%d" % each, bytes(1000000)))
+            silent = [socket.create_connection(("127.0.0.1", servers.port(servers.leader()) + 1)) for _ in range(260)]
+            servers.start(1)
+            servers.serving(1)
+            children(session, "/0", range(2000), EPHEMERAL)
+            children(session, "/1", range(2000))
+            session.close()
+            require(lambda: len({servers.fact(each, "Zxid") for each in servers.ids}) == 1, "all have committed all")
+            self.assertEqual(len({servers.fact(each, "Node count") for each in servers.ids}), 1)
+            self.assertIn("zk_digest_mismatches_count\t0", ask(servers.port(1), "mntr"))
+            for link in silent:
+                link.close()
+
+
+if __name__ == "__main__":
+    main()
