@@ -205,6 +205,7 @@ void Replica::onPacket(NodeId from, zab::QuorumPacket&& packet, Effects& out) {
     if (auto* request = std::get_if<zab::Request>(&packet)) {
         mustQueue() ? queue(from, std::move(*request)) : handleAtLeader(from, std::move(*request), out);
     } else if (const auto* revalidate = std::get_if<zab::Revalidate>(&packet)) {
+        if (mustQueue()) m_sessions.touch(revalidate->session, revalidate->timeoutMs, m_now);
         mustQueue() ? queue(from, *revalidate) : onRevalidate(from, *revalidate, out);
     } else if (std::holds_alternative<zab::Sync>(packet)) {
         resolveSync(out);

@@ -146,6 +146,8 @@ private:
         std::uint64_t content = 0;  ///< hash of the answer, for the trace
         std::uint32_t doubt = 0;    ///< number of the last SentSync that judges this write, see doubtWrite(); 0: none
         std::size_t bytes = 0;      ///< share in outstandingBytes()
+        bool isHeld = false;        ///< forwarded requests: it is in Connection::held
+        std::size_t work = 0;       ///< other requests: share in Connection::readWork
         std::size_t restored = 0;   ///< setWatches: number of watches that earlier turns have restored
     };
     enum class Stage : std::uint8_t { Fresh, Opening, Revalidating, Up };
@@ -163,6 +165,9 @@ private:
         tree::Identities who;
         bool hasReadOnlyByte = true;
         std::deque<Waiting> queue;
+        std::size_t readWork = 0;        ///< estimate of the work for the reads in `queue`, as in ReplicaConfig::turn
+        std::size_t underWay = 0;        ///< number of writes and syncs in `queue` that are not held
+        std::list<zab::Request> held;    ///< the other ones, which wait for the reads before them; see pump()
         bool turnIsOver = false;         ///< no request is read and no read is answered until the next ClientTurn
         std::int64_t establishedMs = 0;  ///< wall clock when the connection opened, in ms since 1970
         VirtualTime lastHeard;
@@ -204,6 +209,11 @@ private:
         NodeId from;
         std::uint32_t link = 0;  ///< quorum connection that it came on; it is lost with that
         std::variant<zab::Request, zab::Revalidate> packet;
+        std::size_t overtaken = 0;  ///< a long write: number of short packets that have gone before it
+
+        SessionId session() const;
+        bool isSync() const;
+        const tree::WriteRequest* write() const;  ///< null: it is none
     };
     /// A scan for outlived znodes that is under way.
     struct Scan {
@@ -239,6 +249,7 @@ private:
     bool isInLongWrite() const { return !std::holds_alternative<std::monostate>(m_longWrite); }
     bool mustQueue() const { return isInLongWrite() || !m_queued.empty(); }
     void queue(NodeId from, std::variant<zab::Request, zab::Revalidate> packet);
+    void forgetQueuedWrites(SessionId session);
     void takeQueued(Effects& out);
     void handleAtLeader(NodeId from, zab::Request&& request, Effects& out);
     void goOnWithLongWrite(Effects& out);
@@ -272,6 +283,9 @@ private:
 
     // replica_requests.cpp: one client's requests, in order
     void enqueue(ConnectionId id, codec::ClientFrame frame, std::size_t frameSize, Effects& out);
+    void forward(ConnectionId id, zab::Request request, Effects& out);
+    void forwardHeld(ConnectionId id, Effects& out);
+    bool isMuchToRead(std::size_t work) const { return work / 8 > m_config.turn; }
     void submit(zab::Request request, Effects& out);
     void pump(ConnectionId id, Effects& out);
     void resolveWrite(ConnectionId id, const tree::TxnPtr& txn, const tree::Outcome& outcome, Effects& out);
@@ -286,6 +300,7 @@ private:
 
     // replica_reads.cpp: answers from this server's own tree and watches
     void answerLocally(ConnectionId id, Waiting& w, Effects& out);
+    std::size_t workFor(const codec::Request& read) const;
     tree::ErrorCode readZnode(ConnectionId id, const std::string& path, codec::ReplyBody& body) const;
     tree::ErrorCode listChildren(const std::string& path, std::size_t room, codec::ReplyBody& body) const;
     tree::ErrorCode exists(ConnectionId id, const codec::ExistsRequest& r, codec::ReplyBody& body, Effects& out);
@@ -383,7 +398,7 @@ private:
     std::list<PendingSync> m_pendingSyncs;  ///< leader: syncs that wait for a commit, oldest first
     std::variant<std::monostate, Validating, Speculating>
         m_longWrite;                 ///< leader: the next proposal, if it takes turns
-    std::list<Queued> m_queued;      ///< leader: oldest first
+    std::list<Queued> m_queued;      ///< leader: the next one first
     Zxid m_lastLong;                 ///< the last long transaction that was logged
     std::list<SessionId> m_expired;  ///< leader: expired sessions whose end is not proposed yet
     std::optional<Scan> m_scan;      ///< leader: see Scan

@@ -130,7 +130,7 @@ void Replica::resumeSession(ConnectionId id, const codec::ConnectRequest& reques
     c.stage = Stage::Revalidating;
     const bool leading = m_peer.leading();
     const bool valid = leading && m_sessions.touch(c.session, c.timeoutMs, m_now);
-    if (valid) m_sessions.setOwner(c.session, m_config.zab.self);
+    if (valid) onPacket(m_config.zab.self, zab::Revalidate{c.session, c.timeoutMs, std::nullopt}, out);
     if (!leading) sendPacket(m_peer.leader(), zab::Revalidate{c.session, c.timeoutMs, std::nullopt}, out);
     c.follows = true;
     m_syncs.push_back({id, std::nullopt});
@@ -191,6 +191,7 @@ void Replica::dropConnection(ConnectionId id, Text why, Effects& out) {
     if (it == m_connections.end()) return;
     const SessionId session = it->second.session;
     if (connectionOf(session) == id) m_bySession.erase(session);
+    if (it->second.underWay > 0) forgetQueuedWrites(session);
     m_outstanding -= it->second.queue.size();
     for (const Waiting& each : it->second.queue)
         m_outstandingBytes -= each.bytes;

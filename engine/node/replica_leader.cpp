@@ -26,9 +26,45 @@ std::size_t lengthOf(const tree::WriteRequest& write) {
 
 }  // namespace
 
+SessionId Replica::Queued::session() const {
+    return std::visit([](const auto& each) { return each.session; }, packet);
+}
+
+bool Replica::Queued::isSync() const {
+    return std::holds_alternative<zab::Request>(packet) && !write();
+}
+
+const tree::WriteRequest* Replica::Queued::write() const {
+    const auto* request = std::get_if<zab::Request>(&packet);
+    return request ? std::get_if<tree::WriteRequest>(&request->op) : nullptr;
+}
+
+/// A short packet goes before the long writes of other sessions, so that it waits for one of them at most. The packets
+/// of a session keep their order, and so do the syncs of a server, whose answers name nothing.
 void Replica::queue(NodeId from, std::variant<zab::Request, zab::Revalidate> packet) {
-    if (const auto* leader = m_peer.asLeader())
-        m_queued.push_back({from, leader->connectionOf(from), std::move(packet)});
+    constexpr std::size_t MostOvertaken = 4096;
+    const auto* leader = m_peer.asLeader();
+    if (!leader) return;
+    Queued next{from, leader->connectionOf(from), std::move(packet)};
+    const auto isLongWrite = [&](const Queued& q) { return q.write() && lengthOf(*q.write()) > changesInTurn(); };
+    auto place = m_queued.end();
+    for (auto it = place; it != m_queued.begin() && !isLongWrite(next);) {
+        --it;
+        if (it->session() == next.session() || (it->from == from && it->isSync() && next.isSync())) break;
+        if (!isLongWrite(*it)) continue;
+        if (++it->overtaken > MostOvertaken) break;
+        place = it;
+    }
+    m_queued.insert(place, std::move(next));
+}
+
+/// Drops the queued writes of a client of the leader whose connection has ended: no limit counts them any more. The end
+/// of its session still takes place.
+void Replica::forgetQueuedWrites(SessionId session) {
+    std::erase_if(m_queued, [&](const Queued& each) {
+        const bool isOwn = each.from == m_config.zab.self && each.session() == session;
+        return isOwn && each.write() && !std::holds_alternative<tree::CloseSessionRequest>(*each.write());
+    });
 }
 
 /// Goes on with the packets that have waited for a long write. To their senders this is a delay of the link.
@@ -217,6 +253,7 @@ void Replica::onRevalidate(NodeId from, const zab::Revalidate& m, Effects& out) 
             finishHandshake(waiting, *m.valid, true, out);
         return;
     }
+    if (from == m_config.zab.self) return m_sessions.setOwner(m.session, from);  // resumeSession() has answered
     ++m_statistics.revalidations;
     zab::Revalidate answer = m;
     answer.valid = m_sessions.touch(m.session, m.timeoutMs, m_now);

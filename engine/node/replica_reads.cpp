@@ -91,6 +91,26 @@ void Replica::answerLocally(ConnectionId id, Waiting& w, Effects& out) {
     answer(w, header, body);
 }
 
+/// Estimates the work for a request that this server answers itself, from the tree as it is now.
+std::size_t Replica::workFor(const codec::Request& read) const {
+    constexpr std::size_t Any = 512;
+    const auto at = [this](const std::string& path, const auto& work) -> std::size_t {
+        const tree::Znode* node = tree().find(path);
+        return Any + (node ? work(*node) : 0);
+    };
+    if (const auto* r = std::get_if<codec::GetDataRequest>(&read))
+        return at(r->path, [](const tree::Znode& n) { return n.data.size(); });
+    if (const auto* r = std::get_if<codec::GetChildrenRequest>(&read))
+        return at(r->path,
+                  [](const tree::Znode& n) { return 2 * LookAtZnode * static_cast<std::size_t>(n.childCount); });
+    const bool isOfAnyLength =
+        std::holds_alternative<codec::MultiReadRequest>(read) || std::holds_alternative<codec::GetAclRequest>(read) ||
+        std::holds_alternative<codec::SetWatchesRequest>(read) || std::holds_alternative<codec::WhoAmIRequest>(read) ||
+        std::holds_alternative<codec::GetEphemeralsRequest>(read) ||
+        std::holds_alternative<codec::GetAllChildrenNumberRequest>(read);
+    return isOfAnyLength ? m_config.longestAnswer() : Any;
+}
+
 bool Replica::may(ConnectionId id, const tree::AclList& acl, Perm perm) const {
     constexpr std::size_t LookAtEntry = 16;  // work: in this time, that many bytes could be sent
     if (m_config.rules.skipAcl) return true;

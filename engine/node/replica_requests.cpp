@@ -121,11 +121,37 @@ void Replica::enqueue(ConnectionId id, codec::ClientFrame frame, std::size_t fra
     c.queue.back().bytes = frameSize + cost;
     m_outstandingBytes += frameSize + cost;
     ++m_outstanding;
-    if (op) {
-        if (std::holds_alternative<zab::SyncRequest>(*op)) m_syncs.push_back({id, xid});
-        submit({session, xid, std::move(*op), c.who}, out);
+    if (!op) {
+        if (c.queue.size() > 1) c.readWork += c.queue.back().work = workFor(c.queue.back().frame.request);
+    } else if (!c.held.empty() || isMuchToRead(c.readWork)) {
+        c.queue.back().isHeld = true;
+        c.held.push_back({session, xid, std::move(*op), c.who});
+    } else {
+        ++c.underWay;
+        forward(id, {session, xid, std::move(*op), c.who}, out);
     }
     pump(id, out);
+}
+
+void Replica::forward(ConnectionId id, zab::Request request, Effects& out) {
+    if (std::holds_alternative<zab::SyncRequest>(request.op)) m_syncs.push_back({id, request.cxid});
+    submit(std::move(request), out);
+}
+
+/// Forwards the held requests that have little to read before them. Requires: the first in the queue is held.
+void Replica::forwardHeld(ConnectionId id, Effects& out) {
+    Connection& c = m_connections.at(id);
+    std::size_t count = 0;
+    std::size_t work = 0;
+    for (auto it = c.queue.begin(); it != c.queue.end() && !isMuchToRead(work); ++it) {
+        work += it->work;
+        if (std::exchange(it->isHeld, false)) ++count;
+    }
+    c.underWay += count;
+    std::list<zab::Request> due;  // apart, because a sync can be answered at once, and that changes the connection
+    due.splice(due.end(), c.held, c.held.begin(), std::next(c.held.begin(), static_cast<std::ptrdiff_t>(count)));
+    for (zab::Request& request : due)
+        if (m_connections.contains(id)) forward(id, std::move(request), out);
 }
 
 void Replica::submit(zab::Request request, Effects& out) {
@@ -173,18 +199,28 @@ void Replica::touch(const Connection& c) {
 }
 
 /// Sends the answers that are due, in order of the requests. A read waits for the writes and syncs before it, and for
-/// the next turn of its client.
+/// the next turn of its client. But it must not see a later write of its own connection, so it does not wait for a turn
+/// while one is under way. A write is therefore held back while there is much to read before it. If the znodes have
+/// grown so much since that estimate that the others would have to wait, the connection is closed.
 void Replica::pump(ConnectionId id, Effects& out) {
+    const std::size_t before = m_worked;
     while (true) {
         const auto it = m_connections.find(id);
         if (it == m_connections.end() || it->second.queue.empty()) return;
-        Waiting& head = it->second.queue.front();
+        Connection& c = it->second;
+        Waiting& head = c.queue.front();
+        if (head.isHeld) return forwardHeld(id, out);
         if (head.forwarded && !head.done) return;
-        if (!head.forwarded) {
-            if (turnIsOver(id)) return;
+        if (head.forwarded) {
+            --c.underWay;
+        } else {
+            if (c.underWay == 0 && turnIsOver(id)) return;
+            if (c.underWay > 0 && isMuchToRead((m_worked - before) / 16))
+                return closeConnection(id, say<Phrase::TooMuchBeforeWrite>(), out);
             if (!restoreWatches(id, head, out)) continue;
             answerLocally(id, head, out);
             m_worked += head.reply.size();
+            c.readWork -= head.work;
         }
         Waiting answered = std::move(it->second.queue.front());
         it->second.queue.pop_front();

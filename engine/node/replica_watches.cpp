@@ -100,7 +100,7 @@ bool Replica::restoreWatches(ConnectionId id, Waiting& w, Effects& out) {
                                       {Persistent, &r->persistent},
                                       {PersistentRecursive, &r->persistentRecursive}}) {
         for (; w.restored < first + paths->size(); ++w.restored) {
-            if (workLeft() == 0) return false;
+            if (workLeft() == 0 && m_connections.at(id).underWay == 0) return false;
             restoreWatch(id, kind, (*paths)[w.restored - first], r->relativeZxid, out);
         }
         first += paths->size();

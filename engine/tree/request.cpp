@@ -227,6 +227,8 @@ TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& requ
 std::size_t hiddenCost(const WriteRequest& request, const Identities& who) {
     constexpr std::size_t NewQuota = std::size_t{2} << 20U;  // the size of the subtree is not known
     constexpr std::size_t PerAuthByte = 4;                   // each server makes objects of the short entries
+    constexpr std::size_t Part = 256;                        // of a multi, besides its few bytes
+    std::size_t parts = 0;
     std::size_t auths = 0;
     std::size_t quotas = 0;
     const auto add = [&](const auto& part) {
@@ -237,13 +239,14 @@ std::size_t hiddenCost(const WriteRequest& request, const Identities& who) {
             if (isQuotaStats(part.path)) ++quotas;
     };
     std::visit(overload{[&](const MultiRequest& multi) {
+                            parts = multi.parts.size();
                             for (const MultiRequest::Part& part : multi.parts)
                                 std::visit(add, part);
                         },
                         add},
                request);
     const std::size_t forAuth = auths == 0 ? 0 : std::min(auths * sizeOfAuth(who), RoomForAuth);
-    return forAuth * PerAuthByte + std::min(quotas, MostNewQuotas) * NewQuota;
+    return parts * Part + forAuth * PerAuthByte + std::min(quotas, MostNewQuotas) * NewQuota;
 }
 
 }  // namespace qs::tree

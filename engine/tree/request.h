@@ -132,8 +132,8 @@ private:
     bool m_failed = false;
 };
 
-/// Estimates in bytes what a write costs the servers besides its own length: the entries that `auth` stands for, and
-/// the counting for a new quota. Any server can tell, because it needs no tree.
+/// Estimates in bytes what a write costs the servers besides its own length: the parts of a multi, the entries that
+/// `auth` stands for, and the counting for a new quota. Any server can tell, because it needs no tree.
 std::size_t hiddenCost(const WriteRequest& request, const Identities& who);
 
 }  // namespace qs::tree

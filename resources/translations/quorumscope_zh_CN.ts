@@ -10257,6 +10257,10 @@ token (czxid) %4</source>
         <source>the watches of the client take too much memory</source>
         <translation>该客户端的监听占用了过多内存</translation>
     </message>
+    <message>
+        <source>the reads before a write of the client have become too long</source>
+        <translation>该客户端一次写入之前的读取变得过长</translation>
+    </message>
 </context>
 <context>
     <name>PlotView</name>

@@ -306,6 +306,83 @@ private slots:
         }
     }
 
+    void aReadDoesNotSeeALaterWriteOfItsConnection_data() {
+        QTest::addColumn<int>("reads");
+        QTest::newRow("more than a turn") << 3;
+        QTest::newRow("so many that the write waits") << 40;
+    }
+    void aReadDoesNotSeeALaterWriteOfItsConnection() {
+        QFETCH(int, reads);
+        Turns t;
+        t.server.holdDisk(true);
+        t.server.ask(t.greedy, 1, tree::SetDataRequest{"/", tree::Data("x")});
+        for (int i = 0; i < reads; ++i)
+            t.server.ask(t.greedy, 2, codec::GetDataRequest{"/large"});
+        t.server.ask(t.greedy, 3, tree::DeleteRequest{"/large"});
+        t.server.ask(t.greedy, 4, codec::SyncRequest{"/"});
+        t.server.holdDisk(false);
+        QVERIFY(t.answered(t.greedy) < 10);
+        for (int i = 0; i < reads; ++i)
+            t.goOn(t.greedy);
+        QCOMPARE(t.answered(t.greedy), static_cast<std::size_t>(reads + 3));
+        for (const codec::ReplyHeader& each : t.answers(t.greedy))
+            QVERIFY(each.error == tree::ErrorCode::Ok);
+    }
+
+    void readsThatHaveGrownBeforeAWriteEndTheConnection() {
+        Turns t;
+        t.server.holdDisk(true);
+        t.server.ask(t.greedy, 1, tree::SetDataRequest{"/", tree::Data(std::string(1'000'000, 'x'))});
+        t.goOn(t.greedy);
+        for (int i = 0; i < 500; ++i)
+            t.server.ask(t.greedy, 2, codec::GetDataRequest{"/"});
+        t.server.ask(t.greedy, 3, tree::DeleteRequest{"/large"});
+        t.server.holdDisk(false);
+        QVERIFY(t.server.closed(t.greedy));
+        QVERIFY(t.answered(t.greedy) < 20);
+    }
+
+    void aShortWriteWaitsForOneLongWriteAtMost() {
+        Ensemble e(3, 1024);
+        const ConnectionId greedy = e.client(e.leader());
+        const ConnectionId other = e.client(NodeId{1});
+        for (std::int32_t xid = 1; xid <= 5; ++xid)
+            e.ask(greedy, xid, sequentials(20, false));
+        e.create(other, 1, "/short");
+        e.create(greedy, 6, "/own");
+        while (e.doChore(e.leader())) {
+        }
+        const tree::Tree& tree = e.at(e.leader()).tree();
+        QVERIFY(tree.find("/n0000000021")->czxid > tree.find("/short")->czxid);
+        QVERIFY(tree.find("/n0000000100")->czxid < tree.find("/own")->czxid);
+    }
+
+    void theQueuedWritesOfAClientThatHasLeftAreDropped() {
+        Ensemble e(3, 1024);
+        const ConnectionId greedy = e.client(e.leader());
+        const std::size_t before = e.at(e.leader()).tree().size();
+        for (std::int32_t xid = 1; xid <= 5; ++xid)
+            e.ask(greedy, xid, sequentials(20, false));
+        e.leave(greedy);
+        while (e.doChore(e.leader())) {
+        }
+        QCOMPARE(e.at(e.leader()).tree().size(), before + 20);
+    }
+
+    /// The client has tried a follower first, whose REVALIDATE waits.
+    void aSessionThatMovesToTheLeaderStaysThere() {
+        Ensemble e(3, 1024);
+        const ConnectionId greedy = e.client(e.leader());
+        const SessionId session = e.session(e.client(NodeId{2}));
+        e.ask(greedy, 1, sequentials(20, false));
+        e.create(e.client(NodeId{1}, session), 1, "/old");
+        const ConnectionId last = e.client(e.leader(), session);
+        e.create(last, 1, "/new");
+        while (e.doChore(e.leader())) {
+        }
+        QCOMPARE(e.answers(last), std::vector<std::string>{"1 0 /new"});
+    }
+
     void aQueuedRequestIsLostWithItsLink() {
         Ensemble e(3, 1024);
         const ConnectionId atLeader = e.client(e.leader());
