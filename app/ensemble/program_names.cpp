@@ -9,8 +9,9 @@ std::string ProgramNames::choose(const PeerProgram& program, const UseOf& useOf)
     if (name.empty()) {
         const std::string wanted = program.name.empty() ? "client" : program.name;
         int& count = m_counts.try_emplace(wanted, 1).first->second;
+        if (program.process != 0) count = 1;  // the second program of a name has its number again after a restart
         name = wanted;
-        while (!isFree(name, useOf(name)))
+        while (!isFree(name, useOf(name)) || (name != wanted && runsAs(name)))
             name = wanted + "-" + std::to_string(++count);
     }
     give(name, program.process);
@@ -45,6 +46,12 @@ bool ProgramNames::isFree(const std::string& name, const command::NameUse& use) 
     const auto holder = m_holders.find(name);
     if (holder == m_holders.end()) return !use.isHeld;
     return (!use.isHeld && !use.fault.any()) || !m_runs(holder->second.process);
+}
+
+/// Whether the process that has had the name last still runs.
+bool ProgramNames::runsAs(const std::string& name) const {
+    const auto holder = m_holders.find(name);
+    return holder != m_holders.end() && m_runs(holder->second.process);
 }
 
 }  // namespace qs::app

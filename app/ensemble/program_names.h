@@ -33,6 +33,7 @@ private:
 
     std::string earlierName(qint64 process, const UseOf& useOf) const;
     bool isFree(const std::string& name, const command::NameUse& use) const;
+    bool runsAs(const std::string& name) const;
 
     Runs m_runs;
     std::map<std::string, Holder> m_holders;  ///< by name: the process that has had it last, if that is known

@@ -107,6 +107,17 @@ private slots:
         QVERIFY(b.names.sessionOf("python3") == SessionId{2});
     }
 
+    void soHasTheSecondOneOfThatName() {
+        Bench b;
+        b.come(SessionId{1}, 100);
+        b.come(SessionId{2}, 200);
+        b.ended.insert(200);
+        QCOMPARE(b.come(SessionId{3}, 300), std::string("python3-2"));
+        b.end(SessionId{3});
+        QCOMPARE(b.come(SessionId{4}, 400), std::string("python3-3"));
+        QCOMPARE(b.come(SessionId{5}, 300), std::string("python3-2"));
+    }
+
     void aNewSessionIsNoWayAroundACut() {
         Bench b;
         b.come(SessionId{1}, 100);
