@@ -1,5 +1,6 @@
 """Runs the examples of the guide's page on CI: kazoo with pytest, and Curator with JUnit. Their tests pass for a service that
-registers again after its session has expired, and fail for one that forgets to."""
+registers again after its session has expired, and fail for one that forgets to. The test of a lock passes with a fence,
+and fails without one."""
 
 import os
 import re
@@ -13,6 +14,7 @@ from harness import PROGRAM, free_block, main, run, skip
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 FORGETS = ("client.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath(PATH, ADDRESS)")
+PYTEST = ["/usr/bin/python3", "-m", "pytest", "-q", "-p", "no:cacheprovider"]
 
 if subprocess.run(["/usr/bin/python3", "-c", "import pytest, kazoo"], capture_output=True, check=False).returncode != 0:
     skip("pytest or kazoo is missing: apt-get install python3-pytest python3-kazoo")
@@ -30,7 +32,7 @@ class Examples(unittest.TestCase):
         self.addCleanup(shutil.rmtree, self.folder, True)
         self.files = examples()
         port = str(free_block(3))
-        for name in ("test_service.py", "ServiceTest.java"):
+        for name in ("test_service.py", "ServiceTest.java", "test_worker.py"):
             self.files[name] = self.files[name].replace('"--headless", ', '"--headless", "--client-port", "%s", ' % port)
 
     def run_in_folder(self, command):
@@ -47,7 +49,7 @@ class Examples(unittest.TestCase):
         self.files[name] = self.files[name].replace(old, new)
 
     def test_kazoo_and_pytest(self):
-        pytest = ["/usr/bin/python3", "-m", "pytest", "-q", "-p", "no:cacheprovider"]
+        pytest = PYTEST + ["test_service.py"]
         status, said = self.run_in_folder(pytest)
         self.assertEqual(status, 0, said)
         with open(os.path.join(self.folder, "again.xml"), encoding="utf-8") as report:
@@ -58,6 +60,15 @@ class Examples(unittest.TestCase):
         self.assertIn("/services/billing is not there on node leader within 20s", said)
         with open(os.path.join(self.folder, "again.xml"), encoding="utf-8") as report:
             self.assertIn('failures="1" skipped="1"', report.read())
+
+    def test_a_lock_that_is_lost(self):
+        pytest = PYTEST + ["test_worker.py"]
+        status, said = self.run_in_folder(pytest)
+        self.assertEqual(status, 0, said)
+        self.change("worker.py", " where not exists (select 1 from work where token > :token)", "")
+        status, said = self.run_in_folder(pytest)
+        self.assertEqual(status, 1, said)
+        self.assertIn("AssertionError: two have worked at once", said)
 
     def test_curator_and_junit(self):
         self.files["again.scenario"] = self.files["again.scenario"].replace("python3", "java")
