@@ -28,7 +28,7 @@ SessionModel::Session SessionModel::sessionNow(SessionId id, std::int32_t timeou
     out.name = listedName(id, m_facts.requests);
     out.timeoutMs = timeoutMs;
     out.life = lifeOf(id, timeoutMs, m_index, m_facts);
-    const std::string& client = m_facts.requests.nameOf(id);
+    const std::string client = m_facts.requests.nameAt(m_facts.requests.nameOf(id), m_index.shown().seq());
     const VirtualTime now = m_index.now();
     for (const auto& [connection, view] : m_index.clients()) {
         if (view.session != id) continue;
@@ -49,6 +49,23 @@ SessionModel::Session SessionModel::sessionNow(SessionId id, std::int32_t timeou
     return out;
 }
 
+/// Adds the session that expired last of each client that is cut off and has none in `sessions`.
+void SessionModel::addCutOff(std::vector<Session>& sessions) const {
+    const RequestLedger& requests = m_facts.requests;
+    for (const auto& [then, fault] : m_index.shown().clientFaults()) {
+        const std::string client = requests.presentName(then, m_index.shown().seq());
+        const auto isIts = [&](SessionId session) { return requests.nameOf(session) == client; };
+        if (fault.cutFrom == 0 || std::ranges::any_of(sessions, isIts, &Session::id)) continue;
+        std::pair<VirtualTime, SessionId> last;
+        for (const auto& [session, at] : m_facts.sessions.expired())
+            if (at <= m_index.now() && isIts(session)) last = std::max(last, {at, session});
+        if (!last.second) continue;
+        const SessionLife life{SessionLife::State::Expired, {}, true};
+        sessions.insert(std::ranges::lower_bound(sessions, last.second, {}, &Session::id),
+                        {last.second, listedName(client), 0, life, ClientLink::Cut, {}});
+    }
+}
+
 void SessionModel::refresh(NodeId replica) {
     std::vector<Session> fresh;
     const auto node = m_index.nodes().find(replica);
@@ -58,6 +75,8 @@ void SessionModel::refresh(NodeId replica) {
             fresh.push_back(sessionNow(id, info.timeoutMs, tree));
         });
     }
+    m_open = static_cast<int>(fresh.size());
+    addCutOff(fresh);
     const auto sameId = [](const Session& a, const Session& b) { return a.id == b.id; };
     if (!std::equal(m_sessions.begin(), m_sessions.end(), fresh.begin(), fresh.end(), sameId)) {
         // Rows are removed and inserted one by one, so that the others stay expanded.
@@ -78,6 +97,7 @@ void SessionModel::refresh(NodeId replica) {
     for (std::size_t i = 0; i < fresh.size(); ++i) {
         setFacts(i, std::move(fresh[i].facts));
         m_sessions[i].name = fresh[i].name;
+        m_sessions[i].timeoutMs = fresh[i].timeoutMs;
         m_sessions[i].life = fresh[i].life;
         m_sessions[i].link = fresh[i].link;
     }
@@ -105,6 +125,10 @@ SessionId SessionModel::sessionAt(const QModelIndex& index) const {
     if (!index.isValid()) return {};
     const QModelIndex session = index.parent().isValid() ? index.parent() : index;
     return m_sessions.at(static_cast<std::size_t>(session.row())).id;
+}
+
+bool SessionModel::hasExpired(const QModelIndex& index) const {
+    return index.isValid() && m_sessions.at(rowOf(sessionAt(index))).life.state == SessionLife::State::Expired;
 }
 
 ConnectionId SessionModel::outsideConnectionOf(SessionId session) const {
@@ -213,6 +237,9 @@ QVariant SessionModel::sessionData(const Session& session, int column, int role)
     if (column == Life && isConnected && session.link == ClientLink::Delayed) return tr("delayed", "a client");
     if (column == Life) return lifeInWords(session.life);
     if (role == Qt::DisplayRole) return session.name;
+    if (session.timeoutMs == 0)
+        return tr("%1: the session is over. The client cannot learn of it while it is cut off.")
+            .arg(sessionName(session.id, m_facts.requests));
     return tr("%1, timeout %2 ms. The leader ends it at the first tick after its time is over.")
         .arg(sessionName(session.id, m_facts.requests))
         .arg(session.timeoutMs);

@@ -1,5 +1,6 @@
 // Item model of the sessions in one replica's tree. Below each session are its connection, its ephemerals and its
-// watches. For a wide view, columns of the session's own row have the same.
+// watches. For a wide view, columns of the session's own row have the same. A client that is cut off keeps the row of
+// its expired session, because it has not heard of the end.
 #pragma once
 
 #include <QAbstractItemModel>
@@ -37,6 +38,10 @@ public:
     /// Shows the sessions of `replica` at the moment that the index shows.
     void refresh(NodeId replica);
 
+    /// Number of rows whose sessions the replica has.
+    int openSessions() const { return m_open; }
+    /// Whether the row is that of a session which has expired.
+    bool hasExpired(const QModelIndex& index) const;
     SessionId sessionAt(const QModelIndex& index) const;
     /// The connection of the session, if a program outside has it; else none.
     ConnectionId outsideConnectionOf(SessionId session) const;
@@ -65,13 +70,14 @@ private:
     struct Session {
         SessionId id;
         QString name;
-        std::int32_t timeoutMs = 0;
+        std::int32_t timeoutMs = 0;  ///< 0: the replica no longer has the session
         SessionLife life;
         ClientLink link = ClientLink::Good;  ///< the fault between the client and its node
         std::vector<SessionFact> facts;
     };
 
     Session sessionNow(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree) const;
+    void addCutOff(std::vector<Session>& sessions) const;
     /// Row of the session; m_sessions.size() if there is none.
     std::size_t rowOf(SessionId session) const;
     /// The connection of an outside client; none: another client, or it is not connected.
@@ -85,6 +91,7 @@ private:
     const TraceIndex& m_index;
     const ClientFacts& m_facts;
     std::vector<Session> m_sessions;  ///< all sessions, in the order of their ids
+    int m_open = 0;                   ///< see openSessions()
 };
 
 }  // namespace qs::app

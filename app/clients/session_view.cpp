@@ -99,7 +99,7 @@ void SessionView::fitColumns() {
     const QFontMetrics metrics = fontMetrics();
     int widest = 0;
     for (const SessionLife& life : std::initializer_list<SessionLife>{
-             {RunningOut, Long}, {RunningOut, Long, true}, {RunningOut, {}}, {NoLeader, {}}})
+             {RunningOut, Long}, {RunningOut, Long, true}, {RunningOut, {}}, {NoLeader, {}}, {Expired, {}, true}})
         widest = std::max(widest, metrics.horizontalAdvance(lifeInWords(life)));
     QHeaderView& header = *m_view->header();
     header.resizeSection(SessionModel::Life, widest + 16);
@@ -171,7 +171,7 @@ void SessionView::refresh(NodeId replica) {
     }
     m_count->setText(sessions == 0 ? tr("No session: as soon as a client connects, it stands here.")
                                    : tr("%n session(s); an ephemeral goes with its session, not with its connection.",
-                                        nullptr, sessions));
+                                        nullptr, m_model->openSessions()));
     refreshActions();
 }
 
@@ -264,7 +264,7 @@ void SessionView::refreshActions() {
     m_close->setToolTip(m_close->isEnabled()    ? commandText(closeRequest(client))
                         : !m_readOnly.isEmpty() ? m_readOnly
                                                 : tr("Only the program that opened the session can close it."));
-    m_expire->setEnabled(m_readOnly.isEmpty() && expiry().session);
+    m_expire->setEnabled(m_readOnly.isEmpty() && expiry().session && !m_model->hasExpired(m_view->currentIndex()));
     m_expire->setToolTip(m_readOnly.isEmpty() ? commandText(expiry()) : m_readOnly);
 }
 

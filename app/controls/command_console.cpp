@@ -16,6 +16,7 @@
 #include <utility>
 
 #include "app/controls/completion.h"
+#include "app/models/placed_clients.h"
 #include "app/models/text.h"
 #include "app/widgets/long_line_edit.h"
 
@@ -258,6 +259,13 @@ void CommandConsole::complete() {
         const QString name = parts.at(1).endsWith(u':') ? parts.at(1).chopped(1) : parts.at(1);
         if (!words.clients.contains(name)) words.clients.append(name);
     }
+    if (m_requests) {
+        for (const PlacedClient& client : clientsAt(m_index.live(), *m_requests))
+            if (command::isClientName(client.name)) words.clients.append(QString::fromStdString(client.name));
+    }
+    for (const auto& [name, fault] : m_index.live().clientFaults())
+        words.clients.append(QString::fromStdString(name));
+    words.clients.removeDuplicates();
     const NodeId shown = m_index.leader() ? m_index.leader() : m_index.nodes().begin()->first;
     addPaths(m_index.node(shown).tree, "/", words.paths);
     const Completions found = completionsOf(m_line->text(), m_line->cursorPosition(), words);

@@ -20,12 +20,15 @@ class QToolButton;
 namespace qs::app {
 
 class LongLineEdit;
+class RequestLedger;
 
 class CommandConsole : public QWidget {
     Q_OBJECT
 public:
     CommandConsole(const TraceIndex& index, CommandSink& sink, LiveFacts& live, QWidget* parent = nullptr);
 
+    /// Lets Tab complete the names of all clients of the run. Requires: `requests` outlive the console.
+    void setClients(const RequestLedger& requests) { m_requests = &requests; }
     /// Takes over the command that was typed into another console and not given.
     void takeTextOf(const CommandConsole& before);
     /// Moves the keyboard focus to the line. Esc moves it back.
@@ -51,6 +54,7 @@ private:
     const TraceIndex& m_index;
     CommandSink& m_sink;
     LiveFacts& m_live;
+    const RequestLedger* m_requests = nullptr;  ///< null: only the names that were typed are known
     QLineEdit* m_line;
     QPointer<QWidget> m_before;  ///< widget that had the focus before focusLine()
     QLabel* m_answer;

@@ -11,6 +11,7 @@ EventsPanel::EventsPanel(const Context& context, QWidget* parent)
     : QWidget(parent),
       m_list(new EventList(context.run.index.records(), context.run.log, context.run.state, this)),
       m_console(new CommandConsole(context.run.index, context.sink, context.live, this)) {
+    m_console->setClients(context.run.clients.requests);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);

@@ -88,7 +88,9 @@ const tree::Tree& CallReader::treeAfter(trace::TxnRef txn) {
 
 std::string CallReader::clientOf(const Call& call) const {
     const auto* fault = trace::as<trace::ClientLinkChanged>(m_run.index.records().at(call.begin));
-    return fault ? m_run.index.tables().text(fault->client) : m_run.clients.requests.nameOf(sessionOf(call));
+    const RequestLedger& requests = m_run.clients.requests;
+    return fault ? requests.presentName(m_run.index.tables().text(fault->client), call.begin)
+                 : requests.nameOf(sessionOf(call));
 }
 
 SessionId CallReader::sessionOf(const Call& call) const {
@@ -202,7 +204,6 @@ void CallReader::readEnd(const Call& call, const trace::ClientDisconnected& gone
 void CallReader::readFault(const trace::ClientLinkChanged& fault, CallWords& out) const {
     const NodeSet cut{fault.cutFrom};
     const bool isOver = cut.empty() && fault.delay.us == 0;
-    out.client = listedName(m_run.index.tables().text(fault.client));
     out.object = isOver ? CallTexts::tr("its fault ends") : CallTexts::tr("a fault", "of a client");
     out.sign = isOver ? AnswerSign::Good : AnswerSign::Bad;
     const bool isAlone = m_run.index.membership().all().without(cut).empty();
@@ -237,6 +238,7 @@ CallWords CallReader::read(const Call& call) {
         out.object = node;
         readEnd(call, *gone, out);
     } else if (const auto* fault = trace::as<trace::ClientLinkChanged>(record)) {
+        out.client = listedName(clientOf(call));
         readFault(*fault, out);
     }
     return out;

@@ -47,9 +47,12 @@ void LockLine::refresh() {
         m_words->setWords(tr("%1 lost the lock %2. %3").arg(lost->who, spelt(m_path), lossInWords(*lost)));
     } else if (newest != tenures.rend()) {
         m_path = newest->path;
-        m_words->setWords(newest->until > now
-                              ? tr("%1 holds the lock %2.").arg(holderOf(*newest, run.clients.requests), spelt(m_path))
-                              : tr("Nobody holds the lock %1.").arg(spelt(m_path)));
+        const QString who = holderOf(*newest, run.clients.requests);
+        const QString text = dataInWords(newest->written, who);
+        m_words->setWords(newest->until <= now ? tr("Nobody holds the lock %1.").arg(spelt(m_path))
+                          : text.isEmpty()     ? tr("%1 holds the lock %2.").arg(who, spelt(m_path))
+                                           : tr("%1 holds the lock %2. Its znode has the %3.", "data and their text")
+                                                 .arg(who, spelt(m_path), text));
     }
     setVisible(isLost || newest != tenures.rend());
     run.state.selectLock(isLost ? m_path : std::string());

@@ -1,5 +1,6 @@
 #include "app/models/call_list.h"
 
+#include "app/models/fault_fold.h"
 #include "engine/base/phrases.h"
 #include "engine/command/command.h"
 
@@ -44,7 +45,8 @@ void CallList::add(const trace::Record& record) {
 }
 
 void CallList::onCommand(const trace::Record& record, const std::string& text) {
-    if (!text.starts_with("reset client ") && !text.ends_with(" close")) return;
+    if (text.starts_with("name ")) m_naming = record.seq;
+    if (!mayBreakConnection(text)) return;
     const auto parsed = command::parse(text);
     if (!parsed) return;
     if (const auto* reset = std::get_if<command::ResetClient>(&*parsed)) m_breaking[reset->client] = seqOf(record);
@@ -93,7 +95,8 @@ void CallList::onFault(const trace::Record& record, const trace::ClientLinkChang
                        const RequestLedger& requests) {
     const Fault fault{NodeSet{changed.cutFrom}, changed.delay};
     const auto before = m_faults.find(client);
-    if (fault != (before == m_faults.end() ? Fault{} : before->second)) add(record);
+    const bool isMoved = m_naming != 0 && record.cause == m_naming;  // to the client's new name
+    if (!isMoved && fault != (before == m_faults.end() ? Fault{} : before->second)) add(record);
     if (fault.cutFrom.empty() && fault.delay.us == 0) {
         m_faults.erase(client);
     } else {

@@ -67,6 +67,7 @@ private:
     std::map<std::string, std::uint32_t> m_breaking;               ///< newest command that breaks a client's connection
     std::map<ConnectionId, std::uint32_t> m_breakingConnection;    ///< the same for clients without a name
     std::set<std::string> m_refused;  ///< reasons for which clients were refused that had seen more than a node
+    std::uint64_t m_naming = 0;       ///< seq of the last command that renamed a client; 0: none has
     AppliedTxns m_applied;
 };
 

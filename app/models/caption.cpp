@@ -2,6 +2,7 @@
 
 #include <limits>
 
+#include "app/models/fault_fold.h"
 #include "engine/base/overload.h"
 #include "engine/codec/client_protocol.h"
 #include "engine/command/command.h"
@@ -190,7 +191,9 @@ public:
                 },
                 [&](const trace::FileWritten& e) { return isLate(e) ? plain(CaptionKind::RecipeStep) : none(); },
                 [&](const trace::ClientChanged&) { return plain(CaptionKind::RecipeStep); },
-                [&](const trace::ClientLinkChanged&) { return isNaming() ? none() : plain(CaptionKind::RecipeStep); },
+                [&](const trace::ClientLinkChanged&) {
+                    return isOfRenaming(m_r, m_context.records) ? none() : plain(CaptionKind::RecipeStep);
+                },
                 [](const trace::Of<trace::StoreEvents> auto&) { return none(); },
                 [](const trace::Noted&) { return none(); },
                 [](const trace::DiskRead&) { return none(); },
@@ -294,13 +297,6 @@ private:
         if (!m_context.records.contains(m_r.cause)) return nullptr;
         const auto* issued = trace::as<trace::CommandIssued>(m_context.records.at(m_r.cause));
         return issued && issued->source == trace::CommandSource::User ? issued : nullptr;
-    }
-
-    /// Whether the record comes from a command `name`, which moves the faults of a client to its new name.
-    bool isNaming() const {
-        if (!m_context.records.contains(m_r.cause)) return false;
-        const auto* issued = trace::as<trace::CommandIssued>(m_context.records.at(m_r.cause));
-        return issued && m_context.records.tables().text(issued->text).starts_with("name ");
     }
 
     /// A caption if the user has put a client at the node. A request that it was given at once has captions of its own,

@@ -97,9 +97,11 @@ public:
 
 }  // namespace
 
-CaptionText recipeWordsOf(const Caption& caption, const TraceIndex& index) {
+CaptionText recipeWordsOf(const Caption& caption, const TraceIndex& index, const RequestLedger& requests) {
     const trace::Tables& tables = index.tables();
-    const auto nameOf = [&](const auto& event) { return spelt(tables.text(event.client)); };
+    const auto nameOf = [&](const auto& event) {
+        return spelt(requests.presentName(tables.text(event.client), caption.record.seq));
+    };
     if (const auto* believed = trace::as<trace::LockBelieved>(caption.record))
         return RecipeCaptions::say(*believed, nameOf(*believed));
     if (const auto* written = trace::as<trace::FileWritten>(caption.record))

@@ -6,6 +6,6 @@
 namespace qs::app {
 
 /// Requires: the caption is a RecipeStep.
-CaptionText recipeWordsOf(const Caption& caption, const TraceIndex& index);
+CaptionText recipeWordsOf(const Caption& caption, const TraceIndex& index, const RequestLedger& requests);
 
 }  // namespace qs::app

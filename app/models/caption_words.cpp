@@ -69,7 +69,7 @@ public:
             case CaptionKind::AnswersLost:
                 return answersLost();
             case CaptionKind::RecipeStep:
-                return recipeWordsOf(m_c, m_index);
+                return recipeWordsOf(m_c, m_index, m_requests);
             case CaptionKind::Killed:
             case CaptionKind::Restarted:
             case CaptionKind::Frozen:

@@ -54,7 +54,8 @@ SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& 
     SessionLife out{Renewed, timeout};
     VirtualTime since;
     if (span) {
-        const VirtualTime cut = ledger.cutSince(clients.requests.nameOf(session), span->node, now);
+        const std::string then = clients.requests.nameAt(clients.requests.nameOf(session), index.shown().seq());
+        const VirtualTime cut = ledger.cutSince(then, span->node, now);
         out.isCutOff = !cut.isNever();
         out.isOutside = span->outside;
         since = std::min(silentSince(*span, index, ledger), std::max(cut, span->from));
@@ -89,7 +90,7 @@ QString lifeInWords(const SessionLife& life) {
         case SessionLife::State::NoLeader:
             return SessionWords::tr("paused: no leader");
         case SessionLife::State::Expired:
-            return SessionWords::tr("expired");
+            return life.isCutOff ? SessionWords::tr("cut off, expired") : SessionWords::tr("expired");
     }
     return {};
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/models/fault_fold.h"
 #include "app/models/record_words.h"
 #include "app/models/slice.h"
 #include "engine/trace/transcript.h"
@@ -15,7 +16,8 @@ EventLogModel::EventLogModel(const RecordStore& records, QObject* parent)
 }
 
 bool EventLogModel::passes(const trace::Record& record) const {
-    if (!m_showAll && !trace::isNotable(record)) return false;
+    const bool movesFault = trace::as<trace::ClientLinkChanged>(record) && isOfRenaming(record, m_records);
+    if (!m_showAll && (movesFault || !trace::isNotable(record))) return false;
     if (m_filter.isEmpty()) return true;
     return RecordWords::line(record, m_records.tables(), m_clients).contains(m_filter, Qt::CaseInsensitive);
 }

@@ -4,6 +4,8 @@
 #pragma once
 
 #include <map>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "app/models/request_ledger.h"
@@ -33,6 +35,9 @@ public:
                  const RequestLedger& requests);
     /// The news that the client of the expired session has at `t`.
     ExpiryNews newsOf(SessionId session, VirtualTime t) const;
+    /// The time at which the program of the expired session seems to have ended: it closed a later session, or it
+    /// closed its connection and did not come back, though no fault kept it away. never(): there is no such sign.
+    VirtualTime endOf(SessionId session) const;
     /// The session that the record `seq` refused as expired; none: not known.
     SessionId refusedBy(std::uint64_t seq) const;
     /// Number of clients that have their news.
@@ -47,6 +52,9 @@ private:
         bool outside = false;
     };
 
+    void onExpired(const trace::Record& record, SessionId session, const SessionLedger& sessions,
+                   const RequestLedger& requests);
+    void onEnded(SessionId session, VirtualTime at, const RequestLedger& requests);
     void onRefused(Event refusal);
     void onBack(const Event& opened, const RequestLedger& requests);
     void inform(SessionId session, ExpiryNews news);
@@ -54,7 +62,10 @@ private:
     std::vector<Event> m_awaited;   ///< expiries whose clients have no news, in order
     std::vector<Event> m_refusals;  ///< in order
     std::vector<Event> m_nameless;  ///< new sessions that wait for their names
+    std::vector<Event> m_running;   ///< expiries whose programs have not ended
     std::map<SessionId, ExpiryNews> m_news;
+    std::map<SessionId, VirtualTime> m_ends;  ///< see endOf()
+    std::set<std::string> m_faulty;           ///< clients that are cut off or delayed
 };
 
 }  // namespace qs::app

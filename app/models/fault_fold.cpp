@@ -4,6 +4,15 @@
 
 namespace qs::app {
 
+bool isOfRenaming(const trace::Record& r, const RecordStore& records) {
+    const auto* issued = records.contains(r.cause) ? trace::as<trace::CommandIssued>(records.at(r.cause)) : nullptr;
+    return issued && records.tables().text(issued->text).starts_with("name ");
+}
+
+bool mayBreakConnection(std::string_view command) {
+    return command.starts_with("reset client ") || command.ends_with(" close");
+}
+
 std::vector<FaultChange> FaultFold::fold(const trace::Record& r) {
     std::vector<FaultChange> out;
     foldNode(r, out);

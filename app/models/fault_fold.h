@@ -2,9 +2,10 @@
 #pragma once
 
 #include <map>
+#include <string_view>
 #include <vector>
 
-#include "engine/trace/record.h"
+#include "app/models/record_store.h"
 
 namespace qs::app {
 
@@ -17,6 +18,12 @@ struct FaultChange {
     bool begins = false;
     VirtualTime until = VirtualTime::never();  ///< end of a fault that begins, if known beforehand
 };
+
+/// Whether the record comes from a command `name`, which moves the faults of a client to its new name.
+bool isOfRenaming(const trace::Record& r, const RecordStore& records);
+
+/// Whether the text can be that of a command which breaks the connection of a client. It is faster than parsing.
+bool mayBreakConnection(std::string_view command);
 
 class FaultFold {
 public:

@@ -12,6 +12,8 @@ namespace qs::app {
 void LockLedger::observe(const trace::Batch& batch, const trace::Tables& tables, const SessionLedger& sessions) {
     std::vector<trace::TxnRef> fresh;
     for (const trace::Record& record : batch.records) {
+        const auto* call = m_lost.empty() ? nullptr : trace::as<trace::ClientCall>(record);
+        if (call && verbOf(call->opcode) == command::ClientVerb::Delete) giveBack(tables.text(call->path), record.at);
         const auto* applied = trace::as<trace::Applied>(record);
         if (!applied || applied->txn.index <= m_applied.index) continue;
         for (trace::TxnRef txn = applied->txn; txn.index > m_applied.index; txn = tables.previous(txn))
@@ -61,6 +63,10 @@ void LockLedger::leave(const std::string& znode, VirtualTime at, bool isLost) {
     if (place == places.end()) return;
     const bool held = place == places.begin();
     if (held) end(place->second, at, isLost);
+    if (held && isLost) {
+        std::erase_if(m_lost, [at](const auto& each) { return at - each.second.until > ExpiryLedger::AwaitedFor; });
+        m_lost.insert_or_assign(znode, place->second).first->second.until = at;
+    }
     if (const auto owned = m_owned.find(place->second.session); owned != m_owned.end()) owned->second.erase(znode);
     places.erase(place);
     if (places.empty()) {
@@ -68,6 +74,13 @@ void LockLedger::leave(const std::string& znode, VirtualTime at, bool isLost) {
     } else if (held) {
         begin(places.begin()->second, at);
     }
+}
+
+void LockLedger::giveBack(const std::string& znode, VirtualTime at) {
+    const auto lost = m_lost.extract(znode);
+    if (!lost) return;
+    for (Tenure& each : m_tenures)
+        if (each.isLost && each.token == lost.mapped().token && each.path == lost.mapped().path) each.givenBack = at;
 }
 
 void LockLedger::begin(Tenure tenure, VirtualTime at) {

@@ -21,6 +21,9 @@ struct Tenure {
     VirtualTime until = VirtualTime::never();  ///< time at which the znode went; never(): it is still there
     bool isLost = false;                       ///< the znode went because its session expired
     bool isLock = false;                       ///< the znode has a name that only locks give
+    /// Time at which a client asked to delete the znode after it was lost, as a library does when the program gives the
+    /// lock back. never(): none has.
+    VirtualTime givenBack = VirtualTime::never();
 };
 
 class LockLedger {
@@ -44,6 +47,7 @@ private:
     void apply(const tree::Txn& txn, VirtualTime at, const SessionLedger& sessions);
     void join(const tree::CreateTxn& create, const tree::Txn& txn, VirtualTime at);
     void leave(const std::string& znode, VirtualTime at, bool isLost);
+    void giveBack(const std::string& znode, VirtualTime at);
     void begin(Tenure tenure, VirtualTime at);
     void end(const Tenure& tenure, VirtualTime at, bool isLost);
 
@@ -51,6 +55,7 @@ private:
     std::map<QueueKey, Queue> m_queues;
     std::map<SessionId, std::set<std::string>> m_owned;  ///< paths of the znodes in m_queues
     std::vector<Tenure> m_tenures;
+    std::map<std::string, Tenure> m_lost;  ///< tenures that were lost lately and not given back, by their znodes
 };
 
 }  // namespace qs::app

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 
 #include "app/models/beliefs.h"
 #include "app/models/recipe_ledger.h"
@@ -16,7 +17,6 @@ namespace {
 
 /// Number of newest watches of a client that are looked at. A client of a lock has one.
 constexpr std::ptrdiff_t MostWatches = 32;
-constexpr std::size_t LongestName = 24;  ///< a longer text in a znode is no name of a client
 constexpr std::size_t MostLost = 8;
 
 struct LossWords {
@@ -41,14 +41,6 @@ std::vector<Found> contendersIn(const tree::Tree& tree, const std::string& path)
     });
     std::ranges::sort(out, {}, &Found::number);
     return out;
-}
-
-/// The client by its name, else by the text that it wrote into its znode, as kazoo does, else by its session.
-QString whoIs(SessionId session, std::string_view written, const RequestLedger& requests) {
-    const std::string& own = requests.clientOf(session);
-    if (!own.empty()) return QString::fromStdString(own);
-    const bool isName = !written.empty() && written.size() <= LongestName && isPlainText(written);
-    return isName ? QString::fromUtf8(written) : shortSessionName(session, requests);
 }
 
 /// Counts the events of the last znode that went from the lock. Looks at the newest events alone, as each client has
@@ -97,10 +89,53 @@ void findWatch(LockPicture& picture, std::size_t place, const std::map<std::stri
     picture.isHerd = picture.woken > 1 && (picture.isHerd || !own.reads);
 }
 
+QString timeInWords(VirtualTime at) {
+    return LossWords::tr("%1 s").arg(static_cast<double>(at.ms()) / 1000, 0, 'f', 1);
+}
+
+/// The news that the client has of its loss, and how long it may have worked.
+QString newsInWords(const LostPlace& lost) {
+    using enum ExpiryNews::Kind;
+    const bool mayWork = lost.worksUntil.isNever();
+    const QString until = mayWork ? QString() : timeInWords(lost.worksUntil);
+    if (lost.worksUntil <= lost.at)
+        return LossWords::tr("It had closed its connection at %1: the program has probably ended.").arg(until);
+    if (lost.news.at.isNever()) {
+        if (!mayWork) return LossWords::tr("It may have worked until %1.").arg(until);
+        return lost.news.kind == None ? LossWords::tr("It has not been told, and may still be working.")
+                                      : LossWords::tr("It may not know, and may still be working.");
+    }
+    const QString news = timeInWords(lost.news.at);
+    if (lost.news.kind == Told)
+        return mayWork ? LossWords::tr("It was told at %1, but that does not stop its code: it may still be working.")
+                             .arg(news)
+                       : LossWords::tr("It was told at %1, and may have worked until %2.").arg(news, until);
+    return mayWork
+               ? LossWords::tr("It came back with a new session at %1, and may still be working.").arg(news)
+               : LossWords::tr("It came back with a new session at %1, and may have worked until %2.").arg(news, until);
+}
+
 }  // namespace
 
 QString holderOf(const Tenure& tenure, const RequestLedger& requests) {
-    return whoIs(tenure.session, *tenure.written, requests);
+    return nameForCard(tenure.session, requests);
+}
+
+QString dataInWords(const tree::Data& written, const QString& who) {
+    const QString text = isPlainText(*written) ? contentPreview(written) : QString();
+    return text.isEmpty() || text == who ? QString() : LossWords::tr("data \"%1\"", "of a znode").arg(text);
+}
+
+VirtualTime workEndOf(const Tenure& lost, const ClientFacts& clients) {
+    const VirtualTime out = std::min(lost.givenBack, clients.expiries.endOf(lost.session));
+    const std::string& name = clients.requests.nameOf(lost.session);
+    if (name.empty()) return out;
+    for (const Tenure& later : std::span(&lost, &clients.locks.tenures().back() + 1).subspan(1)) {
+        if (later.from >= out || later.from - lost.until > ExpiryLedger::AwaitedFor) break;
+        if (later.path == lost.path && later.from >= lost.until && clients.requests.nameOf(later.session) == name)
+            return later.from;
+    }
+    return out;
 }
 
 std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {
@@ -110,13 +145,15 @@ std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& i
     for (auto each = tenures.rbegin(); each != tenures.rend() && out.size() < MostLost; ++each) {
         if (!each->isLost || each->until > now || now - each->until > ExpiryLedger::AwaitedFor) continue;
         if ((!path.empty() && each->path != path) || index.shown().recipes().clientOf(each->session)) continue;
-        LostPlace lost{each->path, holderOf(*each, clients.requests), each->token, each->until,
-                       clients.expiries.newsOf(each->session, now)};
+        const VirtualTime workEnd = workEndOf(*each, clients);
+        LostPlace lost{
+            each->path,  holderOf(*each, clients.requests),           each->token,
+            each->until, clients.expiries.newsOf(each->session, now), workEnd <= now ? workEnd : VirtualTime::never()};
         lost.isLock = each->isLock;
         const auto next = std::find_if(each.base(), tenures.end(), [&](const Tenure& later) {
             return later.path == lost.path && later.from >= lost.at && later.session != each->session;
         });
-        if (next != tenures.end() && next->from <= std::min(now, lost.news.at)) {
+        if (next != tenures.end() && next->from <= now && (next->from == lost.at || next->from < workEnd)) {
             lost.next = holderOf(*next, clients.requests);
             if (next->from == lost.at) lost.nextToken = next->token;
         }
@@ -127,25 +164,7 @@ std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& i
 }
 
 QString lossInWords(const LostPlace& lost) {
-    const auto time = [](VirtualTime at) {
-        return LossWords::tr("%1 s").arg(static_cast<double>(at.ms()) / 1000, 0, 'f', 1);
-    };
-    QString news;
-    switch (lost.news.kind) {
-        case ExpiryNews::Kind::None:
-            news = LossWords::tr("It has not been told, and may still be working.");
-            break;
-        case ExpiryNews::Kind::Perhaps:
-            news = LossWords::tr("It may not know, and may still be working.");
-            break;
-        case ExpiryNews::Kind::Told:
-            news = LossWords::tr("It was told at %1.").arg(time(lost.news.at));
-            break;
-        case ExpiryNews::Kind::Back:
-            news = LossWords::tr("It came back with a new session at %1.").arg(time(lost.news.at));
-            break;
-    }
-    const QString story = LossWords::tr("Its session expired at %1. %2").arg(time(lost.at), news);
+    const QString story = LossWords::tr("Its session expired at %1. %2").arg(timeInWords(lost.at), newsInWords(lost));
     return lost.next.isEmpty() ? story : LossWords::tr("%1 Meanwhile %2 took over.").arg(story, lost.next);
 }
 
@@ -166,8 +185,8 @@ LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, cons
     std::map<recipe::Contender::Family, Before> families;
     for (const Found& each : contenders) {
         if (out.queue.size() == LockPicture::MostPlaces) break;
-        LockPlace place{each.name, each.znode->owner, each.znode->czxid,
-                        whoIs(each.znode->owner, *each.znode->data, clients.requests)};
+        const QString who = nameForCard(each.znode->owner, clients.requests);
+        LockPlace place{each.name, each.znode->owner, each.znode->czxid, who, dataInWords(each.znode->data, who)};
         place.reads = each.kind == recipe::Contender::Kind::Reader;
         // A client that holds the lock as a writer may read besides.
         auto& [isNobody, writers] = families[each.family];

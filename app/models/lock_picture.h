@@ -15,8 +15,9 @@ namespace qs::app {
 struct LockPlace {
     std::string znode;  ///< name of the znode
     SessionId session;
-    Zxid token;   ///< czxid of the znode, which can serve as a fencing token
-    QString who;  ///< name of the client, or what it wrote into the znode
+    Zxid token;    ///< czxid of the znode, which can serve as a fencing token
+    QString who;   ///< name of the client
+    QString data;  ///< as dataInWords() has it
     bool holds = false;
     bool reads = false;  ///< the place shares a read/write lock with other readers
     /// Index of the nearest place before this one that the client watches; none: it watches none, as far as the trace
@@ -33,9 +34,10 @@ struct LostPlace {
     Zxid token;
     VirtualTime at;  ///< time at which its znode went
     ExpiryNews news;
-    QString next = {};    ///< the first client that held the lock before `who` had the news; empty: none did
-    Zxid nextToken = {};  ///< token of `next`; 0: the lock did not pass to it at once
-    bool isLock = false;  ///< its znode had a name that only locks give
+    VirtualTime worksUntil;  ///< as workEndOf() has it; never(): there is no such sign up to the moment shown
+    QString next = {};       ///< the first client that held the lock while `who` may have worked; empty: none did
+    Zxid nextToken = {};     ///< token of `next`; 0: the lock did not pass to it at once
+    bool isLock = false;     ///< its znode had a name that only locks give
 };
 
 struct LockPicture {
@@ -64,11 +66,19 @@ LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, cons
 /// The holders that lost the lock at `path` in the last ten minutes before the moment shown, the newest first. Only
 /// clients of other programs count, and only the last few. An empty `path` stands for all locks.
 std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients);
-/// The story of the loss in two or three short sentences: its time, when the client was told, and who held the lock
-/// meanwhile.
+/// The story of the loss in short sentences: its time, when the client was told, how long it may have worked, and who
+/// held the lock meanwhile.
 QString lossInWords(const LostPlace& lost);
 
-/// The client of a tenure by the name that the picture gives it.
+/// The time of the first sign that a client which lost the lock no longer works under it: it gives the lock back, holds
+/// it again, or ends. The news of its expiry is no such sign, because no library stops the code of its program.
+/// never(): there is none. Requires: `lost` is an element of the tenures in `clients`.
+VirtualTime workEndOf(const Tenure& lost, const ClientFacts& clients);
+
+/// The name of a tenure's client.
 QString holderOf(const Tenure& tenure, const RequestLedger& requests);
+/// The text that the client `who` wrote into its znode, marked as data: `data "worker-a"`. Empty: the znode holds no
+/// text, or only that name.
+QString dataInWords(const tree::Data& written, const QString& who);
 
 }  // namespace qs::app

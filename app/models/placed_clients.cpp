@@ -69,7 +69,7 @@ std::vector<PlacedClient> clientsAt(const Picture& picture, const RequestLedger&
     for (PlacedClient& client : out) {
         const auto process = client.outside ? processes.end() : processes.find(client.name);
         client.isFrozen = process != processes.end() && process->second.state == trace::ClientState::Frozen;
-        client.link = linkOf(picture, client.name, client.node);
+        client.link = linkOf(picture, requests.nameAt(client.name, picture.seq()), client.node);
         const auto own = requests.clients().find(client.name);
         client.stays = !client.outside && own != requests.clients().end() && own->second.home;
         if (!client.name.empty()) client.last = requests.history().last(client.name, picture.now());

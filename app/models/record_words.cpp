@@ -6,7 +6,7 @@
 namespace qs::app {
 
 QString RecordWords::describe(const trace::Record& record, const trace::Tables& tables, const ClientFacts* clients) {
-    const RecordWords all(tables, clients);
+    const RecordWords all(tables, clients, record.seq);
     return std::visit([&](const auto& event) { return all.words(event); }, record.event);
 }
 

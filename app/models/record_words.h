@@ -22,7 +22,8 @@ public:
     static QString line(const trace::Record& record, const trace::Tables& tables, const ClientFacts* clients = nullptr);
 
 private:
-    RecordWords(const trace::Tables& tables, const ClientFacts* clients) : m_tables(tables), m_clients(clients) {}
+    RecordWords(const trace::Tables& tables, const ClientFacts* clients, std::uint64_t seq)
+        : m_tables(tables), m_clients(clients), m_seq(seq) {}
 
     // An overload for every kind of event and no catch-all: a new kind without words does not compile.
 
@@ -142,6 +143,7 @@ private:
 
     const trace::Tables& m_tables;
     const ClientFacts* m_clients;  ///< null: not known
+    std::uint64_t m_seq;           ///< the record that is put into words
 };
 
 }  // namespace qs::app

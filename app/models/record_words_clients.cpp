@@ -106,7 +106,8 @@ QString RecordWords::words(const trace::WatchRestored& e) const {
 }
 
 QString RecordWords::words(const trace::ClientLinkChanged& e) const {
-    const QString client = spelt(m_tables.text(e.client));
+    const std::string& then = m_tables.text(e.client);
+    const QString client = spelt(m_clients ? m_clients->requests.presentName(then, m_seq) : then);
     const QString by = spelt(formatDuration(e.delay));
     const NodeSet cut{e.cutFrom};
     if (cut.empty() && e.delay.us == 0) return tr("client %1 is no longer cut off or delayed").arg(client);

@@ -117,6 +117,18 @@ const std::string& RequestLedger::nameOf(SessionId session) const {
     return own.empty() ? outsideName(session) : own;
 }
 
+std::string RequestLedger::presentName(std::string client, std::uint64_t seq) const {
+    for (const Renaming& each : m_renamings)
+        if (each.seq > seq && each.from == client) client = each.to;
+    return client;
+}
+
+std::string RequestLedger::nameAt(std::string client, std::uint64_t seq) const {
+    for (auto each = m_renamings.rbegin(); each != m_renamings.rend() && each->seq > seq; ++each)
+        if (each->to == client) client = each->from;
+    return client;
+}
+
 std::vector<RequestAnswer> RequestLedger::observe(const trace::Batch& batch, const trace::Tables& tables) {
     Answers out;
     for (const trace::Record& record : batch.records) {
@@ -205,7 +217,7 @@ void RequestLedger::onCommand(const trace::Record& record, const std::string& te
     if (!words.starts_with("client ") && !words.starts_with("name ")) return;
     const auto parsed = command::parse(text);
     if (!parsed) return;
-    if (const auto* named = std::get_if<command::NameClient>(&*parsed)) onNamed(*named);
+    if (const auto* named = std::get_if<command::NameClient>(&*parsed)) onNamed(record, *named);
     if (const auto* start = std::get_if<command::ClientStart>(&*parsed)) {
         const auto& set = start->nodes.set;
         const bool stays = !start->nodes.isGroup() && set.size() == 1 && set.front().node;
@@ -227,10 +239,19 @@ void RequestLedger::onCommand(const trace::Record& record, const std::string& te
     }
 }
 
-void RequestLedger::onNamed(const command::NameClient& named) {
+/// A renaming holds for the earlier sessions of the client, too. The name that a program gets when it connects is none.
+void RequestLedger::onNamed(const trace::Record& record, const command::NameClient& named) {
     Connection& connection = m_connections[named.connection];
     connection.name = named.name;
-    if (connection.session) nameOutside(connection.session, named.name);
+    if (!connection.session) return;
+    const std::string before = outsideName(connection.session);
+    nameOutside(connection.session, named.name);
+    if (before.empty() || std::get<trace::CommandIssued>(record.event).source == trace::CommandSource::OutsideClient)
+        return;
+    m_renamings.push_back({record.seq, before, named.name});
+    for (auto& [session, name] : m_outsideNames)
+        if (name == before || name.starts_with(before + EarlierMark))
+            renameOutside(session, named.name + name.substr(before.size()));
 }
 
 /// Gives the session the name that its client has in commands from now on. A program that was started anew has the name

@@ -56,6 +56,12 @@ public:
     const std::string& outsideName(SessionId session) const;
     /// The name by which commands know the session's client, be it one of this program or not; empty: it has none.
     const std::string& nameOf(SessionId session) const;
+    /// The present name of the client that had this name at the record `seq`. The window shows no other name.
+    std::string presentName(std::string client, std::uint64_t seq) const;
+    /// The reverse: the name under which the records up to `seq` have the faults of the client.
+    std::string nameAt(std::string client, std::uint64_t seq) const;
+    /// Number of times that a client was given another name.
+    std::size_t renamings() const { return m_renamings.size(); }
 
 private:
     struct Asked {
@@ -66,7 +72,7 @@ private:
     };
     using Answers = std::vector<RequestAnswer>;
 
-    void onNamed(const command::NameClient& named);
+    void onNamed(const trace::Record& record, const command::NameClient& named);
     void nameOutside(SessionId session, const std::string& name);
     void renameOutside(SessionId session, const std::string& name);
     void onOpened(const trace::Record& record, const trace::SessionOpened& opened);
@@ -101,7 +107,14 @@ private:
         bool isOver = false;  ///< the session has expired: the client has left, and the node does not know it yet
     };
 
+    struct Renaming {
+        std::uint64_t seq = 0;  ///< the record of the command
+        std::string from;
+        std::string to;
+    };
+
     std::map<ConnectionId, Connection> m_connections;
+    std::vector<Renaming> m_renamings;           ///< in order
     std::map<SessionId, std::string> m_names;    ///< names that a call has shown
     std::map<SessionId, std::string> m_guesses;  ///< names of sessions without a call
     std::map<SessionId, std::string> m_outsideNames;

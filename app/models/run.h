@@ -15,9 +15,11 @@ struct Run {
     explicit Run(const trace::Setting& setting) : index(setting), log(index.records()) { log.setClients(clients); }
 
     void append(const trace::Batch& batch) {
+        const std::uint64_t before = index.records().size();
         index.take(batch);
         clients.observe(batch, index.tables());
         log.follow();
+        state.selectClient(clients.requests.presentName(state.selectedClient(), before));
         index.tell();  // last, so that views find the clients as they stand after the batch
         m_unsaved = m_unsaved || std::ranges::any_of(batch.records, [this](const auto& each) { return isDeed(each); });
     }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/phrases.h"
+
 namespace qs::app {
 
 namespace {
@@ -31,7 +33,7 @@ void SessionLedger::observe(const trace::Batch& batch, const trace::Tables& tabl
     for (const trace::Record& record : batch.records) {
         m_applied.fold(record);
         onNode(record);
-        onSession(record);
+        onSession(record, tables);
         onWatch(record, tables);
         if (const auto* link = trace::as<trace::ClientLinkChanged>(record))
             m_cuts[tables.text(link->client)].emplace_back(record.at, NodeSet{link->cutFrom});
@@ -63,7 +65,7 @@ void SessionLedger::onNode(const trace::Record& record) {
     }
 }
 
-void SessionLedger::onSession(const trace::Record& record) {
+void SessionLedger::onSession(const trace::Record& record, const trace::Tables& tables) {
     if (const auto* connected = trace::as<trace::ClientConnected>(record)) {
         m_connections[connected->connection] = {record.node, connected->outside,   {}, record.at, VirtualTime::never(),
                                                 {},          connected->connection};
@@ -74,7 +76,9 @@ void SessionLedger::onSession(const trace::Record& record) {
         m_bySession[opened->session].push_back(opened->connection);
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
         const auto span = m_connections.find(gone->connection);
-        if (span != m_connections.end()) close(span->second, record.at);
+        if (span == m_connections.end()) return;
+        span->second.isLeft = tables.said(gone->reason).phrase == Phrase::ClientClosed;
+        close(span->second, record.at);
     } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
         m_expired.emplace(expired->session, record.at);
     }

@@ -36,6 +36,7 @@ struct ConnectionSpan {
     VirtualTime to = VirtualTime::never();
     std::vector<WatchSpan> watches;
     ConnectionId id;
+    bool isLeft = false;  ///< the client has closed it, and not the node
     bool at(VirtualTime t) const { return from <= t && t < to; }
 };
 
@@ -67,6 +68,8 @@ public:
                                         const trace::Tables& tables) const;
     /// The time at which a leader first found the session silent for longer than its timeout; never(): none has so far.
     VirtualTime expiredAt(SessionId session) const;
+    /// All sessions that have expired so far, with their expiredAt().
+    const std::map<SessionId, VirtualTime>& expired() const { return m_expired; }
     /// The time at which the newest leader up to `t` began to serve. The timeout of every session starts anew then.
     /// never(): there was no leader.
     VirtualTime leaderSince(VirtualTime t) const;
@@ -80,7 +83,7 @@ public:
 private:
     void close(ConnectionSpan& span, VirtualTime at);
     void onNode(const trace::Record& record);
-    void onSession(const trace::Record& record);
+    void onSession(const trace::Record& record, const trace::Tables& tables);
     void onWatch(const trace::Record& record, const trace::Tables& tables);
 
     std::map<ConnectionId, ConnectionSpan> m_connections;

@@ -145,6 +145,7 @@ private:
         if (out.look == RecipeCard::Look::Holder) out.icon = isElection() ? Icon::Tick : Icon::Key;
         out.who = place.who;
         out.znode = spelt(place.znode);
+        out.data = place.data;
         if (i == 1 && !place.holds) out.place = tr("next", "in the queue");
         if (i > 1 && !place.holds) out.place = tr("place %1", "in the queue").arg(i + 1);
         out.state = !place.holds   ? tr("waits")
@@ -164,6 +165,7 @@ private:
         out.showLife(place.life, place.timeoutMs);
         out.tip = tr("%1\nsession %2, timeout %3 s\ntoken (czxid) %4")
                       .arg(out.znode, toText(place.session), QString::number(timeout / 1000), toText(place.token));
+        if (!out.data.isEmpty()) out.tip += u'\n' + out.data;
         return out;
     }
 

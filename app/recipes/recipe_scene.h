@@ -30,6 +30,7 @@ struct RecipeCard {
     QString who;
     QString place;              ///< beside `who`
     QString znode;              ///< may be empty
+    QString data;               ///< text in the znode, below its name; may be empty
     QString state;              ///< in a card that `isText` a sentence, which may take several lines
     bool isText = false;        ///< there is no znode, and no life
     QString since;              ///< time for which the client has held the lock; may be empty

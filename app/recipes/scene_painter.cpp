@@ -115,11 +115,12 @@ private:
         return box.left() + metrics.horizontalAdvance(shown);
     }
 
-    /// Up to four lines: the name, the znode, the state, and the life of the session.
+    /// Up to five lines: the name, the znode, its data, the state, and the life of the session.
     void lines(const RecipeCard& card, const QColor& colour) {
         const bool holds = card.look == RecipeCard::Look::Holder;
         const QRectF inside = card.box.adjusted(scaled(Inset), scaled(10), -scaled(Inset), -scaled(10));
-        const qreal step = inside.height() / (2 + (card.znode.isEmpty() ? 0 : 1) + (card.lifeWords.isEmpty() ? 0 : 1));
+        const QStringList optional{card.znode, card.data, card.lifeWords};
+        const qreal step = inside.height() / static_cast<qreal>(2 + optional.size() - optional.count(QString()));
         QRectF line(inside.left(), inside.top(), inside.width(), step);
         const QFont small = typeFont(Type::Small);
         const qreal corner = QFontMetricsF(small).horizontalAdvance(card.place);
@@ -132,8 +133,9 @@ private:
         }
         text(name, card.who, typeFont(holds ? Type::Heading : Type::Sentence, true), m_theme.text);
         line.translate(0, step);
-        if (!card.znode.isEmpty()) {
-            text(line, card.znode, numericFont(typeFont(Type::Small)), m_theme.muted);
+        for (const QString& ofZnode : {card.znode, card.data}) {
+            if (ofZnode.isEmpty()) continue;
+            text(line, ofZnode, numericFont(typeFont(Type::Small)), m_theme.muted);
             line.translate(0, step);
         }
         text(line, card.since, typeFont(Type::Table), m_theme.muted, Qt::AlignRight | Qt::AlignVCenter);

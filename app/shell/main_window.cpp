@@ -125,6 +125,7 @@ WindowFrame* MainWindow::makeFrame() {
     connect(m_narrator, &Narrator::changed, bar, say);
     say();
     auto* band = new TimeBand(m_run.index, m_run.state);
+    band->setClients(m_run.clients);
     auto* time = new TimeRow(new TimeControls(m_run.index, m_live, *m_transport), band);
     auto* frame = new WindowFrame(bar, new LanesRow(m_timeline), time, this);
     time->setFocusProxy(band);
@@ -176,7 +177,7 @@ void MainWindow::addWorkspaces() {
     m_frame->addWorkspace(isZab ? debugWorkspace(m_context, debug) : noDebugWorkspace(beginZab));
     connect(m_frame, &WindowFrame::opened, this, [this](const Workspace& workspace) {
         const bool hasLocks = workspace.name == u"recipes"_s || workspace.name == u"debug"_s;
-        findChild<TimeBand*>()->showHolders(hasLocks ? &m_run.clients : nullptr);
+        findChild<TimeBand*>()->showHolders(hasLocks);
         m_narrator->dropOlderNotice();
     });
     m_frame->open(u"explore"_s);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/models/picture.h"
+#include "engine/command/command.h"
 
 namespace qs::app {
 
@@ -57,6 +58,7 @@ bool BandIndex::follow() {
 
 void BandIndex::take(const trace::Record& r) {
     takeFaults(r);
+    takeClientFault(r);
     takeNode(r);
     if (trace::as<trace::Committed>(r)) takeDecision(r);
     if (trace::as<trace::ValueChosen>(r)) add(BandStop::Kind::Decided, r);
@@ -78,8 +80,8 @@ void BandIndex::take(const trace::Record& r) {
 
 /// Adds a stop. If the last one is of the same kind and moment, it covers the record, too. So it does for faults that
 /// come together, like the cuts of a ring, unless several commands bring faults of several kinds. So it does for all
-/// proposals in a row that reach no quorum, and for requests in a row that end without an answer. Two ballots, or two
-/// chosen values, stand apart if the user has gone a step on by hand between them.
+/// proposals in a row that reach no quorum, and for requests in a row that end without an answer. Two ballots, two
+/// chosen values, or two faults of clients stand apart if the user has gone a step on by hand between them.
 BandStop& BandIndex::add(BandStop::Kind kind, const trace::Record& r, FaultKind fault) {
     m_changed = true;
     const BandStop& last = m_stops.back();
@@ -90,7 +92,8 @@ BandStop& BandIndex::add(BandStop::Kind kind, const trace::Record& r, FaultKind 
     const bool isOtherFault = isFault && last.kind == kind && last.fault != fault && last.seq < r.cause;
     const bool isStep = last.at == r.at && last.seq < m_command;
     const bool standsApart =
-        isOtherFault || (isStep && (kind == BandStop::Kind::Leader || kind == BandStop::Kind::Decided));
+        isOtherFault || (isStep && (kind == BandStop::Kind::Leader || kind == BandStop::Kind::Decided ||
+                                    kind == BandStop::Kind::Client));
     if (last.kind != kind || (last.at != r.at && !joins) || standsApart) {
         BandStop next;
         next.kind = kind;
@@ -298,6 +301,37 @@ void BandIndex::takeFaults(const trace::Record& r) {
         for (const NodeId node : {change.from, change.to})
             if (node) stop.nodes.insert(node);
         if (change.kind == FaultKind::Cut) stop.sides = sides();
+    }
+}
+
+/// A broken connection has no record of its own, so its command counts.
+void BandIndex::takeClientFault(const trace::Record& r) {
+    using enum BandStop::ClientFault;
+    const trace::Tables& tables = m_records.tables();
+    const auto mark = [&](BandStop::ClientFault fault, const std::string& client) {
+        BandStop& stop = add(BandStop::Kind::Client, r);
+        stop.clientFault = fault;
+        stop.client = client;
+    };
+    if (const auto* link = trace::as<trace::ClientLinkChanged>(r)) {
+        const std::string& client = tables.text(link->client);
+        const auto fault = link->cutFrom != 0 ? Cut : link->delay.us != 0 ? Delayed : Mended;
+        const bool wasFaulty = m_faultyClients.erase(client) > 0;
+        if (fault != Mended) m_faultyClients.insert(client);
+        if ((fault != Mended || wasFaulty) && !isOfRenaming(r, m_records)) mark(fault, client);
+    } else if (const auto* changed = trace::as<trace::ClientChanged>(r)) {
+        const bool runs = changed->state == trace::ClientState::Running;
+        mark(runs                                           ? Mended
+             : changed->state == trace::ClientState::Frozen ? Frozen
+                                                            : Dead,
+             tables.text(changed->client));
+    } else if (const auto* issued = trace::as<trace::CommandIssued>(r)) {
+        const std::string& text = tables.text(issued->text);
+        if (issued->source == trace::CommandSource::OutsideClient || !mayBreakConnection(text)) return;
+        const auto parsed = command::parse(text);
+        if (!parsed) return;
+        if (const auto* reset = std::get_if<command::ResetClient>(&*parsed)) mark(Broken, reset->client);
+        if (std::holds_alternative<command::ConnectionClose>(*parsed)) mark(Broken, {});
     }
 }
 

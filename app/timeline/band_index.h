@@ -6,6 +6,7 @@
 
 #include <map>
 #include <set>
+#include <string>
 #include <vector>
 
 #include "app/models/fault_fold.h"
@@ -25,8 +26,10 @@ struct BandStop {
         Expired,   ///< a leader ends `count` sessions that were silent for too long
         Fault,     ///< a fault of the kind `fault` begins
         Mended,    ///< a fault of the kind `fault` ends
+        Client,    ///< a fault of `client` begins or ends, as `clientFault` says
         Held,      ///< no event: the end of the times that keep their places
     };
+    enum class ClientFault : std::uint8_t { Broken, Cut, Delayed, Frozen, Dead, Mended };
     Kind kind = Kind::Leader;
     std::uint64_t first = 0;  ///< first record of the stop
     std::uint64_t seq = 0;    ///< newest record of the stop
@@ -41,6 +44,8 @@ struct BandStop {
     /// No time has passed since the stop before, but a command has come: time stands and the user goes on by hand, or
     /// the commands bring different faults.
     bool isStep = false;
+    ClientFault clientFault{};
+    std::string client = {};  ///< Client: its name at that time; empty: the command has named a connection
     bool isMark() const { return kind != Kind::Leader && kind != Kind::Held; }
 };
 
@@ -113,6 +118,7 @@ private:
     void takeNode(const trace::Record& r);
     void takeLeader(const trace::Record& r);
     void takeFaults(const trace::Record& r);
+    void takeClientFault(const trace::Record& r);
     bool isStaging(const trace::Record& r) const;
     void takeBallot(const trace::Record& r);
     void takeHolding(const trace::Record& r);
@@ -135,6 +141,7 @@ private:
     std::map<NodeId, Node> m_nodes;
     FaultFold m_faults;
     std::set<FaultKey> m_open;
+    std::set<std::string> m_faultyClients;  ///< clients that are cut off or delayed
     std::vector<BandStop> m_stops;
     std::vector<Reign> m_reigns;
     std::vector<Holding> m_holdings;

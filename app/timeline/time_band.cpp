@@ -35,12 +35,13 @@ TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
     takeRecords();
 }
 
-void TimeBand::showHolders(const ClientFacts* clients) {
-    if (std::exchange(m_clients, clients) != clients) update();
+void TimeBand::showHolders(bool on) {
+    if (std::exchange(m_showsHolders, on) != on) update();
 }
 
 std::vector<HolderBar> TimeBand::holders() const {
-    return m_clients ? holderBarsOf(m_state.selectedLock(), m_band, m_index, *m_clients) : std::vector<HolderBar>();
+    return m_showsHolders ? holderBarsOf(m_state.selectedLock(), m_band, m_index, *m_clients)
+                          : std::vector<HolderBar>();
 }
 
 // --- Places --------------------------------------------------------------------------------------------------------
@@ -99,10 +100,10 @@ void TimeBand::takeRecords() {
 void TimeBand::readRecords() {
     const double before = m_band.length();
     // The bars of other programs begin and end between stops, where places move with time: once a second will do.
-    const bool hasOthers = m_clients && !m_state.selectedLock().empty() && !m_clients->locks.tenures().empty() &&
+    const bool hasOthers = m_showsHolders && !m_state.selectedLock().empty() && !m_clients->locks.tenures().empty() &&
                            !m_index.live().recipes().clientOf(m_clients->locks.tenures().back().session);
-    const std::size_t stamp =
-        hasOthers ? m_clients->expiries.informed() + static_cast<std::size_t>(end().ms() / 1000) : 0;
+    std::size_t stamp = m_clients ? m_clients->requests.renamings() : 0;
+    if (hasOthers) stamp += m_clients->expiries.informed() + static_cast<std::size_t>(end().ms() / 1000);
     if (std::exchange(m_stamp, stamp) != stamp) update();
     if (!m_band.follow()) return;
     if (!m_index.isLive()) m_back += m_band.length() - before;
@@ -295,6 +296,35 @@ QString TimeBand::faultWords(const BandStop& stop, bool isBrief) const {
     return {};
 }
 
+/// In brief the name stands alone: the symbol tells the fault.
+QString TimeBand::clientWords(const BandStop& stop, bool isBrief) const {
+    if (stop.client.empty()) return tr("connection broken");
+    const QString who = listedName(m_clients ? m_clients->requests.presentName(stop.client, stop.seq) : stop.client);
+    if (isBrief) return who;
+    switch (stop.clientFault) {
+        case BandStop::ClientFault::Broken:
+            return tr("%1: connection broken", "a client").arg(who);
+        case BandStop::ClientFault::Cut:
+            return tr("%1 cut off", "a client").arg(who);
+        case BandStop::ClientFault::Delayed:
+            return tr("%1 delayed", "a client").arg(who);
+        case BandStop::ClientFault::Frozen:
+            return tr("%1 frozen").arg(who);
+        case BandStop::ClientFault::Dead:
+            return tr("%1 crashed").arg(who);
+        case BandStop::ClientFault::Mended:
+            return tr("%1 back", "a client").arg(who);
+    }
+    return {};
+}
+
+QString TimeBand::expiryWords(const BandStop& stop, bool isBrief) const {
+    const SessionId session = std::get<trace::SessionExpired>(m_index.records().at(stop.seq).event).session;
+    if (isBrief || stop.count > 1 || !m_clients || m_clients->requests.nameOf(session).empty())
+        return tr("%n session(s) lost", nullptr, stop.count);
+    return tr("%1: session lost", "a client").arg(listedName(session, m_clients->requests));
+}
+
 QString TimeBand::wordsOf(const BandStop& stop, bool isBrief) const {
     switch (stop.kind) {
         case BandStop::Kind::Decided:
@@ -306,7 +336,9 @@ QString TimeBand::wordsOf(const BandStop& stop, bool isBrief) const {
         case BandStop::Kind::Unknown:
             return tr("no answer");
         case BandStop::Kind::Expired:
-            return tr("%n session(s) lost", nullptr, stop.count);
+            return expiryWords(stop, isBrief);
+        case BandStop::Kind::Client:
+            return clientWords(stop, isBrief);
         case BandStop::Kind::Fault:
         case BandStop::Kind::Mended:
             return faultWords(stop, isBrief);

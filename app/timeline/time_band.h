@@ -23,8 +23,13 @@ public:
     TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
 
     const BandIndex& band() const { return m_band; }
-    /// Lets the band show the clients that held the selected lock, in place of the nodes that led. Null: it does not.
-    void showHolders(const ClientFacts* clients);
+    /// Lets the band call clients by their present names. Requires: `clients` outlive the band.
+    void setClients(const ClientFacts& clients) { m_clients = &clients; }
+    /// Lets the band show the clients that held the selected lock, in place of the nodes that led. Requires:
+    /// setClients().
+    void showHolders(bool on);
+    /// The words beside the symbol of a mark.
+    QString wordsOf(const BandStop& stop, bool isBrief = false) const;
     /// The bars of the holders, in the order of their tokens; empty: the band shows none.
     std::vector<HolderBar> holders() const;
     /// Horizontal position of the moment in the widget; may lie outside of it.
@@ -66,7 +71,8 @@ private:
     void goBy(int marks);
     /// The mark whose symbol is at `x`; null: there is none.
     const BandStop* markAt(double x) const;
-    QString wordsOf(const BandStop& stop, bool isBrief = false) const;
+    QString clientWords(const BandStop& stop, bool isBrief) const;
+    QString expiryWords(const BandStop& stop, bool isBrief) const;
     QString decisionWords(const BandStop& stop) const;
     QString faultWords(const BandStop& stop, bool isBrief) const;
     QString tipAt(QPointF point) const;
@@ -102,10 +108,11 @@ private:
     ViewState& m_state;
     BandIndex m_band;
     double m_back = 0;  ///< distance in places between the present and the right end of what is shown
-    const ClientFacts* m_clients = nullptr;  ///< null: no holders are shown
-    std::size_t m_stamp = 0;                 ///< changes when the bars of other programs have to be painted again
-    bool m_showsFocus = false;               ///< the keyboard came here by a key, not by a click
-    std::optional<Cursor> m_before;          ///< the cursor before the last click
+    const ClientFacts* m_clients = nullptr;  ///< null: not known
+    bool m_showsHolders = false;
+    std::size_t m_stamp = 0;         ///< changes when names, or the bars of other programs, have to be painted again
+    bool m_showsFocus = false;       ///< the keyboard came here by a key, not by a click
+    std::optional<Cursor> m_before;  ///< the cursor before the last click
 };
 
 }  // namespace qs::app

@@ -24,10 +24,21 @@ QColor fillOf(const QColor& line, const Theme& theme) {
                           : QColor::fromHslF(line.hslHueF(), 0.7F, 0.94F);
 }
 
+bool isMending(const BandStop& stop) {
+    return stop.kind == BandStop::Kind::Mended ||
+           (stop.kind == BandStop::Kind::Client && stop.clientFault == BandStop::ClientFault::Mended);
+}
+
+Icon iconOf(BandStop::ClientFault fault) {
+    using enum BandStop::ClientFault;
+    return fault == Delayed ? Icon::Slow : fault == Frozen ? Icon::Freeze : fault == Dead ? Icon::Fault : Icon::Split;
+}
+
 Icon iconOf(const BandStop& stop) {
     if (stop.kind == BandStop::Kind::Stranded) return Icon::Warning;
     if (stop.kind == BandStop::Kind::Refused || stop.kind == BandStop::Kind::Unknown) return Icon::Close;
-    if (stop.kind == BandStop::Kind::Mended) return Icon::Heal;
+    if (isMending(stop)) return Icon::Heal;
+    if (stop.kind == BandStop::Kind::Client) return iconOf(stop.clientFault);
     if (stop.kind == BandStop::Kind::Expired) return Icon::Clock;
     switch (stop.fault) {
         case FaultKind::Cut:
@@ -157,10 +168,19 @@ void TimeBand::paintThin(QPainter& p, const QRectF& bar, const QColor& line, con
     p.setPen(QPen(line, 1.3));
     p.setBrush(fill);
     p.drawRoundedRect(box, 3, 3);
-    const QRectF room = box.adjusted(std::max(0.0, -box.left()) + scaled(6), 0, -2, 0);
+    std::vector<QRectF> rooms{box.adjusted(std::max(0.0, -box.left()), 0, 0, 0)};  // between the folds, from the right
+    for (const Fold& fold : folds()) {
+        if (fold.left >= box.right() || fold.right <= rooms.back().left()) continue;
+        rooms.push_back(rooms.back());
+        rooms[rooms.size() - 2].setLeft(fold.right);
+        rooms.back().setRight(fold.left);
+    }
     for (const QString& words : texts) {
-        if (p.fontMetrics().horizontalAdvance(words) > room.width()) continue;
-        return p.drawText(room, Qt::AlignVCenter | Qt::TextDontClip, words);
+        const double least = p.fontMetrics().horizontalAdvance(words) + scaled(6) + 2;
+        const auto room =
+            std::find_if(rooms.rbegin(), rooms.rend(), [least](const QRectF& each) { return each.width() >= least; });
+        if (room == rooms.rend()) continue;
+        return p.drawText(room->adjusted(scaled(6), 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip, words);
     }
 }
 
@@ -235,7 +255,7 @@ void TimeBand::paintMarks(QPainter& p, const Theme& theme) const {
 
 void TimeBand::paintSymbol(QPainter& p, const Theme& theme, const BandStop& stop, double x) const {
     const Rows at = rows();
-    const bool good = stop.kind == BandStop::Kind::Decided || stop.kind == BandStop::Kind::Mended;
+    const bool good = stop.kind == BandStop::Kind::Decided || isMending(stop);
     const QColor colour = good ? theme.good : stop.kind == BandStop::Kind::Unknown ? theme.looking : theme.bad;
     const QPointF middle(x, at.marks);
     p.setPen(QPen(colour, 1.5));

@@ -24,8 +24,9 @@ void TopologyCanvas::addCopyActions() {
     auto* line = new QAction(this);
     line->setSeparator(true);
     m_copyActions << line;
-    add(tr("Copy as &text"), u"copyAsText"_s, QKeySequence(u"Ctrl+Shift+C"_s),
-        [this] { QApplication::clipboard()->setText(SceneWords::all(m_index)); });
+    add(tr("Copy as &text"), u"copyAsText"_s, QKeySequence(u"Ctrl+Shift+C"_s), [this] {
+        QApplication::clipboard()->setText(SceneWords::all(m_index, m_requests ? *m_requests : RequestLedger()));
+    });
     add(tr("Copy &picture"), u"copyPicture"_s, QKeySequence(u"Ctrl+Alt+C"_s),
         [this] { QApplication::clipboard()->setImage(picture()); });
     add(tr("Sa&ve picture..."), u"savePicture"_s, QKeySequence(u"Ctrl+Alt+S"_s), [this] { savePicture(); });

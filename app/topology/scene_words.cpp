@@ -323,7 +323,7 @@ QString SceneWords::explain(DirectedLink link, const TraceIndex& index) {
     return (QStringList{words} + faults(link, index)).join(u'\n');
 }
 
-QString SceneWords::all(const TraceIndex& index) {
+QString SceneWords::all(const TraceIndex& index, const RequestLedger& requests) {
     QStringList parts{tr("At %1:").arg(spelt(index.now()))};
     for (const auto& [id, node] : index.nodes())
         parts << explain(node, index, index.now());
@@ -337,7 +337,7 @@ QString SceneWords::all(const TraceIndex& index) {
     for (const auto& [sent, flight] : index.flights())
         if (!trace::isHeartbeat(flight.message.kind)) parts << explain(flight, index, index.now());
     for (const auto& [connection, client] : index.clients())
-        parts << explain(client, {});
+        parts << explain(client, requests);
     return parts.join(u"\n\n"_s) + u'\n';
 }
 

@@ -50,7 +50,7 @@ public:
     static QString explain(DirectedLink link, const TraceIndex& index);
     /// Describes everything on the canvas except heartbeats: the time, the nodes, links with faults, proposals,
     /// messages and clients.
-    static QString all(const TraceIndex& index);
+    static QString all(const TraceIndex& index, const RequestLedger& requests);
 
 private:
     /// The acts of the node and the facts that it holds, a line each.

@@ -5447,6 +5447,11 @@ The last two entries in the menu of Cut move them.</source>
         <comment>a client, that it has lost the lock</comment>
         <translation>%1 可能不知情</translation>
     </message>
+    <message>
+        <source>%1 may work on</source>
+        <comment>a client that knows that it has lost the lock</comment>
+        <translation>%1 可能仍在工作</translation>
+    </message>
 </context>
 <context>
     <name>ImportDialog</name>
@@ -6259,6 +6264,11 @@ The last two entries in the menu of Cut move them.</source>
         <source>Nobody holds the lock %1.</source>
         <translation>没有谁持有锁 %1。</translation>
     </message>
+    <message>
+        <source>%1 holds the lock %2. Its znode has the %3.</source>
+        <comment>data and their text</comment>
+        <translation>%1 持有锁 %2。它的 znode 里有%3。</translation>
+    </message>
 </context>
 <context>
     <name>LockScene</name>
@@ -6526,20 +6536,41 @@ token (czxid) %4</source>
         <translation>它可能并不知情，可能仍在工作。</translation>
     </message>
     <message>
-        <source>It was told at %1.</source>
-        <translation>它在 %1时才得知。</translation>
-    </message>
-    <message>
-        <source>It came back with a new session at %1.</source>
-        <translation>它在 %1时带着新会话回来了。</translation>
-    </message>
-    <message>
         <source>Its session expired at %1. %2</source>
         <translation>它的会话在 %1时过期。%2</translation>
     </message>
     <message>
         <source>%1 Meanwhile %2 took over.</source>
         <translation>%1其间 %2 已经接手。</translation>
+    </message>
+    <message>
+        <source>It had closed its connection at %1: the program has probably ended.</source>
+        <translation>它在 %1时已关闭连接：程序多半已经结束。</translation>
+    </message>
+    <message>
+        <source>It may have worked until %1.</source>
+        <translation>它可能一直工作到 %1。</translation>
+    </message>
+    <message>
+        <source>It was told at %1, but that does not stop its code: it may still be working.</source>
+        <translation>它在 %1时得知，但代码不会因此停下：它可能仍在工作。</translation>
+    </message>
+    <message>
+        <source>It was told at %1, and may have worked until %2.</source>
+        <translation>它在 %1时得知，可能一直工作到 %2。</translation>
+    </message>
+    <message>
+        <source>It came back with a new session at %1, and may still be working.</source>
+        <translation>它在 %1时带着新会话回来了，可能仍在工作。</translation>
+    </message>
+    <message>
+        <source>It came back with a new session at %1, and may have worked until %2.</source>
+        <translation>它在 %1时带着新会话回来了，可能一直工作到 %2。</translation>
+    </message>
+    <message>
+        <source>data &quot;%1&quot;</source>
+        <comment>of a znode</comment>
+        <translation>数据“%1”</translation>
     </message>
 </context>
 <context>
@@ -12889,6 +12920,10 @@ token (czxid) %4</source>
         <source>cut off, %1 s left</source>
         <translation>已切断，剩 %1 秒</translation>
     </message>
+    <message>
+        <source>cut off, expired</source>
+        <translation>已切断，已过期</translation>
+    </message>
 </context>
 <context>
     <name>SessionModel</name>
@@ -12952,6 +12987,10 @@ token (czxid) %4</source>
     <message>
         <source>State</source>
         <translation>状态</translation>
+    </message>
+    <message>
+        <source>%1: the session is over. The client cannot learn of it while it is cut off.</source>
+        <translation>%1：会话已经结束。客户端被切断期间无法得知。</translation>
     </message>
 </context>
 <context>
@@ -13782,6 +13821,35 @@ token (czxid) %4</source>
     <message>
         <source>no leader is needed</source>
         <translation>不需要领导者</translation>
+    </message>
+    <message>
+        <source>connection broken</source>
+        <translation>连接断开</translation>
+    </message>
+    <message>
+        <source>%1: connection broken</source>
+        <comment>a client</comment>
+        <translation>%1：连接断开</translation>
+    </message>
+    <message>
+        <source>%1 cut off</source>
+        <comment>a client</comment>
+        <translation>%1 被切断</translation>
+    </message>
+    <message>
+        <source>%1 delayed</source>
+        <comment>a client</comment>
+        <translation>%1 被延迟</translation>
+    </message>
+    <message>
+        <source>%1: session lost</source>
+        <comment>a client</comment>
+        <translation>%1：会话丢失</translation>
+    </message>
+    <message>
+        <source>%1 back</source>
+        <comment>a client</comment>
+        <translation>%1 恢复</translation>
     </message>
 </context>
 <context>

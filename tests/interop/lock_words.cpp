@@ -39,6 +39,7 @@ int main(int argc, char** argv) {
     for (const LockPlace& place : lock.queue) {
         out << place.who << (place.holds ? " holds" : " waits");
         if (place.watches) out << ", watches " << lock.queue[*place.watches].who;
+        if (!place.data.isEmpty()) out << "; " << place.data;
         out << '\n';
     }
     return lock.isLock ? 0 : 1;

@@ -77,10 +77,10 @@ class Code(unittest.TestCase):
         done = subprocess.run([LOCK_WORDS, self.trace, "/lock"], capture_output=True, text=True, timeout=60, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         queue = done.stdout.splitlines()
-        self.assertEqual(queue[0], "ada holds")
-        self.assertRegex(queue[1], "waits, watches ada$")
-        self.assertRegex(queue[2], "^me waits, watches " + re.escape(queue[1].split(" waits")[0]) + "$")
-        self.assertRegex(queue[3], "waits, watches me$")
+        self.assertEqual(queue[0], 'python3 holds; data "ada"')
+        self.assertRegex(queue[1], "^java waits, watches python3; data ")
+        self.assertEqual(queue[2], 'lock waits, watches java; data "me"')
+        self.assertRegex(queue[3], "^java-2 waits, watches lock; data ")
 
 
 if __name__ == "__main__":

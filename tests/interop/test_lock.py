@@ -1,4 +1,5 @@
-"""Tests that the lock of an unmodified kazoo program is seen as a lock: who holds it, who waits, who watches whom."""
+"""Tests that the lock of an unmodified kazoo program is seen as a lock: who holds it, who waits, who watches whom.
+Its sessions are named after its process, and the identifiers of its locks are data."""
 
 import os
 import shutil
@@ -50,19 +51,21 @@ class Lock(unittest.TestCase):
         lab = Headless(arguments=["--trace", self.trace])
         lab.serving()
         self.assertEqual(self.queue(lab, [("ada", "Lock"), ("bob", "Lock"), ("cem", "Lock")]),
-                         ["ada holds", "bob waits, watches ada", "cem waits, watches bob"])
+                         ['python3 holds; data "ada"', 'python3-2 waits, watches python3; data "bob"',
+                          'python3-3 waits, watches python3-2; data "cem"'])
 
     def test_a_kazoo_lock_over_server_processes(self):
         local = Headless(arguments=["--trace", self.trace, "--data-dir", self.folder + "/data"], world="local")
         local.serving()
         self.assertEqual(self.queue(local, [("ada", "Lock"), ("bob", "Lock")]),
-                         ["ada holds", "bob waits, watches ada"])
+                         ['python3 holds; data "ada"', 'python3-2 waits, watches python3; data "bob"'])
 
     def test_readers_hold_together(self):
         lab = Headless(arguments=["--trace", self.trace])
         lab.serving()
         self.assertEqual(self.queue(lab, [("ada", "ReadLock"), ("bob", "ReadLock"), ("cem", "WriteLock")], holders=2),
-                         ["ada holds", "bob holds", "cem waits, watches bob"])
+                         ['python3 holds; data "ada"', 'python3-2 holds; data "bob"',
+                          'python3-3 waits, watches python3-2; data "cem"'])
 
 
 if __name__ == "__main__":

@@ -213,10 +213,14 @@ private slots:
         QVERIFY2(b.session("billing", SessionModel::Life).startsWith(u"cut off, "_s), "the session runs out");
         b.after(30'000);
         QVERIFY2(words->text().contains(u"has not been told"_s), qPrintable(words->text()));
+        QCOMPARE(b.session("billing", SessionModel::Life), u"cut off, expired"_s);
+        QCOMPARE(b.sessions->currentIndex().data().toString(), u"billing"_s);
         QCOMPARE(b.button("faultCutAll").words(), u"Connect it again"_s);
         b.press("faultCutAll");
         b.after(10'000);
         QVERIFY2(words->text().contains(u"was told at"_s), qPrintable(words->text()));
+        QCOMPARE(b.sessions->model()->rowCount(), 1);
+        QCOMPARE(b.session("billing", SessionModel::Life), u"connected"_s);
         QStringList rows;
         for (int row = 0; row < b.requests->model()->rowCount(); ++row)
             rows << b.rowAt(row);

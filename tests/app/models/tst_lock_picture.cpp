@@ -25,10 +25,11 @@ struct Bench {
         ensemble.observer = [this](const trace::Batch& batch) { clients.observe(batch, ensemble.index.tables()); };
         ensemble.create("/lock");
     }
-    /// A client joins the queue with a znode of that name, and the text `who` in it.
+    /// A client joins the queue with a znode of that name, and has the name `who`, if that is not empty.
     void join(const std::string& client, const std::string& znode, const std::string& who = {}) {
         const SessionId session = ensemble.sessionOf(client);
-        ensemble.create("/lock/" + znode, who, tree::ZnodeKind::Ephemeral, session);
+        if (!who.empty()) ensemble.run("name conn " + std::to_string(ensemble.connectionOf(client).value) + ' ' + who);
+        ensemble.create("/lock/" + znode, "10.0.0.7", tree::ZnodeKind::Ephemeral, session);
     }
     void watch(const std::string& client, const std::string& path, tree::WatchKind kind = tree::WatchKind::DataWatch) {
         ensemble.record(
@@ -62,6 +63,18 @@ struct Bench {
         ensemble.record(test::SmallEnsemble::Leader,
                         trace::ClientDisconnected{connection, {}, ensemble.said(say<Phrase::SessionExpired>())});
     }
+    /// The program of the session closes its connection, as the system does for a process that ends.
+    void leave(SessionId session) {
+        const ConnectionId connection{static_cast<std::uint32_t>(session.value)};
+        ensemble.record(test::SmallEnsemble::Leader,
+                        trace::ClientDisconnected{connection, session, ensemble.said(say<Phrase::ClientClosed>())});
+    }
+    void ask(SessionId session, std::int32_t opcode, const std::string& path) {
+        const ConnectionId connection{static_cast<std::uint32_t>(session.value)};
+        ensemble.record(test::SmallEnsemble::Leader,
+                        trace::ClientCall{connection, session, 1, opcode, ensemble.text(path)});
+    }
+    QString story() { return lossInWords(look().lost.at(0)); }
     LockPicture look() {
         ensemble.flush();
         return lockPictureOf("/lock", ensemble.index, clients);
@@ -179,8 +192,20 @@ private slots:
 
     void a_holder_without_a_name_has_its_session() {
         Bench b;
-        b.join("a", "x__lock__0000000000", std::string("\0\1", 2));
+        b.join("a", "x__lock__0000000000");
         QCOMPARE(b.look().queue[0].who, u"0x1001"_s);
+    }
+
+    void the_text_in_a_znode_is_data() {
+        Bench b;
+        b.join("a", "x__lock__0000000000", "java");
+        b.joinAsProgram("ada", 1);
+        b.ensemble.create("/lock/x__lock__0000000002", std::string("\0\1", 2), tree::ZnodeKind::Ephemeral,
+                          b.program("c"));
+        const LockPicture lock = b.look();
+        QCOMPARE(lock.queue[0].who, u"java"_s);
+        QCOMPARE(lock.queue[0].data, u"data \"10.0.0.7\""_s);
+        QVERIFY(lock.queue[1].data.isEmpty() && lock.queue[2].data.isEmpty());
     }
 
     void a_long_queue_is_counted_whole() {
@@ -219,10 +244,72 @@ private slots:
         QCOMPARE(lossInWords(b.look().lost.at(0)), untold);
         b.ensemble.pass(12'000);
         b.refuse();
-        QCOMPARE(lossInWords(b.look().lost.at(0)),
-                 u"Its session expired at 3.0 s. It was told at 15.0 s. Meanwhile b took over."_s);
+        QCOMPARE(
+            lossInWords(b.look().lost.at(0)),
+            u"Its session expired at 3.0 s. It was told at 15.0 s, but that does not stop its code: it may still be working. Meanwhile b took over."_s);
         b.ensemble.index.showMoment(VirtualTime::ofMs(9000));
         QCOMPARE(lossInWords(b.look().lost.at(0)), untold);
+    }
+
+    void a_holder_that_was_told_may_work_until_there_is_a_sign_data() {
+        QTest::addColumn<int>("opcode");
+        QTest::newRow("it gives the lock back") << 2;
+        QTest::newRow("it closes its session") << -11;
+        QTest::newRow("it holds the lock again") << 0;
+    }
+    void a_holder_that_was_told_may_work_until_there_is_a_sign() {
+        QFETCH(int, opcode);
+        Bench b;
+        b.expire(b.joinAsProgram("a", 0));
+        b.ensemble.pass(1000);
+        b.refuse();
+        const SessionId next = b.program("a");
+        b.ask(next, 2, "/lock/another");
+        b.ensemble.pass(4000);
+        QVERIFY2(b.story().endsWith(u"may still be working."_s), qPrintable(b.story()));
+        if (opcode == 0) {
+            b.ensemble.create("/lock/x__lock__0000000001", {}, tree::ZnodeKind::Ephemeral, next);
+        } else {
+            b.ask(next, opcode, "/lock/x__lock__0000000000");
+        }
+        QCOMPARE(b.story(), u"Its session expired at 0.0 s. It was told at 1.0 s, and may have worked until 5.0 s."_s);
+        b.ensemble.index.showMoment(VirtualTime::ofMs(3000));
+        QVERIFY2(b.story().endsWith(u"may still be working."_s), qPrintable(b.story()));
+    }
+
+    void a_holder_that_was_killed_does_not_work_on() {
+        Bench b;
+        const SessionId killed = b.joinAsProgram("a", 0);
+        const SessionId next = b.joinAsProgram("b", 1);
+        b.ensemble.pass(1000);
+        b.leave(killed);
+        b.ensemble.pass(6000);
+        b.expire(killed);
+        QCOMPARE(
+            b.story(),
+            u"Its session expired at 7.0 s. It had closed its connection at 1.0 s: the program has probably ended. Meanwhile b took over."_s);
+        b.ensemble.pass(1000);
+        b.expire(next);
+        b.refuse();  // only b can have asked
+        b.refuse();  // its other attempt
+        const LockPicture lock = b.look();
+        QVERIFY(lock.lost.at(0).news.kind == ExpiryNews::Kind::Told);
+        QVERIFY(b.clients.expiries.refusedBy(b.ensemble.index.records().size()) == next);
+        QVERIFY(lossInWords(lock.lost.at(1)).contains(u"probably ended"_s));
+    }
+
+    /// A library closes a connection over which nothing comes.
+    void a_closed_connection_is_no_end_under_a_fault_or_if_the_program_asks_again() {
+        for (const bool isCut : {true, false}) {
+            Bench b;
+            const SessionId session = b.joinAsProgram("a", 0);
+            if (isCut) b.ensemble.record({}, trace::ClientLinkChanged{b.ensemble.text("a"), 0b1110, {}});
+            b.leave(session);
+            b.ensemble.pass(6000);
+            b.expire(session);
+            if (!isCut) b.refuse();
+            QVERIFY2(b.story().endsWith(u"may still be working."_s), qPrintable(b.story()));
+        }
     }
 
     /// The record of a refusal names no session.

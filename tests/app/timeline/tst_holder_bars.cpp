@@ -36,7 +36,11 @@ private slots:
         QCOMPARE(untold[1].right, untold[2].right);
         b.order("heal all");
         b.pass(30'000);
-        QVERIFY(bars("/")[1].right < bars("/")[2].right);
+        const std::vector<HolderBar> told = bars("/");
+        QCOMPARE(told.size(), std::size_t{4});
+        QVERIFY(told[1].right < told[3].right);
+        QCOMPARE(told[2].words, u"zoe may work on"_s);
+        QVERIFY(told[2].left == told[1].right && told[2].right == told[3].right && told[2].lane == told[1].lane);
         QVERIFY(bars("/other").empty());
     }
 };

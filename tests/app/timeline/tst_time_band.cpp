@@ -243,6 +243,20 @@ private slots:
         QCOMPARE(b.count(Kind::Expired), 1);
     }
 
+    void faultsOfAClientAreMarked() {
+        Bench b;
+        b.order("client x at 1");
+        for (const char* each : {"drop client x", "delay client x 100ms", "delay client x ok", "cut client x",
+                                 "heal all", "freeze client x", "thaw client x", "kill client x"})
+            b.order(each);
+        QStringList marks;
+        for (const BandStop& stop : b.stops())
+            if (stop.isMark()) marks << b.band.wordsOf(stop);
+        QCOMPARE(
+            marks.join(QLatin1String(", ")),
+            QLatin1String("x: connection broken, x delayed, x back, x cut off, x back, x frozen, x back, x crashed"));
+    }
+
     /// The run goes on while the user looks at the past. Neither the cursor nor a mark in view moves for that.
     void thePastStandsStill() {
         Bench b;

@@ -1,0 +1,197 @@
+// Tests that a program from outside has one name in all places of the window: that of its process, or the one that the
+// user gave it. The text that it writes into the znode of its lock is data.
+#include <QAbstractButton>
+#include <QAbstractItemView>
+#include <QLabel>
+#include <QLineEdit>
+#include <QRegularExpression>
+#include <QTemporaryDir>
+#include <QTest>
+#include <map>
+
+#include "app/ensemble/lab_run.h"
+#include "app/ensemble/scenario_file.h"
+#include "app/frame/window_frame.h"
+#include "app/models/caption_words.h"
+#include "app/recipes/recipe_canvas.h"
+#include "app/shell/main_window.h"
+#include "app/shell/still_window.h"
+#include "app/timeline/time_band.h"
+#include "app/topology/scene_words.h"
+#include "engine/codec/client_protocol.h"
+#include "tests/support/own_settings.h"
+
+namespace tst_one_name {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The texts of a window, by their places.
+using Places = std::map<QString, QStringList>;
+
+void addRows(const QAbstractItemModel& model, const QModelIndex& above, QStringList& out) {
+    for (int row = 0; row < model.rowCount(above); ++row) {
+        for (int column = 0; column < model.columnCount(above); ++column)
+            for (const int role : {Qt::DisplayRole, Qt::ToolTipRole})
+                out << model.index(row, column, above).data(role).toString();
+    }
+}
+
+/// The texts of the labels, buttons and lists that are shown in the widget.
+QStringList textsIn(const QWidget& widget) {
+    QStringList out;
+    for (const QWidget* each : widget.findChildren<QWidget*>()) {
+        if (!each->isVisible()) continue;
+        out << each->toolTip() << each->accessibleDescription();
+        if (const auto* label = qobject_cast<const QLabel*>(each)) out << label->text();
+        if (const auto* button = qobject_cast<const QAbstractButton*>(each)) out << button->text();
+        const auto* view = qobject_cast<const QAbstractItemView*>(each);
+        if (view && view->model() && !view->inherits("QHeaderView")) addRows(*view->model(), {}, out);
+    }
+    return out;
+}
+
+void addDebug(MainWindow& window, Places& out) {
+    for (const QString& name : {u"sessionTree"_s, u"requestTable"_s}) {
+        const QWidget* page = window.findChild<QWidget*>(u"debugPage"_s);
+        addRows(*page->findChild<QAbstractItemView*>(name)->model(), {}, out[name]);
+    }
+    for (const QString& name : {u"lockWords"_s, u"testedClient"_s})
+        out[name] << window.findChild<QLabel*>(name)->text();
+    out[u"fault button"_s] << window.findChild<QAbstractButton*>(u"faultCutAll"_s)->toolTip();
+    const auto* band = window.findChild<TimeBand*>();
+    for (const BandStop& stop : band->band().stops())
+        out[u"marks"_s] << band->wordsOf(stop);
+}
+
+Places placesOf(MainWindow& window, const Run& run, LiveFacts& live) {
+    Places out;
+    const auto settle = [&live] {
+        emit live.refreshAsked();
+        QTest::qWait(20);
+    };
+    window.frame().open(u"debug"_s);
+    settle();
+    addDebug(window, out);
+    window.findChild<QAbstractButton*>(u"showLock"_s)->click();
+    settle();
+    const RecipeScene& lock = window.findChild<RecipeCanvas*>()->scene();
+    for (const RecipeCard& card : lock.cards)
+        out[u"lock"_s] << lock.rule << card.who << card.state << card.data << card.tip;
+    for (const HolderBar& bar : window.findChild<TimeBand*>()->holders())
+        out[u"bars"_s] << bar.words;
+    window.frame().open(u"explore"_s);
+    PanelColumn& panels = window.frame().panels();
+    for (const QString& name : {u"clients"_s, u"faults"_s, u"inbox"_s, u"events"_s}) {
+        panels.open(name);
+        settle();
+        out[name] = textsIn(*panels.panel(name));
+    }
+    out[u"stage"_s] << SceneWords::all(run.index, run.clients.requests);
+    for (const Caption& caption : run.index.captions().captions())
+        out[u"sentences"_s] << wordsOf(caption, run.index, run.clients.requests).title;
+    return out;
+}
+
+/// Checks that each place says `name`, and that none has a match of `others`, except in data and in past commands.
+void checkNames(const Places& places, const QString& name, const QString& others) {
+    const QRegularExpression quoted(u"(data \"|= )worker-.*|command.*: .*"_s);
+    for (const auto& [place, texts] : places) {
+        const QString all = texts.join(u'\n').remove(quoted);
+        const bool mayBeSilent = place == u"inbox"_s;  // it lists messages between nodes
+        QVERIFY2(mayBeSilent || all.contains(name), qPrintable(place + u" lacks the name: "_s + all));
+        const QStringList wrong = all.split(u'\n').filter(QRegularExpression(others));
+        QVERIFY2(wrong.isEmpty(), qPrintable(place + u": "_s + wrong.join(u'\n')));
+    }
+}
+
+/// A window over a Lab, with programs that speak to it as kazoo does.
+struct Bench : CommandSink {
+    test::OwnSettings settings;
+    ThemeChoice theme;
+    LanguageChoice language{u"en"_s};
+    LabRun lab{sim::LabConfig{}};
+    Run run{lab.lab().setting()};
+    LiveFacts live;
+    MainWindow window{{}, Context{run, *this, live}, theme, language};
+
+    Bench() {
+        window.resize(1440, 900);
+        window.show();
+        pass(3000);
+    }
+    void submit(const command::Command&) override {}
+    void pass(int millis) {
+        lab.runUntil(lab.lab().now() + VirtualTime::ofMs(millis));
+        window.feed(lab.takeBatch());
+    }
+    void order(const std::string& text) {
+        QVERIFY2(lab.execute(command::parse(text).value(), trace::CommandSource::User, false), text.c_str());
+        pass(500);
+    }
+    void outside(const command::Command& command) {
+        QVERIFY(lab.execute(command, trace::CommandSource::OutsideClient, false));
+    }
+    /// A program with the name `name` opens a session, and asks for the lock with `identifier` in its znode.
+    void join(std::uint32_t number, const std::string& name, const std::string& identifier) {
+        const ConnectionId connection{number};
+        codec::ConnectRequest request;
+        request.timeoutMs = 30'000;
+        outside(command::ConnectionOpen{connection, NodeId{1}});
+        outside(command::NameClient{connection, name});
+        outside(command::ConnectionSend{connection, codec::encodeConnectRequest(request)});
+        pass(200);
+        constexpr std::int32_t EphemeralSequential = 3;
+        const tree::CreateRequest create{
+            "/f00__lock__", tree::Data(identifier), {{tree::AllPerms, "world", "anyone"}}, EphemeralSequential};
+        outside(command::ConnectionSend{connection, codec::encodeRequest(1, create)});
+        pass(200);
+    }
+    Places places() { return placesOf(window, run, live); }
+};
+
+}  // namespace
+
+class TestOneName : public QObject {
+    Q_OBJECT
+private slots:
+    void aProgramHasOneNameThroughANewSessionARenamingAndASavedRun() {
+        Bench b;
+        b.join(1, "python3", "worker-a");
+        b.join(3, "java", "worker-b");
+        b.order("delay client python3 10ms");
+        const Places first = b.places();
+        checkNames(first, u"python3"_s, u"worker-"_s);
+        for (const QString& place : {u"lock"_s, u"lockWords"_s})
+            QVERIFY(first.at(place).join(u'\n').contains(u"data \"worker-a\""_s));
+
+        b.order("expire client python3");
+        b.join(5, "python3", "worker-a");
+        checkNames(b.places(), u"python3"_s, u"worker-|python3 #"_s);
+
+        b.order("name conn 5 billing");
+        checkNames(b.places(), u"billing"_s, u"worker-|python3"_s);
+        auto* console = b.window.findChild<QLineEdit*>(u"console"_s);
+        console->setText(u"expire client b"_s);
+        QTest::keyClick(console, Qt::Key_Tab);
+        QCOMPARE(console->text().trimmed(), u"expire client billing"_s);
+
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"saved.scenario"_s);
+        QVERIFY(!writeScenario(file, QString::fromStdString(b.lab.log().text({}, b.lab.end()))));
+        const auto saved = StillWindow::open({file, b.lab.lab().now(), {}, u"en"_s});
+        QVERIFY(saved.ok());
+        StillWindow& again = **saved;
+        again.run().state.selectClient("billing");
+        checkNames(placesOf(again.window(), again.run(), again.live()), u"billing"_s, u"worker-|python3"_s);
+    }
+};
+
+QTEST_MAIN(TestOneName)
+
+}  // namespace tst_one_name
+
+#include "tst_one_name.moc"
