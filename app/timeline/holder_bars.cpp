@@ -21,7 +21,7 @@ QString holdsInWords(const QString& who, Zxid token) {
     return HolderBars::tr("%1 holds it, token %2", "a client, the lock").arg(who, spelt(token));
 }
 
-/// Of two clients that take the lock for their own, the one with the older token is wrong.
+/// Adds the bars of the Lab's own clients. If two think that they hold the lock, the one with the older token is wrong.
 void addOwnBars(std::vector<HolderBar>& out, const BandIndex& band, const TraceIndex& index) {
     const VirtualTime end = index.live().now();
     const std::vector<Holding>& holdings = band.holdings();

@@ -207,7 +207,7 @@ void Simulation::changeClientFault(const std::string& client, const command::Cli
 }
 
 /// Plans anew what is under way between the client and its nodes, so that nothing arrives later than what is sent now.
-/// What needs no more time joins the parked events, which the caller frees.
+/// Shortens the way of the client's bytes to its present delay. Those that are due are parked; the caller frees them.
 void Simulation::hurry(const std::string& client) {
     const VirtualTime now = journal.now();
     const VirtualTime delay = faultOf(client).delay;
