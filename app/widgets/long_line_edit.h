@@ -1,10 +1,13 @@
 // A text editor for lines of any length. Qt lays out a line as a whole for each key that is pressed in it, which takes
 // seconds for a megabyte. Here a long line is kept in pieces. Each piece but the last ends with a mark that the text
 // does not contain. The line break after it is no part of the text, and the view shows an arrow there.
+// Qt also takes microseconds for each block of a document that is filled, cleared or undone. The short lines of a long
+// text therefore share blocks, in which U+2028 separates them.
 #pragma once
 
 #include <QPlainTextEdit>
 #include <QTextBlock>
+#include <vector>
 
 namespace qs::app {
 
@@ -13,8 +16,9 @@ class LongLineEdit : public QPlainTextEdit {
 public:
     static constexpr QChar Mark{0xfff8};       ///< Unicode has no such character, and fonts draw nothing for it
     static constexpr qsizetype Piece = 1'000;  ///< length of a piece when it is made; typing makes it longer
+    static constexpr qsizetype Long = 20'000;  ///< characters above which a text is long
 
-    using QPlainTextEdit::QPlainTextEdit;
+    explicit LongLineEdit(QWidget* parent = nullptr);
 
     /// Replaces toPlainText() and setPlainText(), which know the pieces alone. Requires: `text` does not contain Mark.
     QString text() const;
@@ -25,16 +29,22 @@ public:
     void replaceText(const QString& text, int mark = 0);
     /// 0 after setText().
     int mark() const;
-    /// Whether the line of the text goes on in the next block of the document.
-    static bool goesOn(const QTextBlock& block) { return block.text().endsWith(Mark); }
+    /// A selection for each run of lines of the text that are true in `lines`.
+    std::vector<QTextCursor> runsOf(const std::vector<bool>& lines) const;
     /// Places the cursor. `line`, `column`: from 1; a place outside the text means its nearest end.
     void goTo(int line, int column);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
+    void inputMethodEvent(QInputMethodEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
     QMimeData* createMimeDataFromSelection() const override;
     void insertFromMimeData(const QMimeData* source) override;
     void paintEvent(QPaintEvent* event) override;
+
+private:
+    void countLines(int position, int removed, int added);
+    void stepBeforeMark();
 };
 
 }  // namespace qs::app

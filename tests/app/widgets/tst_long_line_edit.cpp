@@ -1,5 +1,6 @@
 #include <QApplication>
 #include <QClipboard>
+#include <QScrollBar>
 #include <QTest>
 #include <algorithm>
 
@@ -20,6 +21,14 @@ private:
         return out;
     }
 
+    /// Lines "0", "1" ... of a long text.
+    static QString numberedLines(int count = 50'000) {
+        QStringList out;
+        for (int i = 0; i < count; ++i)
+            out << QString::number(i);
+        return out.join(u'\n');
+    }
+
 private slots:
     void theTextIsWhatWasSet_data() {
         QTest::addColumn<QString>("text");
@@ -27,6 +36,7 @@ private slots:
         QTest::newRow("short lines") << u"one\ntwo\n"_s;
         QTest::newRow("a megabyte") << QString(1 << 20, u'x');
         QTest::newRow("long lines") << QString(2500, u'a') + u"\n\n"_s + QString(LongLineEdit::Piece, u'b');
+        QTest::newRow("many lines") << u"\n\n"_s + numberedLines() + u'\n' + QString(2500, u'a') + u"\n\nb\n"_s;
         QTest::newRow("a pair at the end of a piece") << QString(LongLineEdit::Piece - 1, u'a') + u"😀b"_s;
     }
     void theTextIsWhatWasSet() {
@@ -70,6 +80,61 @@ private slots:
         for (int i = 0; i < 6; ++i)
             QTest::keyClick(&edit, Qt::Key_Delete);
         QCOMPARE(edit.text(), line.chopped(6));
+    }
+
+    void textTypedAtTheEndOfAPieceAddsNoLineBreak() {
+        LongLineEdit edit;
+        const QString piece(LongLineEdit::Piece, u'x');
+        edit.setText(piece + piece);
+        edit.moveCursor(QTextCursor::EndOfBlock);
+        QTest::keyClick(&edit, Qt::Key_1);
+        edit.moveCursor(QTextCursor::EndOfBlock);
+        QApplication::clipboard()->setText(u"2"_s);
+        edit.paste();
+        edit.moveCursor(QTextCursor::EndOfBlock);
+        QInputMethodEvent composed;
+        composed.setCommitString(u"三"_s);
+        QCoreApplication::sendEvent(&edit, &composed);
+        QCOMPARE(edit.text(), piece + u"12三"_s + piece);
+    }
+
+    /// The time to fill, clear or undo a document grows with its blocks.
+    void theLinesOfALongTextShareBlocks() {
+        LongLineEdit edit;
+        edit.show();
+        const QString text = numberedLines();
+        edit.setText(text);
+        QVERIFY(edit.blockCount() < 400);
+        QVERIFY(edit.verticalScrollBar()->maximum() > 49'900);
+        edit.selectAll();
+        edit.copy();
+        QCOMPARE(QApplication::clipboard()->text(), text);
+        QApplication::clipboard()->setText(QString(text).replace(u'\n', u"\r\n"_s));
+        edit.paste();
+        QCOMPARE(edit.text(), text);
+        QVERIFY(edit.blockCount() < 400);
+        QVERIFY(edit.verticalScrollBar()->maximum() > 49'900);
+    }
+
+    void aLineThatSharesItsBlockIsStillALine() {
+        LongLineEdit edit;
+        edit.show();
+        edit.setText(numberedLines());
+        edit.goTo(30'001, 3);
+        const QPoint place = edit.cursorRect().center();
+        QTest::mouseDClick(edit.viewport(), Qt::LeftButton, {}, place);
+        QTest::mouseClick(edit.viewport(), Qt::LeftButton, {}, place);
+        QCOMPARE(edit.textCursor().selectedText(), u"30000"_s);
+        edit.goTo(30'001, 3);
+        QTest::keyClick(&edit, Qt::Key_End);
+        QTest::keyClick(&edit, Qt::Key_Exclam);
+        QVERIFY(edit.text().contains(u"\n30000!\n30001\n"_s));
+        std::vector<bool> lines(50'000);
+        lines[7] = lines[8] = lines[49'999] = true;
+        const std::vector<QTextCursor> runs = edit.runsOf(lines);
+        QCOMPARE(runs.size(), std::size_t{2});
+        QCOMPARE(runs[0].selectedText(), u"7\u20288\u2028"_s);
+        QCOMPARE(runs[1].selectedText(), u"49999"_s);
     }
 
     void aPlaceIsFoundByLineAndColumn() {
