@@ -217,8 +217,16 @@ namespace {
 ConnectDialog* makeDialog(QWidget* parent) {
     auto* dialog = new ConnectDialog(parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    QObject::connect(dialog, &QDialog::accepted, dialog,
-                     [dialog] { (new AttachWindow(dialog->connection(), dialog->tls()))->show(); });
+    QObject::connect(dialog, &QDialog::accepted, dialog, [dialog, below = QPointer(parent)] {
+        auto* window = new AttachWindow(dialog->connection(), dialog->tls());
+        window->show();
+        // The first click of a double click closes the dialog, and the second one raises the window below it.
+        QTimer::singleShot(QApplication::doubleClickInterval(), window, [window, below] {
+            if (!below || !below->isActiveWindow()) return;
+            window->raise();
+            window->activateWindow();
+        });
+    });
     return dialog;
 }
 

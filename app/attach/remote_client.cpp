@@ -1,6 +1,8 @@
 #include "app/attach/remote_client.h"
 
 #include <QTimer>
+#include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "app/attach/connection.h"
@@ -41,22 +43,61 @@ QString problemOf(const client::Answer& answer) {
 }
 
 RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::optional<Tls>& tls, QObject* parent)
-    : QObject(parent), m_ensemble(ensemble), m_tls(tls) {
+    : QObject(parent), m_ensemble(ensemble), m_tls(tls), m_home(new QObject) {
+    m_home->moveToThread(&m_thread);
+    connect(&m_thread, &QThread::finished, m_home, &QObject::deleteLater);
+    m_thread.start();
     open();
 }
 
+RemoteClient::~RemoteClient() {
+    m_thread.quit();
+    m_thread.wait();
+}
+
 void RemoteClient::open() {
+    m_session = {};
+    m_isConnected = false;
+    QMetaObject::invokeMethod(m_home, [this, opening = ++m_openings] { openSocket(opening); });
+}
+
+void RemoteClient::report(int opening, std::function<void()> work) {
+    QMetaObject::invokeMethod(this, [this, opening, work = std::move(work)] {
+        if (opening == m_openings) work();
+    });
+}
+
+/// Runs on m_thread. Ends the session of the socket before.
+void RemoteClient::openSocket(int opening) {
+    if (m_socket) {
+        m_socket->disconnect(m_home);
+        client::Request close;
+        close.verb = client::Verb::Close;
+        m_socket->submit(close);
+        QTimer::singleShot(CloseMs, m_socket, &QObject::deleteLater);
+    }
     const auto placeOf = [this](NodeId server) {
         const client::ServerAddress& place = m_ensemble.servers[server.value - 1U];
         return ServerPlace{QString::fromStdString(place.host), place.port};
     };
-    m_socket = new ClientSocket(configFor(m_ensemble), placeOf, {}, this);
+    m_socket = new ClientSocket(configFor(m_ensemble), placeOf, {}, m_home);
     m_socket->setTls(m_tls);
-    connect(m_socket, &ClientSocket::stepped, this, [this](const client::Effects& effects) {
-        for (const client::Effect& effect : effects)
-            hear(effect);
+    connect(m_socket, &ClientSocket::stepped, m_home, [this, opening](const client::Effects& effects) {
+        const auto own = std::make_shared<client::Effects>(effects);
+        for (client::Effect& effect : *own)
+            if (auto* answer = std::get_if<client::Answer>(&effect)) std::ranges::sort(answer->children);
+        const client::Client& machine = m_socket->machine();
+        report(opening, [this, own, session = machine.session(), isConnected = machine.established()] {
+            m_session = session;
+            m_isConnected = isConnected;
+            for (client::Effect& effect : *own)
+                hear(effect);
+        });
     });
-    connect(m_socket, &ClientSocket::lost, this, &RemoteClient::onLost);
+    connect(m_socket, &ClientSocket::lost, m_home,
+            [this, opening](NodeId server, QAbstractSocket::SocketError error, const QString& why) {
+                report(opening, [this, server, error, why] { onLost(server, error, why); });
+            });
     m_socket->start();
 }
 
@@ -73,7 +114,7 @@ void RemoteClient::onLost(NodeId server, QAbstractSocket::SocketError error, con
 
 void RemoteClient::ask(const client::Request& request, QObject* context, Done done) {
     m_waiting[++m_asked] = {context, std::move(done)};
-    m_socket->submit(request);
+    QMetaObject::invokeMethod(m_home, [this, request] { m_socket->submit(request); });
 }
 
 // --- Users ---------------------------------------------------------------------------------------------------------
@@ -93,12 +134,6 @@ void RemoteClient::signIn(const QString& user, const QString& password, QObject*
 }
 
 void RemoteClient::signOut() {
-    ClientSocket* before = std::exchange(m_socket, nullptr);
-    before->disconnect(this);
-    client::Request close;
-    close.verb = client::Verb::Close;
-    before->submit(close);
-    QTimer::singleShot(CloseMs, before, &QObject::deleteLater);
     m_server = {};
     m_asked = 0;
     open();
@@ -111,13 +146,13 @@ void RemoteClient::signOut() {
     emit stateChanged();
 }
 
-void RemoteClient::hear(const client::Effect& effect) {
+void RemoteClient::hear(client::Effect& effect) {
     std::visit(overload{
                    // A client that gives a connection up by itself says so by dialling again.
                    [this](const client::Dial&) {
                        if (std::exchange(m_server, {})) emit stateChanged();
                    },
-                   [this](const client::Answer& answer) {
+                   [this](client::Answer& answer) {
                        m_hasMissed = m_hasMissed || answer.withdrawn || answer.connectionLoss;
                        const auto waiting = m_waiting.extract(answer.request);
                        if (waiting && waiting.mapped().context) waiting.mapped().done(answer);

@@ -1,8 +1,10 @@
-// The session of a window with an ensemble that others run. Answers come by callback, on the thread that asked.
+// The session of a window with an ensemble that others run. Answers come by callback, on the thread that asked. The
+// socket has a thread of its own, since decoding a long list of names takes longer than a key may take.
 #pragma once
 
 #include <QPointer>
 #include <QStringList>
+#include <QThread>
 #include <functional>
 #include <map>
 
@@ -21,11 +23,13 @@ QString problemOf(const client::Answer& answer);
 class RemoteClient : public QObject {
     Q_OBJECT
 public:
-    using Done = std::function<void(const client::Answer&)>;
+    /// The function may take parts out of the answer. Its children are sorted.
+    using Done = std::function<void(client::Answer&)>;
 
     /// Connects at once. Requires: at most NodeId::MaxTraced servers.
     explicit RemoteClient(const client::ConnectString& ensemble, const std::optional<Tls>& tls = {},
                           QObject* parent = nullptr);
+    ~RemoteClient() override;
 
     /// Calls `done` with the answer, unless `context` is deleted before. A request that cannot be sent for ten seconds
     /// is withdrawn. Paths are those below the chroot.
@@ -41,8 +45,8 @@ public:
     /// The identities that the session has, as addIdentity() (acl_dialog.h) lists them.
     const QStringList& identities() const { return m_identities; }
 
-    SessionId session() const { return m_socket->machine().session(); }
-    bool connected() const { return m_socket->machine().established(); }
+    SessionId session() const { return m_session; }
+    bool connected() const { return m_isConnected; }
     /// One sentence: the server that answers, or the reason that none does.
     QString state() const;
 
@@ -62,13 +66,21 @@ private:
     };
 
     void open();
+    void openSocket(int opening);
+    /// Lets the thread of the window do `work`, unless the socket with that number has been replaced by then.
+    void report(int opening, std::function<void()> work);
     void onLost(NodeId server, QAbstractSocket::SocketError error, const QString& why);
-    void hear(const client::Effect& effect);
+    void hear(client::Effect& effect);
     QString nameAt(NodeId server) const;
 
     const client::ConnectString m_ensemble;
     const std::optional<Tls> m_tls;
-    ClientSocket* m_socket = nullptr;
+    QThread m_thread;
+    QObject* const m_home;             ///< lives on m_thread, and owns the sockets
+    ClientSocket* m_socket = nullptr;  ///< to be used on m_thread only
+    int m_openings = 0;                ///< number of sockets so far
+    SessionId m_session;
+    bool m_isConnected = false;
     QStringList m_identities;
     std::map<std::uint64_t, Waiting> m_waiting;  ///< requests without an answer, by number
     std::uint64_t m_asked = 0;                   ///< number of the last request

@@ -1,7 +1,7 @@
 #include "app/attach/remote_tree.h"
 
 #include <QElapsedTimer>
-#include <QTimer>
+#include <QThreadPool>
 #include <algorithm>
 
 namespace qs::app {
@@ -11,12 +11,23 @@ namespace {
 constexpr int LeastRestMs = 1000;  ///< time between two readings of the same names
 constexpr int RestFactor = 20;     ///< the same, as a multiple of the time that the last reading took
 
+/// Work of one part: the rows that it compares, adds or removes, and for each run of added or removed rows one more for
+/// each RowsPerUnit in the folder, which are moved.
+constexpr std::size_t PartUnits = 5'000;
+constexpr std::size_t RowsPerUnit = 300;
+
 }  // namespace
 
 RemoteTree::RemoteTree(RemoteClient& client, QObject* parent)
     : QAbstractItemModel(parent), m_client(client), m_top(std::make_unique<Item>()) {
     m_top->isRead = true;
     m_top->children.push_back(std::make_unique<Item>(Item{"/", m_top.get()}));
+    connect(&m_nextPart, &QTimer::timeout, this, [this] {
+        Item* folder = itemOf(m_passing.front());
+        m_passing.pop_front();
+        if (m_passing.empty()) m_nextPart.stop();
+        if (folder && folder->pass) goOn(*folder);
+    });
     connect(&client, &RemoteClient::changed, this, [this](const std::string& path, tree::WatchEventType type) {
         if (type == tree::WatchEventType::NodeChildrenChanged) readAgain(path);
     });
@@ -25,7 +36,7 @@ RemoteTree::RemoteTree(RemoteClient& client, QObject* parent)
         while (!todo.empty()) {
             Item* item = todo.back();
             todo.pop_back();
-            if (!item->isRead) continue;
+            if (!item->isRead && !item->pass) continue;
             for (const auto& child : item->children)
                 todo.push_back(child.get());
             ask(*item);
@@ -36,7 +47,12 @@ RemoteTree::RemoteTree(RemoteClient& client, QObject* parent)
 RemoteTree::~RemoteTree() = default;
 
 void RemoteTree::readAgain(const std::string& path) {
-    if (Item* item = itemOf(path); item && item->isRead) ask(*item);
+    if (Item* item = itemOf(path); item && (item->isRead || item->pass)) ask(*item);
+}
+
+bool RemoteTree::isDue(const QModelIndex& index) const {
+    const Item& item = *itemOf(index);
+    return item.isDue || item.pass || (item.isAsked && !item.isRead);
 }
 
 void RemoteTree::ask(Item& item) {
@@ -49,65 +65,78 @@ void RemoteTree::ask(Item& item) {
     QElapsedTimer since;
     if (m_client.connected()) since.start();  // else it also waits for a server, which says nothing of its cost
     // The row may be gone when the answer comes, so it is looked up again.
-    m_client.ask(request, this, [this, path = request.path, since](const client::Answer& answer) {
+    m_client.ask(request, this, [this, path = request.path, since](client::Answer& answer) {
         Item* asked = itemOf(path);
         if (!asked) return;
-        take(*asked, answer);
         const bool isTimed = since.isValid() && !answer.withdrawn && !answer.connectionLoss;
-        const auto rest = std::max<qint64>(LeastRestMs, isTimed ? since.elapsed() * RestFactor : 0);
-        QTimer::singleShot(static_cast<int>(rest), this, [this, path] {
-            Item* rested = itemOf(path);
-            if (!rested) return;
-            rested->isAsked = false;
-            if (std::exchange(rested->isDue, false)) ask(*rested);
-        });
+        const auto rest = static_cast<int>(std::max<qint64>(LeastRestMs, isTimed ? since.elapsed() * RestFactor : 0));
+        asked->problem = problemOf(answer);
+        if (!asked->problem.isEmpty()) return finish(*asked, rest);
+        asked->pass = std::make_unique<Pass>(Pass{std::move(answer.children), rest});
+        goOn(*asked);
     });
 }
 
-void RemoteTree::take(Item& item, const client::Answer& answer) {
+void RemoteTree::goOn(Item& folder) {
+    if (mergePart(folder)) {
+        // Freeing the names of a long list takes longer than a key may take.
+        QThreadPool::globalInstance()->start([names = std::move(folder.pass->names)] {});
+        return finish(folder, folder.pass->restMs);
+    }
+    m_passing.push_back(pathOf(folder));
+    m_nextPart.start();
+}
+
+void RemoteTree::finish(Item& item, int restMs) {
     item.isRead = true;
-    item.problem = problemOf(answer);
-    if (item.problem.isEmpty()) merge(item, answer.children);
+    item.pass.reset();
+    const std::string path = pathOf(item);
+    QTimer::singleShot(restMs, this, [this, path] {
+        Item* rested = itemOf(path);
+        if (!rested) return;
+        rested->isAsked = false;
+        if (std::exchange(rested->isDue, false)) ask(*rested);
+    });
     const QModelIndex row = indexOf(item);
     emit dataChanged(row, row.siblingAtColumn(ColumnCount - 1));
-    emit read(pathOf(item));
+    emit read(path);
 }
 
 /// Adds and removes single runs of rows, so that other rows keep their place and stay expanded.
-void RemoteTree::merge(Item& folder, std::vector<std::string> names) {
-    std::ranges::sort(names);
+bool RemoteTree::mergePart(Item& folder) {
     auto& rows = folder.children;
-    const QModelIndex at = indexOf(folder);
-    const auto isGone = [&names](const auto& row) { return !std::ranges::binary_search(names, row->name); };
-    for (std::size_t end = rows.size(); end > 0;) {
-        std::size_t first = end;
-        while (first > 0 && isGone(rows[first - 1]))
-            --first;
-        if (first < end) {
-            beginRemoveRows(at, static_cast<int>(first), static_cast<int>(end) - 1);
-            rows.erase(rows.begin() + static_cast<std::ptrdiff_t>(first),
-                       rows.begin() + static_cast<std::ptrdiff_t>(end));
-            endRemoveRows();
-        }
-        end = first > 0 ? first - 1 : 0;
-    }
-    for (std::size_t i = 0; i < names.size();) {
-        std::size_t end = i;
-        while (end < names.size() && (i == rows.size() || names[end] < rows[i]->name))
+    std::vector<std::string>& names = folder.pass->names;
+    std::size_t& at = folder.pass->done;
+    const auto isGone = [&](std::size_t row) {
+        return row < rows.size() && (at == names.size() || rows[row]->name < names[at]);
+    };
+    const auto isNew = [&](std::size_t name) {
+        return name < names.size() && (at == rows.size() || names[name] < rows[at]->name);
+    };
+    for (std::size_t units = 0; at < names.size() || at < rows.size();) {
+        if (units >= PartUnits) return false;
+        const bool removes = isGone(at);
+        std::size_t end = at;
+        for (; units < PartUnits && (removes ? isGone(end) : isNew(end)); ++units)
             ++end;
-        if (end == i) {
-            ++i;
-            continue;
+        units += end == at ? 1 : rows.size() / RowsPerUnit;
+        const auto first = rows.begin() + static_cast<std::ptrdiff_t>(at);
+        if (end == at) {
+            ++at;
+        } else if (removes) {
+            beginRemoveRows(indexOf(folder), static_cast<int>(at), static_cast<int>(end) - 1);
+            rows.erase(first, rows.begin() + static_cast<std::ptrdiff_t>(end));
+            endRemoveRows();
+        } else {
+            beginInsertRows(indexOf(folder), static_cast<int>(at), static_cast<int>(end) - 1);
+            std::vector<std::unique_ptr<Item>> fresh;
+            while (at < end)
+                fresh.push_back(std::make_unique<Item>(Item{std::move(names[at++]), &folder}));
+            rows.insert(first, std::make_move_iterator(fresh.begin()), std::make_move_iterator(fresh.end()));
+            endInsertRows();
         }
-        std::vector<std::unique_ptr<Item>> fresh;
-        for (std::size_t n = i; n < end; ++n)
-            fresh.push_back(std::make_unique<Item>(Item{std::move(names[n]), &folder}));
-        beginInsertRows(at, static_cast<int>(i), static_cast<int>(end) - 1);
-        rows.insert(rows.begin() + static_cast<std::ptrdiff_t>(i), std::make_move_iterator(fresh.begin()),
-                    std::make_move_iterator(fresh.end()));
-        endInsertRows();
-        i = end;
     }
+    return true;
 }
 
 // --- Places --------------------------------------------------------------------------------------------------------

@@ -1,9 +1,11 @@
 // Item model of the znodes of an ensemble that others run. The names below a znode are read when its row is expanded,
 // with one request, and again when they change: for a long list only after a while, as each reading costs the servers
-// something.
+// something. A long list becomes rows in parts, between which the window answers keys.
 #pragma once
 
 #include <QAbstractItemModel>
+#include <QTimer>
+#include <deque>
 #include <memory>
 #include <string>
 #include <vector>
@@ -28,8 +30,8 @@ public:
     void readAgain(const std::string& path);
     /// The reason that the names below that row could not be read; empty: there is none.
     QString problemAt(const QModelIndex& index) const { return itemOf(index)->problem; }
-    /// Whether the names below that row have changed, and will soon be read again.
-    bool isDue(const QModelIndex& index) const { return itemOf(index)->isDue; }
+    /// Whether the names below that row are being read, or have changed and will soon be read again.
+    bool isDue(const QModelIndex& index) const;
 
     QModelIndex index(int row, int column, const QModelIndex& parent = {}) const override;
     QModelIndex parent(const QModelIndex& child) const override;
@@ -46,6 +48,12 @@ signals:
     void read(const std::string& path);
 
 private:
+    /// Names that were read, while the rows of their folder are made to match them.
+    struct Pass {
+        std::vector<std::string> names;  ///< sorted; those before `done` may be moved out
+        int restMs = 0;                  ///< time from the end of the pass to the next reading
+        std::size_t done = 0;            ///< number of names that have their rows. Invariant: those are the first rows
+    };
     struct Item {
         std::string name;
         Item* parent = nullptr;
@@ -54,6 +62,7 @@ private:
         bool isRead = false;
         bool isDue = false;  ///< the names have changed since they were read, and will be read again
         QString problem = {};
+        std::unique_ptr<Pass> pass = {};
     };
 
     Item* itemOf(const QModelIndex& index) const;
@@ -62,11 +71,15 @@ private:
     static std::size_t placeOf(const Item& folder, const std::string& name);
     static std::string pathOf(const Item& item);
     void ask(Item& item);
-    void take(Item& item, const client::Answer& answer);
-    void merge(Item& folder, std::vector<std::string> names);
+    void goOn(Item& folder);
+    /// Does one part of the folder's pass. True: it was the last.
+    bool mergePart(Item& folder);
+    void finish(Item& item, int restMs);
 
     RemoteClient& m_client;
     const std::unique_ptr<Item> m_top;  ///< invisible; its only child is the row of "/"
+    std::deque<std::string> m_passing;  ///< paths of the folders that wait for the next part of their pass
+    QTimer m_nextPart;
 };
 
 }  // namespace qs::app

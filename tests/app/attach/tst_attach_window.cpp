@@ -1,5 +1,6 @@
 // Tests the window into an ensemble that others run, with the ports of a Lab in place of theirs.
 #include <QAction>
+#include <QApplication>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
@@ -10,6 +11,7 @@
 #include <QTreeView>
 
 #include "app/attach/attach_window.h"
+#include "app/attach/connect_dialog.h"
 #include "app/attach/remote_tree.h"
 #include "app/attach/session_table.h"
 #include "app/attach/subtree_reader.h"
@@ -19,6 +21,7 @@
 #include "app/znodes/delete_dialog.h"
 #include "app/znodes/znode_editor.h"
 #include "tests/support/attach_driver.h"
+#include "tests/support/folder_server.h"
 #include "tests/support/own_settings.h"
 
 namespace tst_attach_window {
@@ -82,6 +85,45 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"/app/none"_s), PatienceMs);
         QCOMPARE(editor().path(), std::string("/app/child"));
         QCOMPARE(m_window->findChild<QLineEdit*>(u"attachPath"_s)->text(), u"/app/none"_s);
+    }
+
+    void aPathThatIsTypedWhileALongListIsTakenInIsFound() {
+        test::FolderServer server;
+        std::vector<std::string> names;
+        for (int i = 60'000; i > 10'000; --i)
+            names.push_back(std::to_string(i));
+        server.setNames(names);
+        delete m_window;
+        open(Connection{server.address()});
+        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), PatienceMs);
+        connect(
+            m_tree->model(), &QAbstractItemModel::rowsInserted, this,
+            [this] {
+                QVERIFY(!rowOf("/folder/60000").isValid());
+                type(u"/folder/60000"_s);
+            },
+            Qt::SingleShotConnection);
+        m_tree->expand(rowOf("/folder"));
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/folder/60000"), PatienceMs);
+        QCOMPARE(m_tree->model()->rowCount(rowOf("/folder")), 50'000);
+    }
+
+    void aNewWindowStaysInFrontAfterADoubleClick() {
+        const auto restore =
+            qScopeGuard([usual = QApplication::doubleClickInterval()] { QApplication::setDoubleClickInterval(usual); });
+        QApplication::setDoubleClickInterval(3000);  // a slow machine clicks in time
+        askWhereToLook(m_window);
+        auto* dialog = m_window->findChild<ConnectDialog*>();
+        dialog->fill(Connection{u"127.0.0.1:%1"_s.arg(m_endpoints[0].port)});
+        dialog->accept();
+        const QWidgetList all = QApplication::topLevelWidgets();
+        const auto other = std::ranges::find_if(
+            all, [this](QWidget* each) { return each != m_window && each->objectName() == u"attachWindow"_s; });
+        QVERIFY(other != all.end());
+        const std::unique_ptr<QWidget> window(*other);
+        m_window->activateWindow();  // as the second click does
+        QVERIFY(QTest::qWaitForWindowActive(m_window));
+        QTRY_VERIFY_WITH_TIMEOUT(window->isActiveWindow(), PatienceMs);
     }
 
     void nothingIsChangedUntilItIsAllowed() {

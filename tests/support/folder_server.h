@@ -1,0 +1,76 @@
+// An imitation of a ZooKeeper server that has one folder, /folder, with any number of children. It answers on a thread
+// of its own, and lists the names in the order in which it was given them.
+#pragma once
+
+#include <QPointer>
+#include <QTcpServer>
+#include <QTcpSocket>
+#include <QThread>
+
+#include "engine/codec/client_protocol.h"
+
+namespace qs::test {
+
+class FolderServer {
+public:
+    FolderServer() : m_server(new QTcpServer) {
+        if (!m_server->listen(QHostAddress::LocalHost)) qFatal("no port is free");
+        m_address = QStringLiteral("127.0.0.1:%1").arg(m_server->serverPort());
+        QObject::connect(m_server, &QTcpServer::newConnection, m_server, [this] { accept(); });
+        QObject::connect(&m_thread, &QThread::finished, m_server, &QObject::deleteLater);
+        m_server->moveToThread(&m_thread);
+        m_thread.start();
+    }
+    ~FolderServer() {
+        m_thread.quit();
+        m_thread.wait();
+    }
+
+    const QString& address() const { return m_address; }
+    /// Replaces the children, and fires the watch on them.
+    void setNames(const std::vector<std::string>& names) {
+        const auto change = [&] {
+            m_names = names;
+            if (QTcpSocket* watcher = std::exchange(m_watcher, nullptr))
+                send(*watcher, codec::encodeWatcherEvent({tree::WatchEventType::NodeChildrenChanged, "/folder"}));
+        };
+        QMetaObject::invokeMethod(m_server, change, Qt::BlockingQueuedConnection);
+    }
+
+private:
+    static void send(QTcpSocket& socket, const std::string& frame) { socket.write(QByteArray::fromStdString(frame)); }
+
+    void accept() {
+        QTcpSocket* socket = m_server->nextPendingConnection();
+        QObject::connect(socket, &QTcpSocket::readyRead, socket,
+                         [this, socket, frames = codec::FrameReader(), hasSession = false]() mutable {
+                             frames.feed(socket->readAll().toStdString());
+                             while (const auto payload = frames.next()) {
+                                 send(*socket, std::exchange(hasSession, true)
+                                                   ? reply(*socket, codec::decodeRequest(*payload).value())
+                                                   : codec::encodeConnectResponse({30'000, SessionId{1}, {}}));
+                             }
+                             if (frames.broken()) socket->close();  // a four-letter word
+                         });
+    }
+
+    std::string reply(QTcpSocket& socket, const codec::ClientFrame& frame) {
+        codec::ReplyBody body;
+        if (const auto* list = std::get_if<codec::GetChildrenRequest>(&frame.request)) {
+            if (list->path == "/") body.children = {"folder"};
+            if (list->path == "/folder") {
+                body.children = m_names;
+                m_watcher = &socket;
+            }
+        }
+        return codec::encodeReply({frame.xid, {}}, frame.opcode, body);
+    }
+
+    QThread m_thread;
+    QTcpServer* m_server;  ///< lives on m_thread, as do the names and the watcher
+    QString m_address;
+    std::vector<std::string> m_names;
+    QPointer<QTcpSocket> m_watcher;
+};
+
+}  // namespace qs::test
