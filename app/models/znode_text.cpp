@@ -4,6 +4,7 @@
 #include <QDateTime>
 #include <QLocale>
 #include <algorithm>
+#include <array>
 
 #include "app/widgets/long_line_edit.h"
 #include "engine/tree/acl_text.h"
@@ -50,17 +51,17 @@ QString instantText(std::int64_t ms, bool asEpoch) {
 }
 
 bool isPlainText(std::string_view bytes) {
-    const bool control = std::any_of(bytes.begin(), bytes.end(), [](char c) {
-        const auto u = static_cast<unsigned char>(c);
-        return (u < 0x20 && c != '\n' && c != '\t') || u == 0x7f;
-    });
-    if (control) return false;
-    const QString text = QString::fromUtf8(bytes.data(), static_cast<qsizetype>(bytes.size()));
+    using namespace std::string_view_literals;
+    static_assert(LongLineEdit::Mark == QChar(0xfff8));
     // The editor returns these characters as line feeds or spaces, or not at all, so they would not survive an edit.
-    for (const QChar lost :
-         {QChar(QChar::ParagraphSeparator), QChar(QChar::LineSeparator), QChar(QChar::Nbsp), LongLineEdit::Mark})
-        if (text.contains(lost)) return false;
-    return text.toUtf8() == QByteArrayView(bytes.data(), static_cast<qsizetype>(bytes.size()));
+    constexpr std::array Lost{"\u00a0"sv, "\u2028"sv, "\u2029"sv, "\ufdd0"sv, "\ufdd1"sv, "\ufff8"sv};
+    for (std::size_t at = 0; at < bytes.size(); ++at) {
+        const auto u = static_cast<unsigned char>(bytes[at]);
+        if ((u < 0x20 && u != '\n' && u != '\t') || u == 0x7f) return false;
+        const auto isHere = [&](std::string_view lost) { return bytes.substr(at).starts_with(lost); };
+        if ((u == 0xc2 || u == 0xe2 || u == 0xef) && std::ranges::any_of(Lost, isHere)) return false;
+    }
+    return !bytes.starts_with("\ufeff") && QByteArrayView(bytes).isValidUtf8();
 }
 
 QString nameWithKind(const QString& name, tree::ZnodeKind kind) {
@@ -87,25 +88,39 @@ QString contentPreview(const tree::Data& data) {
 }
 
 QString toHexText(const std::string& bytes) {
-    QString out;
+    constexpr std::size_t Line = 16;  // bytes
+    constexpr std::string_view Digits = "0123456789abcdef";
+    QString out(static_cast<qsizetype>(3 * bytes.size()), Qt::Uninitialized);
+    QChar* next = out.data();
     for (std::size_t i = 0; i < bytes.size(); ++i) {
-        if (i > 0) out += i % 16 == 0 ? u'\n' : u' ';
-        out += u"%1"_s.arg(static_cast<unsigned char>(bytes[i]), 2, 16, '0'_L1);
+        const auto byte = static_cast<unsigned char>(bytes[i]);
+        *next++ = QLatin1Char(Digits[byte / 16U]);
+        *next++ = QLatin1Char(Digits[byte % 16U]);
+        *next++ = i % Line == Line - 1 ? u'\n' : u' ';
     }
+    out.chop(1);
     return out;
 }
 
 std::optional<std::string> fromHexText(const QString& text) {
-    QString digits;
-    for (const QString& word : text.split(QChar::Space, Qt::SkipEmptyParts)) {
-        digits += word;
+    const auto isGap = [](QChar c) { return c == u' ' || c == u'\n' || c == u'\t'; };
+    const auto hexDigit = [](QChar c) {
+        const int letter = c.unicode() | 0x20;
+        return c >= u'0' && c <= u'9' ? c.unicode() - '0' : letter >= 'a' && letter <= 'f' ? letter - 'a' + 10 : -1;
+    };
+    std::string out(static_cast<std::size_t>(text.size() / 2), '\0');
+    char* next = out.data();
+    for (const QChar* at = text.begin(); at != text.end(); ++at) {
+        if (isGap(*at)) continue;
+        const int high = hexDigit(*at);
+        for (++at; at != text.end() && isGap(*at);)
+            ++at;
+        const int low = at == text.end() ? -1 : hexDigit(*at);
+        if (high < 0 || low < 0) return std::nullopt;
+        *next++ = static_cast<char>(high * 16 + low);
     }
-    digits.remove(u'\n').remove(u'\t');
-    const bool allHex = std::all_of(digits.begin(), digits.end(), [](QChar c) {
-        return (c >= u'0' && c <= u'9') || (c >= u'a' && c <= u'f') || (c >= u'A' && c <= u'F');
-    });
-    if (!allHex || digits.size() % 2 != 0) return std::nullopt;
-    return QByteArray::fromHex(digits.toLatin1()).toStdString();
+    out.resize(static_cast<std::size_t>(next - out.data()));
+    return out;
 }
 
 namespace {

@@ -21,9 +21,8 @@ public:
     struct Draft {
         QString text;
         DataView view;
-        std::string from;  ///< the bytes that the text was made of
-        /// nullopt: the text is not hex, as it should be.
-        std::optional<std::string> bytes() const { return bytesOfText(text, view, from); }
+        std::string from;                  ///< the bytes that the text was made of
+        std::optional<std::string> bytes;  ///< the bytes that it stands for; nullopt: it is not hex, as it should be
     };
 
     explicit DataEdit(QWidget* parent = nullptr);
@@ -33,24 +32,30 @@ public:
     /// The same as an edit that the user can undo. Emits changed().
     void putBytes(const std::string& bytes, DataView view);
     void showDraft(const Draft& draft);
-    Draft draft() const { return {text(), view(), origin().bytes}; }
+    Draft draft() const;
     /// Notes that the text as it stands now was saved as these bytes. Requires: bytes() == bytes.
     void noteSaved(const std::string& bytes);
 
     DataView view() const { return origin().view; }
     /// Whether JSON can be shown with one value a line, or is.
     bool canFormat() const { return origin().canFormat; }
-    /// False: long text has changed, and was not converted yet. bytes() and mistake() take their time then.
+    /// False: long text has changed, and was not converted yet. bytes() takes its time then.
     bool isSettled() const { return m_isSettled; }
     void settle() const;
     /// The bytes that the text stands for; nullopt: the text is not hex, as it should be.
     const std::optional<std::string>& bytes() const;
+    /// False: long text is new or has changed, and was not checked yet. mistake() takes its time then.
+    bool isChecked() const { return m_checked.has_value(); }
     /// The first mistake in the text.
-    const std::optional<FormatProblem>& mistake() const;
+    std::optional<FormatProblem> mistake() const;
+    /// The text as formattedXml() gives it; empty: it is no XML, or not isChecked().
+    QString formatted() const { return m_checked ? m_checked->formatted : QString(); }
 
 signals:
-    /// The user has changed the text. Long text: emitted again as soon as isSettled().
+    /// The user has changed the text.
     void changed();
+    /// Long text isSettled() and isChecked() by now.
+    void checked();
 
 private:
     struct Origin {
@@ -58,16 +63,23 @@ private:
         std::string bytes;
         bool canFormat = false;
     };
-    struct Converted {
+    struct Settled {
+        QString text;
         std::optional<std::string> bytes;
-        std::optional<FormatProblem> mistake;
     };
-    static Converted converted(const Draft& draft);
+    struct Checked {
+        std::optional<FormatProblem> mistake;
+        QString formatted;
+    };
+    static Checked check(const QString& text, DataView view);
+    /// Converts and checks short text at once, and long text after `pauseMs`.
+    void convertSoon(int pauseMs);
     void convertAside();
     void unsettle();
     static Origin originOf(const std::string& bytes, DataView view);
     const Origin& origin() const { return m_origins.at(m_mark); }
     void begin(const QString& text, Origin origin);
+    void take(const QString& text, const std::optional<std::string>& bytes);
     void onText();
 
     std::map<int, Origin> m_origins{{0, {}}};  ///< by LongLineEdit::mark() of the text
@@ -75,8 +87,9 @@ private:
     int m_lastMark = 0;
     QTimer m_pause;
     mutable bool m_isSettled = true;
-    mutable Converted m_converted{std::string(), {}};  ///< what the text stands for, if m_isSettled
-    QFutureWatcher<Converted> m_aside;
+    mutable Settled m_settled{{}, std::string()};     ///< the text and what it stands for, if m_isSettled
+    std::optional<Checked> m_checked{std::in_place};  ///< Invariant: none unless m_isSettled
+    QFutureWatcher<std::pair<Settled, Checked>> m_aside;
     bool m_isAsideValid = false;  ///< m_aside converts the text as it stands now
 };
 

@@ -21,6 +21,8 @@ struct DataView {
 /// Whether the bytes can be edited as text: isPlainText() (znode_text.h) is true of them, or would be if they had no
 /// carriage return at the ends of lines.
 bool isEditableText(const std::string& bytes);
+/// White space at the ends does not count.
+bool isOneLine(const std::string& bytes);
 /// Whether the bytes are JSON on one line, which can be shown formatted.
 bool canBeFormatted(const std::string& bytes);
 /// The format that fits the bytes best.

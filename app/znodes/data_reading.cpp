@@ -39,20 +39,28 @@ std::uint64_t numberOf(const std::string& bytes, bool bigEndian) {
 
 QString characters(const std::string& bytes) {
     constexpr std::size_t Each = 8;  // fits a narrow panel
-    QStringList lines;
+    constexpr int OffsetDigits = 5;
+    QString out;
+    const auto addHex = [&out](std::size_t number, int digits) {
+        while (digits-- > 0)
+            out += QLatin1Char("0123456789abcdef"[number >> (4 * digits) & 0xfU]);
+    };
     for (std::size_t from = 0; from < std::min(bytes.size(), MostCharacters); from += Each) {
-        QString hex;
-        QString text;
-        for (std::size_t at = from; at < std::min(from + Each, bytes.size()); ++at) {
-            const unsigned char byte = byteAt(bytes, at);
-            hex += u"%1 "_s.arg(byte, 2, 16, '0'_L1);
-            text += byte >= 0x20 && byte < 0x7f ? QChar(char16_t{byte}) : QChar(u'·');
+        const std::string_view part = std::string_view(bytes).substr(from, Each);
+        if (from > 0) out += u'\n';
+        addHex(from, OffsetDigits);
+        out += u' ';
+        for (const char c : part) {
+            out += u' ';
+            addHex(static_cast<unsigned char>(c), 2);
         }
-        lines << u"%1  %2 %3"_s.arg(from, 5, 16, '0'_L1).arg(hex, -static_cast<int>(3 * Each)).arg(text);
+        out.resize(out.size() + static_cast<qsizetype>(3 * (Each - part.size()) + 2), u' ');
+        for (const char c : part)
+            out += c >= 0x20 && c < 0x7f ? QChar(QLatin1Char(c)) : QChar(u'·');
     }
-    if (bytes.size() > MostCharacters)
-        lines << ReadingWords::tr("… %n more byte(s)", nullptr, static_cast<int>(bytes.size() - MostCharacters));
-    return lines.join(u'\n');
+    if (bytes.size() <= MostCharacters) return out;
+    return out + u'\n' +
+           ReadingWords::tr("… %n more byte(s)", nullptr, static_cast<int>(bytes.size() - MostCharacters));
 }
 
 /// Text that need not be UTF-8: printable characters of Latin-1, most of them letters of ASCII.
@@ -74,15 +82,9 @@ QString plain(const std::string& bytes) {
     return out.replace(u"\r\n"_s, u"\n"_s).replace(u"\r"_s, u"↵\n"_s);
 }
 
-std::size_t unpackedSize(std::string_view file) {
-    constexpr std::size_t Length = 4;
-    return file.size() < Length ? 0 : numberOf(std::string(file.substr(file.size() - Length)), false);
-}
-
 std::string decoded(const std::string& text) {
     QByteArray bare = QByteArray::fromStdString(text);
-    for (const char space : {'\n', '\r', ' '})
-        bare.replace(space, "");
+    bare.removeIf([](char c) { return c == '\n' || c == '\r' || c == ' '; });
     const auto options =
         bare.contains('-') || bare.contains('_') ? QByteArray::Base64UrlEncoding : QByteArray::Base64Encoding;
     const auto out = QByteArray::fromBase64Encoding(bare, options | QByteArray::AbortOnBase64DecodingErrors);
@@ -139,42 +141,37 @@ QString numbers(const std::string& bytes) {
 
 }  // namespace
 
+std::optional<std::size_t> unpackedSize(std::string_view bytes) {
+    constexpr std::size_t Length = 4;
+    if (!bytes.starts_with(GzipBegin) || bytes.size() < Length) return std::nullopt;
+    const std::size_t size = numberOf(std::string(bytes.substr(bytes.size() - Length)), false);
+    return size <= MostUnpacked ? std::optional(size) : std::nullopt;
+}
+
 std::optional<std::string> unpackedData(std::string_view bytes) {
-    if (!bytes.starts_with(GzipBegin) || unpackedSize(bytes) > MostUnpacked) return std::nullopt;
+    if (!unpackedSize(bytes)) return std::nullopt;
     auto content = codec::unpacked(bytes);
     return content ? std::optional(std::move(content).value()) : std::nullopt;
 }
 
-bool canRead(const std::string& bytes, Reading reading) {
-    switch (reading) {
-        case Reading::Characters:
-            return true;
-        case Reading::Unpacked:
-            return unpackedData(bytes).has_value();
-        case Reading::Decoded:
-            return !decoded(bytes).empty();
-        case Reading::Numbers:
-            return bytes.size() == 4 || bytes.size() == 8 || decimalOf(bytes);
-        case Reading::Plain:
-            return !isEditableText(bytes) && isPlain(bytes);
-    }
-    return false;
-}
-
-QString readingOf(const std::string& bytes, Reading reading) {
+std::optional<QString> readingOf(const std::string& bytes, Reading reading) {
     switch (reading) {
         case Reading::Characters:
             return characters(bytes);
         case Reading::Unpacked:
-            return inner(codec::unpacked(bytes).value());
+            if (const auto content = unpackedData(bytes)) return inner(*content);
+            break;
         case Reading::Decoded:
-            return inner(decoded(bytes));
+            if (const std::string content = decoded(bytes); !content.empty()) return inner(content);
+            break;
         case Reading::Numbers:
-            return numbers(bytes);
+            if (bytes.size() == 4 || bytes.size() == 8 || decimalOf(bytes)) return numbers(bytes);
+            break;
         case Reading::Plain:
-            return plain(bytes);
+            if (!isEditableText(bytes) && isPlain(bytes)) return plain(bytes);
+            break;
     }
-    return {};
+    return std::nullopt;
 }
 
 std::string_view headOf(std::string_view bytes, std::size_t length) {

@@ -16,12 +16,13 @@ enum class Reading {
     Plain,       ///< text that is not UTF-8, or has line ends or spaces that an editor changes
 };
 
-/// Whether the data can be read so. Text that isEditableText() needs no Reading::Plain.
-bool canRead(const std::string& bytes, Reading reading);
+/// The size in bytes that a gzip file gives for its content; nullopt: other data, or a file too large to be shown.
+std::optional<std::size_t> unpackedSize(std::string_view bytes);
 /// The content of a gzip file; nullopt: other data, or a file that is damaged or too large to be shown.
 std::optional<std::string> unpackedData(std::string_view bytes);
-/// The data as text, or the beginning of long data, which ends with a line that says so. Requires: canRead().
-QString readingOf(const std::string& bytes, Reading reading);
+/// The data as text, or the beginning of long data, which ends with a line that says so; nullopt: they cannot be read
+/// so. Text that isEditableText() has no Reading::Plain.
+std::optional<QString> readingOf(const std::string& bytes, Reading reading);
 /// The first `length` bytes, or up to three fewer, so that no character of UTF-8 is cut.
 std::string_view headOf(std::string_view bytes, std::size_t length);
 /// About the first `length` bytes of the data or of their unpacked content, as text or else one by one.

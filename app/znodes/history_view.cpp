@@ -35,8 +35,9 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
       m_words(new QLabel(this)),
       m_view(new LowList(this)),
       m_children(new QCheckBox(tr("&Children, too"), this)),
-      m_take(new QPushButton(tr("R&estore value…"), this)),
-      m_go(new QPushButton(tr("Go to &proposal"), this)) {
+      m_compare(new QPushButton(tr("Compare…"), this)),
+      m_take(new QPushButton(tr("R&estore…"), this)),
+      m_go(new QPushButton(tr("&Proposal"), this)) {
     m_model->setNames([this](SessionId session) {
         return isWindowClient(m_facts.requests.clientOf(session)) ? tr("this window")
                                                                   : shortSessionName(session, m_facts.requests);
@@ -52,6 +53,8 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
     // The time goes last, as a narrow panel shows only the first columns.
     m_view->header()->moveSection(m_view->header()->visualIndex(HistoryModel::When), HistoryModel::By);
     m_children->setObjectName(u"historyChildren"_s);
+    m_compare->setObjectName(u"historyCompare"_s);
+    m_compare->setToolTip(tr("Show the data of this change beside the present data"));
     m_take->setObjectName(u"historyTake"_s);
     m_take->setToolTip(tr("Put the data of this change into the editor, to look at them or to save them again"));
     m_go->setObjectName(u"historyGo"_s);
@@ -61,6 +64,7 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
     head->addWidget(m_children);
     auto* bar = new QHBoxLayout;
     bar->addStretch(1);
+    bar->addWidget(m_compare);
     bar->addWidget(m_take);
     bar->addWidget(m_go);
     auto* column = new QVBoxLayout(this);
@@ -74,6 +78,9 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
     connect(m_view, &QTreeView::activated, this, &HistoryView::goToProposal);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &HistoryView::showState);
     connect(m_go, &QPushButton::clicked, this, &HistoryView::goToProposal);
+    connect(m_compare, &QPushButton::clicked, this, [this] {
+        if (const tree::Data* chosen = chosenData()) emit comparisonAsked(std::string(**chosen));
+    });
     connect(m_take, &QPushButton::clicked, this, [this] {
         if (const tree::Data* chosen = chosenData()) emit dataTaken(std::string(**chosen));
     });
@@ -110,6 +117,7 @@ void HistoryView::showState() {
         m_wanted = {};
     }
     m_go->setEnabled(m_view->currentIndex().isValid());
+    m_compare->setEnabled(chosenData() != nullptr);
     m_take->setEnabled(chosenData() != nullptr);
 }
 

@@ -1,5 +1,5 @@
 // View of the chosen znode's history, newest change first. Activating a change selects the proposal that made it. The
-// data that a change wrote can be taken into the editor.
+// data that a change wrote can be compared with the present ones, or taken into the editor.
 #pragma once
 
 #include <QWidget>
@@ -29,6 +29,8 @@ public:
 signals:
     /// The user wants to look at data that was written before, and perhaps to write them again.
     void dataTaken(const std::string& bytes);
+    /// The user wants to see data that was written before beside the present data.
+    void comparisonAsked(const std::string& bytes);
 
 private:
     void showState();
@@ -43,6 +45,7 @@ private:
     QLabel* m_words;
     QTreeView* m_view;
     QCheckBox* m_children;
+    QPushButton* m_compare;
     QPushButton* m_take;
     QPushButton* m_go;
     std::string m_path;

@@ -4,15 +4,18 @@
 #pragma once
 
 #include <QDialog>
+#include <QTimer>
 #include <string>
 
 #include "app/znodes/data_format.h"
 
 class QLabel;
+class QPushButton;
 
 namespace qs::app {
 
 class LongLineEdit;
+class SideBySide;
 
 struct MergeSides {
     std::string base;
@@ -36,19 +39,24 @@ public:
     void reject() override;
 
 private:
-    QWidget* makePanes();
-    LongLineEdit* pane(const QString& title, const QString& name, const QString& text, QWidget* parent);
-    void markChanges();
+    void fillPanes();
+    void merge();
+    void followMine();
+    bool canSave() const;
     void finish(Choice choice);
 
     MergeSides m_sides;
-    DataView m_view;
+    SideBySide* m_panes;
     Choice m_choice = Choice::None;
+    QString m_baseText;
+    QString m_theirText;
     QString m_merged;  ///< the text to save as it was at the beginning
     LongLineEdit* m_mine = nullptr;
     LongLineEdit* m_theirs = nullptr;
     LongLineEdit* m_base = nullptr;
     QLabel* m_hint;
+    QPushButton* m_save = nullptr;
+    QTimer m_pause;  ///< long text is compared in a pause of the typing
 };
 
 }  // namespace qs::app

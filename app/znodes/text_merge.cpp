@@ -1,20 +1,57 @@
 #include "app/znodes/text_merge.h"
 
+#include <QStringTokenizer>
 #include <algorithm>
+#include <span>
 
 namespace qs::app {
 
 namespace {
 
-/// Limit of the table of line pairs that originsOf() fills. Above it, all lines between the common beginning and the
+/// Limit of the pairs of lines that matchBetween() compares. Above it, all lines between the common beginning and the
 /// common end count as changed.
-constexpr std::size_t MostPairs = 4'000'000;
+constexpr int MostPairs = 1'000'000;
+
+/// Notes in `out` for each line of `a` the line of `b` that it matches, plus `offset`.
+/// Source: Myers, An O(ND) Difference Algorithm and Its Variations, 1986; x is a line of `a`, and k = x - y.
+void matchBetween(std::span<const QStringView> a, std::span<const QStringView> b, std::span<int> out, int offset) {
+    const auto n = static_cast<int>(a.size());
+    const auto m = static_cast<int>(b.size());
+    std::vector<int> furthest;  // x on the diagonals k = -d, -d + 2 ... d, for d = 0, 1 ... edits
+    const auto at = [&](int d, int k) { return furthest[static_cast<std::size_t>(d * (d + 1) / 2 + (k + d) / 2)]; };
+    const auto before = [&](int d, int k) {
+        return k == -d || (k != d && at(d - 1, k - 1) < at(d - 1, k + 1)) ? k + 1 : k - 1;
+    };
+    const auto start = [&](int d, int k) { return d == 0 ? 0 : at(d - 1, before(d, k)) + (before(d, k) < k ? 1 : 0); };
+    for (int d = 0, pairs = 0; pairs < MostPairs; ++d) {
+        for (int k = -d; k <= d && pairs < MostPairs; k += 2, ++pairs) {
+            int x = start(d, k);
+            for (; x < n && x - k < m && a[static_cast<std::size_t>(x)] == b[static_cast<std::size_t>(x - k)]; ++x)
+                ++pairs;
+            furthest.push_back(x);
+            if (x != n || x - k != m) continue;
+            for (; d >= 0; --d) {
+                for (x = start(d, k); x < at(d, k); ++x)
+                    out[static_cast<std::size_t>(x)] = offset + x - k;
+                k = before(d, k);
+            }
+            return;
+        }
+    }
+}
 
 }  // namespace
 
-std::vector<int> originsOf(const QStringList& lines, const QStringList& before) {
-    const QStringList& a = lines;
-    const QStringList& b = before;
+TextLines linesOf(const QString& text) {
+    TextLines out;
+    for (const QStringView line : QStringTokenizer(text, u'\n'))
+        out.append(line);
+    return out;
+}
+
+std::vector<int> originsOf(const TextLines& lines, const TextLines& before) {
+    const TextLines& a = lines;
+    const TextLines& b = before;
     std::vector<int> out(static_cast<std::size_t>(a.size()), -1);
     qsizetype head = 0;
     while (head < a.size() && head < b.size() && a[head] == b[head]) {
@@ -26,40 +63,27 @@ std::vector<int> originsOf(const QStringList& lines, const QStringList& before) 
         ++tail;
         out[static_cast<std::size_t>(a.size() - tail)] = static_cast<int>(b.size() - tail);
     }
-    const auto rows = static_cast<std::size_t>(a.size() - head - tail);
-    const auto columns = static_cast<std::size_t>(b.size() - head - tail);
-    if (rows == 0 || columns == 0 || rows * columns > MostPairs) return out;
-    const auto lineA = [&](std::size_t i) -> const QString& { return a[head + static_cast<qsizetype>(i)]; };
-    const auto lineB = [&](std::size_t j) -> const QString& { return b[head + static_cast<qsizetype>(j)]; };
-    std::vector<std::vector<int>> length(rows + 1, std::vector<int>(columns + 1, 0));
-    for (std::size_t i = rows; i-- > 0;) {
-        for (std::size_t j = columns; j-- > 0;) {
-            length[i][j] =
-                lineA(i) == lineB(j) ? length[i + 1][j + 1] + 1 : std::max(length[i + 1][j], length[i][j + 1]);
-        }
-    }
-    for (std::size_t i = 0, j = 0; i < rows && j < columns;) {
-        if (lineA(i) == lineB(j)) {
-            out[static_cast<std::size_t>(head) + i] = static_cast<int>(head) + static_cast<int>(j);
-            ++i;
-            ++j;
-        } else if (length[i + 1][j] >= length[i][j + 1]) {
-            ++i;
-        } else {
-            ++j;
-        }
-    }
+    const auto middle = [&](auto& all) { return std::span(all.data() + head, all.data() + all.size() - tail); };
+    if (head + tail < std::min(a.size(), b.size()))
+        matchBetween(middle(a), middle(b), middle(out), static_cast<int>(head));
     return out;
 }
 
 MergeResult mergeLines(const QString& base, const QString& mine, const QString& theirs) {
-    const QStringList b = base.split(u'\n');
-    const QStringList m = mine.split(u'\n');
-    const QStringList t = theirs.split(u'\n');
+    const TextLines b = linesOf(base);
+    const TextLines m = linesOf(mine);
+    const TextLines t = linesOf(theirs);
     const std::vector<int> toMine = originsOf(b, m);
     const std::vector<int> toTheirs = originsOf(b, t);
-    QStringList out;
     MergeResult result;
+    result.text.reserve(mine.size() + 1);
+    const auto part = [](const TextLines& lines, qsizetype begin, qsizetype end) {
+        return std::span(lines.data() + begin, lines.data() + end);
+    };
+    const auto add = [&result](std::span<const QStringView> lines) {
+        for (const QStringView line : lines)
+            result.text.append(line).append(u'\n');
+    };
     qsizetype i = 0;
     qsizetype j = 0;
     qsizetype k = 0;
@@ -71,27 +95,27 @@ MergeResult mergeLines(const QString& base, const QString& mine, const QString& 
             ++next;
         const qsizetype mineEnd = next < b.size() ? toMine[static_cast<std::size_t>(next)] : m.size();
         const qsizetype theirsEnd = next < b.size() ? toTheirs[static_cast<std::size_t>(next)] : t.size();
-        const QStringList was = b.mid(i, next - i);
-        const QStringList ours = m.mid(j, mineEnd - j);
-        const QStringList others = t.mid(k, theirsEnd - k);
-        if (ours == was) {
-            out += others;
+        const auto was = part(b, i, next);
+        const auto ours = part(m, j, mineEnd);
+        const auto others = part(t, k, theirsEnd);
+        if (std::ranges::equal(ours, was)) {
+            add(others);
         } else {
-            if (others != was && others != ours) ++result.conflicts;
-            out += ours;
+            if (!std::ranges::equal(others, was) && !std::ranges::equal(others, ours)) ++result.conflicts;
+            add(ours);
         }
-        if (next < b.size()) out += b[next];
+        if (next < b.size()) add(part(b, next, next + 1));
         i = next + 1;
         j = mineEnd + 1;
         k = theirsEnd + 1;
         if (next >= b.size()) break;
     }
-    result.text = out.join(u'\n');
+    result.text.chop(1);
     return result;
 }
 
 std::vector<bool> changedLines(const QString& base, const QString& text) {
-    const std::vector<int> found = originsOf(text.split(u'\n'), base.split(u'\n'));
+    const std::vector<int> found = originsOf(linesOf(text), linesOf(base));
     std::vector<bool> out(found.size());
     std::transform(found.begin(), found.end(), out.begin(), [](int at) { return at < 0; });
     return out;

@@ -2,11 +2,15 @@
 // once. Different changes at the same place are a conflict.
 #pragma once
 
+#include <QList>
 #include <QString>
-#include <QStringList>
 #include <vector>
 
 namespace qs::app {
+
+using TextLines = QList<QStringView>;
+/// The lines point into `text`.
+TextLines linesOf(const QString& text);
 
 struct MergeResult {
     QString text;       ///< the merged text; `mine` wins in a conflict
@@ -15,7 +19,7 @@ struct MergeResult {
 MergeResult mergeLines(const QString& base, const QString& mine, const QString& theirs);
 
 /// For each line its index in `before`, by a longest common subsequence; -1: it is not there.
-std::vector<int> originsOf(const QStringList& lines, const QStringList& before);
+std::vector<int> originsOf(const TextLines& lines, const TextLines& before);
 
 /// Tells for each line of `text` whether it was changed or added since `base`.
 std::vector<bool> changedLines(const QString& base, const QString& text);

@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "app/models/window_client.h"
+#include "app/znodes/aside.h"
 #include "app/znodes/discard_question.h"
 #include "app/znodes/merge_dialog.h"
 #include "app/znodes/text_find.h"
@@ -128,6 +129,9 @@ void ZnodeEditor::connectAll() {
     connect(m_formatBox, &QComboBox::currentIndexChanged, this, &ZnodeEditor::changeFormat);
     connect(m_pretty, &QToolButton::clicked, this, &ZnodeEditor::changePretty);
     connect(m_text, &DataEdit::changed, this, &ZnodeEditor::onText);
+    connect(m_text, &DataEdit::checked, this, &ZnodeEditor::followText);
+    connect(&m_unpacking, &QFutureWatcherBase::finished, this, &ZnodeEditor::showUnpacked);
+    connect(&m_isBroken, &QFutureWatcherBase::finished, this, &ZnodeEditor::releaseSave);
     connect(m_merge, &QPushButton::clicked, this, &ZnodeEditor::openMerge);
     connect(m_theirs, &QPushButton::clicked, this, &ZnodeEditor::takeTheirs);
     connect(m_create, &QPushButton::clicked, this, &ZnodeEditor::createAgain);
@@ -146,6 +150,10 @@ std::vector<std::string> ZnodeEditor::unsaved() const {
 
 void ZnodeEditor::onText() {
     if (m_isSaved || m_mayBreak) say({});
+    followText();
+}
+
+void ZnodeEditor::followText() {
     if (m_base && !m_latest && !m_saving) return showGone();
     refreshState();
 }
@@ -218,6 +226,7 @@ void ZnodeEditor::showAgain() {
 }
 
 void ZnodeEditor::takeDraftsOf(ZnodeEditor& before) {
+    before.releaseSave();
     before.keepDraft();
     m_drafts = std::move(before.m_drafts);
     m_formats = std::move(before.m_formats);
@@ -256,7 +265,7 @@ void ZnodeEditor::showGone() {
 bool ZnodeEditor::takeDraft(const tree::Znode* znode) {
     const auto draft = m_drafts.find(m_path);
     if (draft == m_drafts.end()) return false;
-    const Draft kept = draft->second;
+    const Draft kept = std::move(draft->second);
     m_drafts.erase(draft);
     m_glanced.reset();
     m_base = m_latest = kept.base;
@@ -282,16 +291,20 @@ void ZnodeEditor::load(const tree::Znode& znode) {
     m_next.reset();
     const std::string bytes = bytesOf(znode);
     const auto chosen = m_formats.find(m_path);
-    const int choice = chosen != m_formats.end()           ? chosen->second
-                       : canRead(bytes, Reading::Unpacked) ? FirstReading + static_cast<int>(Reading::Unpacked)
-                                                           : static_cast<int>(formatFor(bytes));
-    const DataFormat format = choice < FirstReading ? static_cast<DataFormat>(choice) : formatFor(bytes);
-    m_text->showBytes(bytes, viewFor(bytes, format));
-    const bool isPlain = chosen == m_formats.end() && canRead(bytes, Reading::Plain);
-    setReading(isPlain ? Reading::Plain : readingFor(bytes, choice), bytes);
+    const bool isChosen = chosen != m_formats.end();
+    const bool isEdited = isChosen && chosen->second < FirstReading;
+    const DataView view = isEdited ? viewFor(bytes, static_cast<DataFormat>(chosen->second)) : viewFor(bytes);
+    m_text->showBytes(bytes, view);
+    m_reading.reset();
+    if (isChosen) {
+        showReading(bytes, chosen->second);
+    } else if (view.format == DataFormat::Hex &&
+               !showReading(bytes, FirstReading + static_cast<int>(Reading::Unpacked))) {
+        showReading(bytes, static_cast<int>(DataFormat::Text));
+    }
     say({});
     refreshState();
-    selectNext(shownEdit(), std::exchange(m_sought, {}), 0);
+    if (!m_reading || !m_isUnpacking) selectNext(shownEdit(), std::exchange(m_sought, {}), 0);
 }
 
 void ZnodeEditor::refresh(const tree::Znode& znode) {
@@ -358,7 +371,7 @@ void ZnodeEditor::answered(const std::string& path, const std::string& bytes, co
             ++draft.base.version;  // by the save that has succeeded
             draft.saving = std::exchange(draft.next, std::nullopt);
             emit saveRequested(path, std::string(*draft.saving), draft.base.version, draft.base.czxid);
-        } else if (draft.text.bytes() == bytes) {
+        } else if (draft.text.bytes == bytes) {
             m_drafts.erase(kept);
         }
         return;
@@ -403,24 +416,47 @@ void ZnodeEditor::save() {
     const std::optional<std::string> bytes = m_text->bytes();
     if (!canSave()) return refreshState();
     if (isAnother()) return sayChanged();
-    if (m_text->mistake() && !m_mayBreak) {
-        say(tr("The text is broken, see below. Save again to save it all the same."));
-        m_mayBreak = true;
-        m_warned.start();
-        return;
-    }
+    const bool isSlowToCheck = !m_text->isChecked() && m_text->view().format == DataFormat::Xml;
+    if (isSlowToCheck && !m_saving && !m_mayBreak) return holdSave(*bytes);
+    const bool isBroken = m_text->mistake().has_value();
+    if (isBroken && !m_mayBreak) return warnOfMistake();
     // A double click is one press: nobody has read the warning in between.
-    if (m_text->mistake() && m_warned.elapsed() < QApplication::doubleClickInterval()) return;
+    if (isBroken && m_warned.elapsed() < QApplication::doubleClickInterval()) return;
     if (!m_saving) return saveAgainst(*bytes, *m_base);
     m_next = bytes;
     say(tr("Your last changes are saved next."));
 }
 
+void ZnodeEditor::warnOfMistake() {
+    say(tr("The text is broken, see below. Save again to save it all the same."));
+    m_mayBreak = true;
+    m_warned.start();
+}
+
+/// Checks the text aside before it is sent, as reading long XML takes longer than a key may take.
+void ZnodeEditor::holdSave(const std::string& bytes) {
+    releaseSave();
+    m_held = {m_path, bytes, *m_base};
+    m_isBroken.setFuture(
+        runAside([text = m_text->draft().text] { return problemIn(text, DataFormat::Xml).has_value(); }));
+    m_saving = bytes;
+    saySent();
+    refreshState();
+}
+
+/// Sends the held save, or takes it back if its text is broken. Waits for the check.
+void ZnodeEditor::releaseSave() {
+    const std::optional<HeldSave> held = std::exchange(m_held, std::nullopt);
+    if (!held) return;
+    if (!m_isBroken.result()) return emit saveRequested(held->path, held->bytes, held->base.version, held->base.czxid);
+    const bool isShown = held->path == m_path && m_saving == held->bytes;
+    answered(held->path, held->bytes, tr("the text is broken"));
+    if (isShown) warnOfMistake();
+}
+
 void ZnodeEditor::putBytes(const std::string& bytes) {
     m_reading.reset();
-    m_text->putBytes(bytes, viewFor(bytes, formatFor(bytes)));
-    m_text->settle();
-    refreshState();
+    m_text->putBytes(bytes, viewFor(bytes));
     m_text->setFocus();
     say(tr("Not saved yet. Ctrl+Z takes this back while you stay at this znode."));
 }

@@ -92,6 +92,11 @@ private:
         std::optional<std::string> next;
         DataEdit::Draft text;
     };
+    struct HeldSave {
+        std::string path;
+        std::string bytes;
+        tree::Znode base;
+    };
     enum class Offer { None, Merge, Create, Discard };
     /// Index in the box of formats of the first Reading. The formats in which data can be edited stand before it.
     static constexpr int FirstReading = 4;
@@ -101,6 +106,7 @@ private:
     void layOut();
     void connectAll();
     void onText();
+    void followText();
     void load(const tree::Znode& znode);
     bool showBeginning(const tree::Znode& znode);
     void showAll();
@@ -114,10 +120,11 @@ private:
     bool takeDraft(const tree::Znode* znode);
     void showAgain();
     void showGone();
-    DataView viewFor(const std::string& bytes, DataFormat wanted) const;
-    /// `choice`: index in the box of formats.
-    std::optional<Reading> readingFor(const std::string& bytes, int choice) const;
-    void setReading(std::optional<Reading> reading, const std::string& bytes);
+    DataView viewFor(const std::string& bytes, std::optional<DataFormat> wanted = {}) const;
+    /// Shows the bytes for reading only, if `choice`, an index in the box of formats, is such a view of them. False: it
+    /// is not, and nothing changes.
+    bool showReading(const std::string& bytes, int choice);
+    void showUnpacked();
     void changeFormat();
     void refuseFormat(const QString& why);
     void changePretty(bool on);
@@ -134,6 +141,9 @@ private:
     std::size_t length() const;
     bool isTooLong() const;
     void takeTheirs();
+    void warnOfMistake();
+    void holdSave(const std::string& bytes);
+    void releaseSave();
     void saveAgainst(const std::string& bytes, const tree::Znode& base);
 
     std::string m_path;
@@ -149,8 +159,12 @@ private:
     QElapsedTimer m_warned;                ///< time since then
     QString m_wait;                        ///< see setWait()
     QString m_readOnly;
-    QStringList m_sought;                  ///< see setSought()
-    std::optional<Reading> m_reading;      ///< the way in which the data can be read, in place of the text
+    QStringList m_sought;              ///< see setSought()
+    std::optional<Reading> m_reading;  ///< the way in which the data can be read, in place of the text
+    std::optional<HeldSave> m_held;    ///< a save that counts as sent, and waits for m_isBroken
+    QFutureWatcher<bool> m_isBroken;
+    QFutureWatcher<std::optional<QString>> m_unpacking;
+    bool m_isUnpacking = false;            ///< m_unpacking works for the last showReading()
     std::map<std::string, int> m_formats;  ///< choices of the user in the box of formats, by path
     bool m_prettyJson = true;              ///< JSON is to be shown formatted
     bool m_prettyXml = false;

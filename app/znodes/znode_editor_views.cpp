@@ -9,7 +9,9 @@
 #include <QStackedWidget>
 #include <QToolButton>
 #include <algorithm>
+#include <utility>
 
+#include "app/znodes/aside.h"
 #include "app/znodes/find_bar.h"
 #include "app/znodes/text_find.h"
 #include "app/znodes/znode_editor.h"
@@ -37,21 +39,37 @@ bool ZnodeEditor::isTooLong() const {
     return m_text->isSettled() && length() > roomAt(m_path);
 }
 
-/// The bytes as `wanted`, or as hex if they are not text.
-DataView ZnodeEditor::viewFor(const std::string& bytes, DataFormat wanted) const {
-    if (!isEditableText(bytes)) return {DataFormat::Hex};
-    return {wanted, wanted == DataFormat::Json && m_prettyJson && canBeFormatted(bytes)};
+/// The bytes as `wanted`, by default in the format that fits them best; as hex if they are not text.
+DataView ZnodeEditor::viewFor(const std::string& bytes, std::optional<DataFormat> wanted) const {
+    const DataFormat best = wanted == DataFormat::Hex ? DataFormat::Hex : formatFor(bytes);
+    if (best == DataFormat::Hex) return {DataFormat::Hex};
+    const DataFormat format = wanted.value_or(best);
+    return {format, format == DataFormat::Json && best == format && m_prettyJson && isOneLine(bytes)};
 }
 
-std::optional<Reading> ZnodeEditor::readingFor(const std::string& bytes, int choice) const {
-    if (choice == static_cast<int>(DataFormat::Hex)) return std::nullopt;
+bool ZnodeEditor::showReading(const std::string& bytes, int choice) {
+    if (choice == static_cast<int>(DataFormat::Hex)) return false;
     const Reading reading = choice < FirstReading ? Reading::Plain : static_cast<Reading>(choice - FirstReading);
-    return canRead(bytes, reading) ? std::optional(reading) : std::nullopt;
+    const bool isLong = reading == Reading::Unpacked && unpackedSize(bytes) > std::size_t{LongLineEdit::Long};
+    const std::optional<QString> text = isLong ? QString() : readingOf(bytes, reading);
+    if (!text) return false;
+    m_isUnpacking = isLong;
+    if (isLong) m_unpacking.setFuture(runAside([bytes] { return readingOf(bytes, Reading::Unpacked); }));
+    m_reading = reading;
+    m_prettyText->setText(*text);
+    return true;
 }
 
-void ZnodeEditor::setReading(std::optional<Reading> reading, const std::string& bytes) {
-    m_reading = reading;
-    if (reading) m_prettyText->setText(readingOf(bytes, *reading));
+void ZnodeEditor::showUnpacked() {
+    if (!std::exchange(m_isUnpacking, false) || !m_reading) return;
+    if (const std::optional<QString> text = m_unpacking.result()) {
+        m_prettyText->setText(*text);
+    } else {
+        m_reading.reset();
+        say(tr("These data cannot be read in this form."));
+        refreshState();
+    }
+    selectNext(shownEdit(), std::exchange(m_sought, {}), 0);
 }
 
 /// Remembers the choice for all znodes of this format.
@@ -69,13 +87,15 @@ void ZnodeEditor::changeFormat() {
     const int choice = m_formatBox->currentIndex();
     const std::optional<std::string> bytes = m_text->bytes();
     if (!bytes) return refuseFormat(tr("Not hex yet: pairs of the digits 0-9 and a-f are needed."));
-    const std::optional<Reading> reading = readingFor(*bytes, choice);
-    if (!reading && choice >= FirstReading) return refuseFormat(tr("These data cannot be read in this form."));
-    if (!reading && choice != static_cast<int>(DataFormat::Hex) && !isEditableText(*bytes))
+    const bool isRead = showReading(*bytes, choice);
+    if (!isRead && choice >= FirstReading) return refuseFormat(tr("These data cannot be read in this form."));
+    if (!isRead && choice != static_cast<int>(DataFormat::Hex) && !isEditableText(*bytes))
         return refuseFormat(tr("These bytes are not text; shown as text, saving would change them."));
     m_formats[m_path] = choice;
-    setReading(reading, *bytes);
-    if (!reading) m_text->putBytes(*bytes, viewFor(*bytes, static_cast<DataFormat>(choice)));
+    if (!isRead) {
+        m_reading.reset();
+        m_text->putBytes(*bytes, viewFor(*bytes, static_cast<DataFormat>(choice)));
+    }
     refreshState();
 }
 
@@ -97,15 +117,15 @@ void ZnodeEditor::showFormat() {
 
 void ZnodeEditor::showPretty() {
     const bool isXml = !m_reading && m_text->view().format == DataFormat::Xml && m_pretty->isChecked();
-    const bool pretty = isXml && m_text->isSettled() && !m_text->mistake();
-    if (pretty) m_prettyText->setText(formattedXml(m_text->text()));
+    const bool pretty = isXml && !m_text->formatted().isEmpty();
+    if (pretty && m_prettyText->text() != m_text->formatted()) m_prettyText->setText(m_text->formatted());
     m_stack->setCurrentWidget(pretty || m_reading || m_glanced ? m_prettyText : m_text);
 }
 
 /// Says below the text what is wrong with it, or why it cannot be changed.
 void ZnodeEditor::showProblem() {
     if (!m_text->isSettled()) return;  // it is about to be
-    const auto problem = m_base && !m_reading ? m_text->mistake() : std::nullopt;
+    const auto problem = m_base && !m_reading && m_text->isChecked() ? m_text->mistake() : std::nullopt;
     m_pretty->setEnabled(!problem);
     QString words;
     if (isTooLong()) {

@@ -17,6 +17,7 @@
 #include "app/znodes/path_bar.h"
 #include "app/znodes/replica_bar.h"
 #include "app/znodes/run_strip.h"
+#include "app/znodes/side_by_side.h"
 #include "app/znodes/stat_view.h"
 #include "app/znodes/tree_page.h"
 #include "app/znodes/unsaved_line.h"
@@ -209,6 +210,10 @@ void ZnodePanel::connectDetails() {
     };
     connect(m_actions, &ZnodeActions::dataRead, this, putBytes);
     connect(m_history, &HistoryView::dataTaken, this, putBytes);
+    connect(m_history, &HistoryView::comparisonAsked, this, [this](const std::string& bytes) {
+        const tree::Znode* now = m_tree->model().find(m_tree->path());
+        if (now) compareValues(QString::fromStdString(m_tree->path()), bytes, std::string(*now->data), this);
+    });
     connect(m_actions, &ZnodeActions::watchAsked, m_watches, &WatchView::arm);
     connect(m_actions, &ZnodeActions::unwatchAsked, m_watches, &WatchView::disarm);
     connect(m_actions, &ZnodeActions::historyAsked, this, &ZnodePanel::showHistory);

@@ -265,6 +265,7 @@ void ZnodeTreeModel::merge(Item& folder, const std::string& path) {
     const auto pass = m_passes.find(path);
     if (pass == m_passes.end()) return mergePart(folder, path, {});
     pass->second.isStale = true;
+    m_nextPart.start();  // not in the same turn of the event loop
 }
 
 void ZnodeTreeModel::mergePart(Item& folder, const std::string& path, const std::string& from) {
@@ -403,8 +404,10 @@ QModelIndex ZnodeTreeModel::indexOf(std::string_view path) {
 }
 
 QModelIndex ZnodeTreeModel::index(int row, int column, const QModelIndex& parent) const {
-    if (!hasIndex(row, column, parent)) return {};
-    return createIndex(row, column, itemOf(parent)->children[static_cast<std::size_t>(row)].get());
+    // A view asks for all rows at each layout, so this does without the virtual calls of hasIndex().
+    const Items& rows = itemOf(parent)->children;
+    if (row < 0 || row >= std::ssize(rows) || column < 0 || column >= ColumnCount || parent.column() > 0) return {};
+    return createIndex(row, column, rows[static_cast<std::size_t>(row)].get());
 }
 
 QModelIndex ZnodeTreeModel::parent(const QModelIndex& child) const {

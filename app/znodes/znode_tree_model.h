@@ -25,7 +25,7 @@ public:
     enum Column { Name, Marked, Content, ColumnCount };
     enum ExtraRole { PathRole = Qt::UserRole };
     /// Number of children of one znode that are listed at once, unless two trees are compared.
-    static constexpr std::size_t Part = 10'000;
+    static constexpr std::size_t Part = 5'000;
 
     explicit ZnodeTreeModel(QObject* parent = nullptr);
     ~ZnodeTreeModel() override;

@@ -5391,10 +5391,6 @@ The last two entries in the menu of Cut move them.</source>
         <translation>包括子节点(&amp;C)</translation>
     </message>
     <message>
-        <source>Go to &amp;proposal</source>
-        <translation>转到提议(&amp;P)</translation>
-    </message>
-    <message>
         <source>History of the znode</source>
         <translation>此 znode 的历史</translation>
     </message>
@@ -5427,12 +5423,24 @@ The last two entries in the menu of Cut move them.</source>
         <translation>把此次更改的数据放入编辑器，以便查看或再次保存</translation>
     </message>
     <message>
-        <source>R&amp;estore value…</source>
-        <translation>还原此值(&amp;E)…</translation>
-    </message>
-    <message>
         <source>this window</source>
         <translation>本窗口</translation>
+    </message>
+    <message>
+        <source>Compare…</source>
+        <translation>比较…</translation>
+    </message>
+    <message>
+        <source>R&amp;estore…</source>
+        <translation>还原(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>&amp;Proposal</source>
+        <translation>提议(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Show the data of this change beside the present data</source>
+        <translation>把这次更改的数据与现在的数据并排显示</translation>
     </message>
 </context>
 <context>
@@ -13109,6 +13117,21 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>SideBySide</name>
+    <message>
+        <source>Compare %1</source>
+        <translation>比较 %1</translation>
+    </message>
+    <message>
+        <source>After the chosen change</source>
+        <translation>所选更改之后</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>现在</translation>
+    </message>
+</context>
+<context>
     <name>SignInDialog</name>
     <message>
         <source>Sign in</source>
@@ -15307,6 +15330,10 @@ token (czxid) %4</source>
     <message>
         <source>Not in this value.</source>
         <translation>此值中没有。</translation>
+    </message>
+    <message>
+        <source>the text is broken</source>
+        <translation>文本有错误</translation>
     </message>
 </context>
 <context>

@@ -58,6 +58,15 @@ private slots:
         QCOMPARE(closed.count(), 1);
     }
 
+    void theTextIsZoomedWhileItHasTheKeyboard() {
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        const int before = text()->fontInfo().pixelSize();
+        QTest::keyClick(text(), Qt::Key_Plus, Qt::ControlModifier);
+        QVERIFY(text()->fontInfo().pixelSize() > before);
+        QTest::keyClick(text(), Qt::Key_Minus, Qt::ControlModifier);
+        QCOMPARE(text()->fontInfo().pixelSize(), before);
+    }
+
     void textOfAnotherZnodeCounts() {
         choose(u"/b"_s);
         QCOMPARE(text()->toPlainText(), u"x"_s);

@@ -1,5 +1,6 @@
 // Tests the formats in which znode data are shown: showing and reading back changes no byte, an error names its place,
 // and the pretty view keeps every token.
+#include <QJsonDocument>
 #include <QTest>
 
 #include "app/znodes/data_format.h"
@@ -66,6 +67,8 @@ private slots:
         QTest::newRow("white space alone") << u"{\"b\": 1}"_s << u"1"_s << u"  1"_s << u"{\"b\": 1}"_s;
         QTest::newRow("in a string") << u"[\"a b\"]"_s << u"a b"_s << u"a  b"_s << u"[\"a  b\"]"_s;
         QTest::newRow("broken") << u"[1]"_s << u"1"_s << u"1 2"_s << u"[1 2]"_s;
+        QTest::newRow("broken before a value") << u"[1]"_s << u"1"_s << u"2 1"_s << u"[2 1]"_s;
+        QTest::newRow("at two places") << u"[1, 2, 3 ,4 ]"_s << u"\n  2,\n  3"_s << u"5,2,6"_s << u"[1, 5, 2, 6 ,4 ]"_s;
         QTest::newRow("emptied") << u"[1]\n"_s << u"[\n  1\n]"_s << QString() << QString();
     }
     void formatted_json_is_saved_with_its_own_white_space() {
@@ -94,6 +97,28 @@ private slots:
         QVERIFY(problemIn(u"00 f"_s, DataFormat::Hex));
         QVERIFY(!problemIn(u"{"_s, DataFormat::Text));
         QVERIFY(!problemIn(u"{}"_s, DataFormat::Json));
+    }
+
+    void json_is_what_qt_reads_as_json() {
+        for (const char* text :
+             {"[]",         " {} ",     "[-0.5e+3,0,true,false,null,\"\\u00e9\\n\\\"\",{\"a\":{\"b\":[]}}]",
+              "",           "1",        "[",
+              "[1,]",       "[,1]",     "[1 2]",
+              "[01]",       "[-]",      "[1e]",
+              "[tru]",      "[\"a",     "[\"\\u12\"]",
+              "{\"a\"}",    "{\"a\":}", "{1:2}",
+              "{\"a\":1,}", "[}",       "[]]",
+              "[] x",       "[\"\\"})
+            QVERIFY2(QJsonDocument::fromJson(text).isNull() ==
+                         problemIn(QString::fromUtf8(text), DataFormat::Json).has_value(),
+                     text);
+        QVERIFY(problemIn(QString(100'000, u'['), DataFormat::Json));
+    }
+
+    void characters_that_an_editor_changes_are_no_text() {
+        for (const char* bytes : {"a\u00a0", "\u2028", "\u2029", "\ufdd0", "\ufff8", "\ufeffa", "\xe9", "\xed\xa0\x80"})
+            QVERIFY2(!isEditableText(bytes), bytes);
+        QVERIFY(isEditableText("\u00a1\u2026\uff0c😀"));
     }
 
     void formatted_text_keeps_every_token() {

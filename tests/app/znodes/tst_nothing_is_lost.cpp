@@ -59,6 +59,10 @@ public:
         m_ensemble.tryTo("client other at all");
         for (const auto& [path, data] : Znodes)
             m_ensemble.tryTo("client other: create " + std::string(path) + " \"" + data + "\"");
+        std::string lines;  // of a text that is converted and checked aside
+        while (lines.size() <= 2 * LongLineEdit::Long)
+            lines += "line " + std::to_string(lines.size()) + "\\n";
+        m_ensemble.tryTo("client other: set /long \"" + lines + "\"");
         m_ensemble.pass(1000);
         open();
     }
@@ -137,6 +141,7 @@ public:
             const std::vector<Word> words = m_words;
             for (const Word& word : words) {
                 goTo(word.path);
+                enter();
                 pass(4000);
                 if (auto* again = find<QPushButton>("znodeCreateAgain"); again->isVisible()) {
                     QTest::mouseClick(again, Qt::LeftButton);
@@ -159,8 +164,13 @@ public:
 
 private:
     static constexpr std::pair<const char*, const char*> Znodes[] = {
-        {"/text", "one\\ntwo\\n"},          {"/json", "{\\\"a\\\":[1,2]}"}, {"/xml", "<a><b/></a>"},
-        {"/dos", "one\\x0d\\ntwo\\x0d\\n"}, {"/bytes", "\\x00\\xff\\x10"},  {"/empty", ""},
+        {"/text", "one\\ntwo\\n"},
+        {"/json", "{\\\"a\\\":[1,2]}"},
+        {"/xml", "<a><b/></a>"},
+        {"/dos", "one\\x0d\\ntwo\\x0d\\n"},
+        {"/bytes", "\\x00\\xff\\x10"},
+        {"/empty", ""},
+        {"/long", ""},
     };
 
     static QString path(const Word& word) { return QString::fromStdString(word.path); }
@@ -170,7 +180,7 @@ private:
         if (!found) qFatal("no %s", name);
         return found;
     }
-    QPlainTextEdit* text() const { return find<QPlainTextEdit>("znodeData"); }
+    LongLineEdit* text() const { return find<LongLineEdit>("znodeData"); }
     std::string anyPath() { return Znodes[m_rng.below(std::size(Znodes))].first; }
 
     void open() {
@@ -212,9 +222,15 @@ private:
 
     ZnodeEditor& editor() const { return *m_panel->findChild<ZnodeEditor*>(); }
     bool isShown(const std::string& path) const { return editor().path() == path; }
+    /// Goes into a large value of which only the beginning is shown.
+    void enter() const {
+        if (find<QLabel>("znodeProblem")->text().startsWith(u"Start of"_s))
+            find<QWidget>("znodePrettyData")->setFocus();
+    }
     /// Whether the text of the editor has the word, as text or as hex.
     bool shows(const Word& word) const {
-        QString shown = text()->toPlainText();
+        enter();
+        QString shown = text()->text();
         if (shown.contains(QString::fromStdString(word.text))) return true;
         shown.remove(u' ').remove(u'\n');
         return shown.contains(QString::fromLatin1(QByteArray::fromStdString(word.text).toHex()));
@@ -232,6 +248,7 @@ private:
     }
     /// Types a word, and lets `meanwhile` happen in the middle of it. The keys go wherever the keyboard is.
     void typeAround(const std::function<void()>& meanwhile) {
+        enter();
         QPlainTextEdit* edit = text();
         if (!edit->isEnabled() || edit->isReadOnly() || !edit->isVisible()) return;
         const std::string word = "w" + std::to_string(++m_count) + ".";

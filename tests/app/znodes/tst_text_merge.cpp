@@ -2,6 +2,7 @@
 #include <QTest>
 
 #include "app/znodes/text_merge.h"
+#include "engine/base/rng.h"
 
 namespace tst_text_merge {
 
@@ -38,6 +39,46 @@ private slots:
         const MergeResult result = mergeLines(base, mine, theirs);
         QCOMPARE(result.text, merged);
         QCOMPARE(result.conflicts, conflicts);
+    }
+
+    void changes_far_apart_in_a_long_text_are_told_apart() {
+        QString base;
+        for (int i = 0; i < 50'000; ++i)
+            base += u"<%1>\n"_s.arg(i);
+        const auto changed = [](QString text, int line) { return text.replace(u"<%1>"_s.arg(line), u"new"_s); };
+        const QString mine = changed(changed(base, 1), 49'000);
+        const MergeResult result = mergeLines(base, mine, changed(base, 20'000));
+        QCOMPARE(result.conflicts, 0);
+        QVERIFY(result.text == changed(mine, 20'000));
+    }
+
+    void as_many_lines_are_matched_as_by_the_table_of_all_pairs() {
+        qs::Rng rng(1);
+        const QString letters = u"abc"_s;
+        const auto anyLines = [&] {
+            TextLines out(static_cast<qsizetype>(rng.below(12)));
+            for (QStringView& line : out)
+                line = QStringView(letters).sliced(static_cast<qsizetype>(rng.below(3)), 1);
+            return out;
+        };
+        for (int round = 0; round < 5000; ++round) {
+            const TextLines a = anyLines();
+            const TextLines b = anyLines();
+            int longest[13][13] = {};
+            for (int i = 0; i < a.size(); ++i)
+                for (int j = 0; j < b.size(); ++j)
+                    longest[i + 1][j + 1] =
+                        a[i] == b[j] ? longest[i][j] + 1 : std::max(longest[i][j + 1], longest[i + 1][j]);
+            int matched = 0;
+            int last = -1;
+            for (int line = -1; const int origin : originsOf(a, b)) {
+                ++line;
+                if (origin < 0) continue;
+                QVERIFY(origin > std::exchange(last, origin) && a[line] == b[origin]);
+                ++matched;
+            }
+            QCOMPARE(matched, longest[a.size()][b.size()]);
+        }
     }
 
     void changed_lines_are_those_that_the_base_lacks() {

@@ -11,6 +11,7 @@
 #include <QTimer>
 #include <QToolButton>
 
+#include "app/znodes/merge_dialog.h"
 #include "app/znodes/znode_editor.h"
 
 namespace tst_znode_editor {
@@ -485,6 +486,58 @@ private slots:
         QTest::keyClick(b.text, Qt::Key_Backspace);
         QVERIFY(b.editor.isDirty());
         QTRY_VERIFY(!b.editor.isDirty());
+    }
+
+    void long_text_is_checked_aside_and_the_notice_stays() {
+        Bench b;
+        b.open("[" + std::string(100'000, ' ') + "\n]", 0);
+        QTest::keyClick(b.text, Qt::Key_X);
+        b.editor.save();
+        QCOMPARE(b.saved.size(), 0);
+        QTRY_VERIFY(b.problem->text().contains(u"Line 1, column 1"_s));
+        QVERIFY(b.notice->text().contains(u"broken"_s));
+    }
+
+    void long_xml_is_checked_aside_and_saved_as_it_was_at_the_press() {
+        Bench b;
+        const std::string xml = "<a>" + std::string(100'000, 'x') + "</a>";
+        b.open(xml, 0);
+        QTest::keyClick(b.text, Qt::Key_Space);
+        b.editor.save();
+        QTest::keyClick(b.text, Qt::Key_X);
+        const tree::Znode other = znode("", 0);
+        b.editor.setZnode("/b", &other);
+        QCOMPARE(b.saved.size(), 0);
+        QTRY_COMPARE(b.saved.size(), 1);
+        QVERIFY(b.savedBytes() == " " + xml);
+        b.open(" " + xml, 1);
+        b.editor.save();
+        QTRY_VERIFY(b.notice->text().contains(u"Save again"_s));
+        QCOMPARE(b.saved.size(), 1);
+        QVERIFY(b.editor.canSave());
+    }
+
+    void a_merge_of_long_texts_is_whole_even_if_it_is_saved_at_once() {
+        const std::string middle(100'000, '\n');
+        MergeDialog dialog(u"/a"_s, {"a" + middle + "b", "A" + middle + "b", "a" + middle + "B"}, {});
+        dialog.findChild<QPushButton*>(u"mergeSave"_s)->click();
+        QVERIFY(dialog.bytes() == "A" + middle + "B");
+    }
+
+    void long_packed_data_are_unpacked_aside() {
+        const std::string packed = QByteArray::fromHex(
+                                       "1f8b0800000000000203edc13101000000c2a0da8b6f094fa000000000000000000000"
+                                       "000000000000000000000000000000000000003e06fdb0657530750000")
+                                       .toStdString();
+        Bench b;
+        auto* view = b.editor.findChild<LongLineEdit*>(u"znodePrettyData"_s);
+        b.open(packed, 0);
+        QTRY_COMPARE(view->text(), QString(30'000, u'x'));
+        std::string damaged = packed;
+        damaged[damaged.size() - 5] ^= 1;
+        b.open(damaged, 1);
+        QTRY_COMPARE(b.format->currentText(), u"Hex"_s);
+        QVERIFY(b.text->isVisible());
     }
 
     void dos_line_ends_survive_an_edit() {

@@ -21,6 +21,7 @@
 
 #include "app/znodes/znode_actions.h"
 #include "app/znodes/znode_panel.h"
+#include "tests/support/own_settings.h"
 #include "tests/support/small_ensemble.h"
 
 namespace tst_znode_panel {
@@ -420,6 +421,26 @@ private slots:
         QCOMPARE(*b.e.tree().find("/copy/b")->data, std::string("text"));
     }
 
+    void one_value_goes_into_a_file_and_comes_out_of_it() {
+        const test::OwnSettings settings;
+        Bench b;
+        const std::string bytes("\0\xff\r", 3);
+        b.e.create("/a", bytes);
+        b.e.create("/b", "text");
+        b.settle();
+        const QTemporaryDir folder;
+        const auto name = [&folder](QWidget& d) {
+            in<QLineEdit>(d, "fileNameEdit")->setText(folder.filePath(u"value.bin"_s));
+            static_cast<QDialog&>(d).accept();
+        };
+        b.choose("/a");
+        b.inDialog("znodeToFile", name);
+        b.choose("/b");
+        b.inDialog("znodeFromFile", name);
+        b.action("znodeSaveAction")->trigger();
+        QCOMPARE(*b.e.tree().find("/b")->data, bytes);
+    }
+
     void duplicate_and_move_go_to_a_typed_path() {
         Bench b;
         b.e.create("/a", "x");
@@ -747,6 +768,26 @@ private slots:
         text->redo();
         b.action("znodeSaveAction")->trigger();
         QCOMPARE(b.last(), u"client window: set /a \"one\" 1"_s);
+    }
+
+    void data_of_a_former_version_are_compared_with_the_present_ones() {
+        Bench b;
+        b.e.create("/a", "{\"host\":\"a\",\"port\":1}");
+        b.e.set("/a", "{\"host\":\"b\",\"port\":1}");
+        b.settle();
+        b.choose("/a");
+        b.action("znodeHistoryAction")->trigger();
+        auto* history = b.find<QTreeView>("znodeHistory");
+        QTRY_COMPARE(history->model()->rowCount(), 2);
+        history->setCurrentIndex(history->model()->index(1, 0));
+        b.find<QPushButton>("historyCompare")->click();
+        const auto marked = [&b](const char* pane) {
+            const auto marks = b.find<QPlainTextEdit>(pane)->extraSelections();
+            return marks.size() == 1 ? marks.front().cursor.selectedText().trimmed() : QString();
+        };
+        QCOMPARE(marked("comparedBefore"), u"\"host\": \"a\","_s);
+        QCOMPARE(marked("comparedNow"), u"\"host\": \"b\","_s);
+        QVERIFY(b.panel.unsavedTexts().isEmpty());
     }
 
     void the_stat_links_to_history_and_session() {
