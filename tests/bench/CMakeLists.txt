@@ -2,13 +2,14 @@
 # servers are measured by hand on a quiet machine, with build/bench/bin/bench_engine and bench_servers from the preset
 # "bench".
 if(QS_BUILD_APP)
-  foreach(bench "canvas topology" "loggrid loggrid" "timeline timeline" "znodes znodes" "window shell")
+  foreach(bench "canvas topology" "loggrid loggrid" "timeline timeline" "znodes attach" "window shell")
     separate_arguments(bench)
     list(GET bench 0 name)
     list(GET bench 1 room)
     qs_test_program(bench_${name} bench_${name}.cpp LIBRARIES qs_app_${room} Qt6::Widgets)
     qs_add_test(bench_${name} bench bench_${name})
   endforeach()
+  set_tests_properties(bench_znodes PROPERTIES TIMEOUT 900)
 endif()
 
 qs_test_program(bench_lab bench_lab.cpp LIBRARIES qs_sim)

@@ -1,19 +1,30 @@
 // The work of the znode panel with 100,000 children of one znode: expanding that znode, scrolling, updates and memory.
-// Then the time for which a key waits, among 300,000 children and in values of 900 KiB, while the ensemble writes.
+// Then the time for which a key waits, among 300,000 children and in values of 900 KiB, while the ensemble writes; and
+// the same among 300,000 children in the window into an ensemble that others run.
 // Allocations have a limit, because every run makes the same number; times are only printed.
+#include <QApplication>
+#include <QClipboard>
+#include <QComboBox>
 #include <QElapsedTimer>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QTest>
 #include <QThread>
+#include <QToolButton>
 #include <QTreeView>
 #include <algorithm>
 
+#include "app/attach/remote_tree.h"
+#include "app/attach/remote_znodes.h"
+#include "app/znodes/merge_dialog.h"
+#include "app/znodes/side_by_side.h"
 #include "app/znodes/tree_diff.h"
+#include "app/znodes/znode_editor.h"
 #include "app/znodes/znode_panel.h"
 #include "app/znodes/znode_tree_model.h"
 #include "tests/support/allocations.h"
 #include "tests/support/cpu_clock.h"
+#include "tests/support/folder_server.h"
 #include "tests/support/memory.h"
 #include "tests/support/small_ensemble.h"
 
@@ -36,9 +47,11 @@ struct Bench {
     explicit Bench(int children = Children, const std::string& name = "child-") {
         ensemble.observer = [this](const trace::Batch& batch) { clients.observe(batch, ensemble.index.tables()); };
         ensemble.create("/folder");
-        for (int i = 0; i < children; ++i)
+        for (int i = 0; i < children; ++i) {
             ensemble.create("/folder/" + name + std::to_string(1'000'000 + i), "value");
-        ensemble.flush();
+            if (i % 1000 == 0) deliver(2000);
+        }
+        deliver(2000);
         panel.resize(300, 900);
         panel.show();
         if (!QTest::qWaitForWindowExposed(&panel)) qFatal("the window never appeared");
@@ -47,95 +60,164 @@ struct Bench {
         QCoreApplication::processEvents();
     }
     QModelIndex folder() const { return view->currentIndex(); }
+
+    /// Commits the new writes, lets `millis` pass and hands the records to the window. Proposals that stayed undecided
+    /// would pile up in the picture, as they do in no real ensemble.
+    void deliver(int millis) {
+        while (committed.index < ensemble.head().index) {
+            ++committed.index;
+            ensemble.record(ensemble.Leader, trace::Committed{committed, ensemble.tables().zxid(committed), 0});
+        }
+        ensemble.pass(millis);
+        ensemble.flush();
+    }
+    trace::TxnRef committed;
 };
 
-/// Presses keys while the ensemble creates, changes and deletes children of /folder.
+void send(QWidget* widget, int key, Qt::KeyboardModifiers modifiers = {}) {
+    const QString text = key < Qt::Key_Escape && !modifiers ? QString(QChar(key)) : QString();
+    QKeyEvent event(QEvent::KeyPress, key, modifiers, text);
+    QCoreApplication::sendEvent(widget, &event);
+}
+
+/// Works a window, and prints a row for each deed: the longest time for the deed with its paint, and for one turn of
+/// the event loop after it. Times are milliseconds of this thread's CPU time, with the wall time in brackets.
 class Typist {
 public:
-    explicit Typist(Bench& bench) : m_bench(bench) {
-        m_bench.panel.resize(400, 900);
-        if (!QTest::qWaitForWindowActive(&m_bench.panel)) qFatal("the window never became active");
-        wait(PauseMs);
+    /// `bench`: an ensemble that creates, changes and deletes children of /folder after each deed; null: none.
+    explicit Typist(QWidget& window, Bench* bench = nullptr) : m_bench(bench), m_text(window.findChild<DataEdit*>()) {
+        window.resize(bench ? 400 : 1100, 900);
+        window.show();
+        if (!QTest::qWaitForWindowActive(&window)) qFatal("the window never became active");
+        wait(pauseMs);
     }
 
-    /// Presses the keys one after the other, and prints the longest CPU time for one of them with its paint, and for
-    /// one turn of the event loop in between. A key that is a character is typed.
-    void press(const char* title, QWidget* widget, const std::vector<int>& keys) {
+    /// Presses the keys one after the other. A key that is a character is typed.
+    void press(const char* title, QWidget* widget, const std::vector<int>& keys, Qt::KeyboardModifiers modifiers = {}) {
         widget->setFocus();
-        m_key = m_between = m_trace = {};
-        for (const int key : keys) {
-            const QString text = key < Qt::Key_Escape ? QString(QChar(key)) : QString();
-            measure(m_key, [&] {
-                QKeyEvent event(QEvent::KeyPress, key, Qt::NoModifier, text);
-                QCoreApplication::sendEvent(widget, &event);
-                QCoreApplication::sendPostedEvents();
-            });
-            write();
-            wait(KeyMs, false);
+        m_deed = m_between = {};
+        for (const int key : keys)
+            step([&] { send(widget, key, modifiers); });
+        finish(title);
+    }
+    /// Does the deed, and waits until the window has `isDone`.
+    void act(const char* title, const std::function<void()>& deed, const std::function<bool()>& isDone = {}) {
+        m_deed = m_between = {};
+        step(deed);
+        for (const QDeadlineTimer end(120'000); isDone && !isDone(); wait(KeyMs, false)) {
+            if (end.hasExpired()) qFatal("never done: %s", title);
+            if (m_bench) write();
         }
-        wait(PauseMs);
-        qInfo("%-44s key %6.1f ms, %7llu allocations; in between %6.1f ms, %7llu allocations; new records %5.1f ms",
-              title, m_key.ms, static_cast<unsigned long long>(m_key.blocks), m_between.ms,
-              static_cast<unsigned long long>(m_between.blocks), m_trace.ms);
-        m_mostBlocks = std::max({m_mostBlocks, m_key.blocks, m_between.blocks});
+        finish(title);
     }
 
-    /// The most allocations of one key or one turn so far.
-    std::uint64_t mostBlocks() const { return m_mostBlocks; }
+    /// The most allocations of one deed or one turn since the last call.
+    std::uint64_t takeMostBlocks() { return std::exchange(m_mostBlocks, 0); }
 
+    /// Prints the longest time in which the index took the records of one deed's writes.
+    void printRecords() const { qInfo("the index takes the writes: %.1f (%.1f) ms", m_records.ms, m_records.wallMs); }
+
+    int pauseMs = 50;       ///< time without work of the window after which a deed is over
     int writesPerKey = 10;  ///< number of creations, of changes and of deletions
 
 private:
-    static constexpr int KeyMs = 150;    ///< longer than the panel waits with an update
-    static constexpr int PauseMs = 600;  ///< longer than the editor waits with a conversion
+    static constexpr int KeyMs = 150;  ///< longer than the panel waits with an update
     struct Most {
         double ms = 0;
+        double wallMs = 0;
         std::uint64_t blocks = 0;
     };
 
     /// Returns the CPU time of `work` in milliseconds.
     static double measure(Most& most, const std::function<void()>& work) {
         const auto before = test::allocated;
+        QElapsedTimer wall;
+        wall.start();
         const double begin = test::cpuMs();
         work();
         const double ms = test::cpuMs() - begin;
-        most = {std::max(most.ms, ms), std::max(most.blocks, (test::allocated - before).blocks)};
+        most = {std::max(most.ms, ms), std::max(most.wallMs, static_cast<double>(wall.nsecsElapsed()) / 1e6),
+                std::max(most.blocks, (test::allocated - before).blocks)};
         return ms;
     }
 
-    /// `isIdle`: the time counts from the last work of the panel.
+    void step(const std::function<void()>& deed) {
+        measure(m_deed, [&] {
+            deed();
+            QCoreApplication::sendPostedEvents();
+        });
+        if (m_bench) write();
+        wait(KeyMs, false);
+    }
+
+    void finish(const char* title) {
+        wait(pauseMs);
+        qInfo("%-38s deed %6.1f (%6.1f) ms, %7llu allocations; after it %6.1f (%6.1f) ms, %7llu allocations", title,
+              m_deed.ms, m_deed.wallMs, static_cast<unsigned long long>(m_deed.blocks), m_between.ms, m_between.wallMs,
+              static_cast<unsigned long long>(m_between.blocks));
+        m_mostBlocks = std::max({m_mostBlocks, m_deed.blocks, m_between.blocks});
+    }
+
+    /// `isIdle`: the time counts from the last work of the window.
     void wait(int millis, bool isIdle = true) {
         constexpr double BusyMs = 3;
-        const auto* model = static_cast<const ZnodeTreeModel*>(m_bench.view->model());
+        const auto* model = m_bench ? static_cast<const ZnodeTreeModel*>(m_bench->view->model()) : nullptr;
         for (QDeadlineTimer end(millis); !end.hasExpired(); QThread::msleep(1)) {
             const double ms = measure(m_between, [] { QCoreApplication::processEvents(); });
-            if (isIdle && (ms > BusyMs || model->isListing())) end.setRemainingTime(millis);
+            if (isIdle && (ms > BusyMs || !m_text->isChecked() || (model && model->isListing())))
+                end.setRemainingTime(millis);
         }
     }
 
     void write() {
         const auto path = [](int number) { return "/folder/新-" + std::to_string(number * 7919 % 100'000); };
         for (int i = 0; i < writesPerKey; ++i) {
-            m_bench.ensemble.create(path(++m_written), "新");
-            if (m_written > 20) m_bench.ensemble.set(path(m_written - 10), "旧");
-            if (m_written > 20) m_bench.ensemble.remove(path(m_written - 20));
+            m_bench->ensemble.create(path(++m_written), "新");
+            if (m_written > 20) m_bench->ensemble.set(path(m_written - 10), "旧");
+            if (m_written > 20) m_bench->ensemble.remove(path(m_written - 20));
         }
-        measure(m_trace, [this] { m_bench.ensemble.flush(); });
+        measure(m_records, [this] { m_bench->deliver(KeyMs); });
     }
 
-    Bench& m_bench;
-    Most m_key;
+    Bench* m_bench;
+    const DataEdit* m_text;
+    Most m_deed;
     Most m_between;
-    Most m_trace;  ///< the index takes the new records; that is no work of the panel
+    Most m_records;
     std::uint64_t m_mostBlocks = 0;
     int m_written = 0;
 };
+
+/// Names of 300,000 children in no order, as a server lists them. Each `every`-th of them is another one.
+std::vector<std::string> namesWithOthers(int every) {
+    constexpr int Count = 300'000;
+    std::vector<std::string> out;
+    for (std::int64_t i = 0; i < Count; ++i)
+        out.push_back("订单-" + std::to_string(1'000'000'000 + i * 7919 % Count) + (i % every == 1 ? "新" : ""));
+    return out;
+}
 
 /// `begin`, then `item` as often as there is room in a value, then `end`.
 std::string valueOf(std::string begin, const std::string& item, const std::string& end = {}) {
     while (begin.size() + item.size() + end.size() <= ValueBytes)
         begin += item;
     return begin + end;
+}
+
+/// A gzip file: the stream of qCompress() between another head and tail.
+std::string packed(const std::string& content) {
+    std::uint32_t crc = ~0U;
+    for (const char c : content) {
+        crc ^= static_cast<unsigned char>(c);
+        for (int bit = 0; bit < 8; ++bit)
+            crc = crc >> 1U ^ (crc % 2 == 1 ? 0xedb88320 : 0);
+    }
+    QByteArray out = QByteArray::fromHex("1f8b0800000000000003");
+    out += qCompress(QByteArray::fromStdString(content)).sliced(6).chopped(4);
+    for (const std::size_t number : {std::size_t{~crc}, content.size()})
+        for (unsigned shift = 0; shift < 32; shift += 8)
+            out += static_cast<char>(number >> shift);
+    return out.toStdString();
 }
 
 }  // namespace
@@ -197,7 +279,7 @@ private slots:
     void keysAmongThreeHundredThousandChildren() {
         using enum Qt::Key;
         Bench b(300'000, "订单-");
-        Typist typist(b);
+        Typist typist(b.panel, &b);
         const QPersistentModelIndex folder = b.folder();
         typist.press("opening the folder", b.view, {Key_Right});
         QVERIFY(b.view->model()->rowCount(folder) >= 300'000);
@@ -210,8 +292,41 @@ private slots:
         typist.press("emptying the filter", filter, std::vector<int>(6, Key_Backspace));
         typist.press("a filter that leaves scattered rows", filter, {'7', '7', Key_Backspace, Key_Escape});
         typist.writesPerKey = 300;
-        typist.press("arrows during 900 writes a key", b.view, {Key_Down, Key_Down, Key_Down});
-        QVERIFY2(typist.mostBlocks() <= 40'000, "no step may cost what all children cost");
+        typist.press("arrows during 900 writes a key", b.view, std::vector<int>(12, Key_Down));
+        typist.printRecords();
+        QVERIFY2(typist.takeMostBlocks() <= 40'000, "no step may cost what all children cost");
+    }
+
+    void keysAmongThreeHundredThousandChildrenOfOthers() {
+        using enum Qt::Key;
+        test::FolderServer server;
+        RemoteClient client(client::parseConnectString(server.address().toStdString()).value());
+        RemoteZnodes znodes(client, {});
+        Typist typist(znodes);
+        auto* view = znodes.findChild<QTreeView*>(u"attachTree"_s);
+        const auto* model = static_cast<const RemoteTree*>(view->model());
+        QTRY_VERIFY(model->indexOf("/folder").isValid());
+        const QPersistentModelIndex folder = model->indexOf("/folder");
+        view->setCurrentIndex(folder);
+        const auto list = [&](const char* title, std::vector<std::string> names, const std::function<void()>& deed) {
+            bool isRead = false;
+            const QObject scope;
+            connect(model, &RemoteTree::read, &scope, [&isRead] { isRead = true; });
+            server.setNames(names);
+            typist.act(title, deed, [&isRead] { return isRead; });
+            std::ranges::sort(names);
+            QCOMPARE(model->rowCount(folder), static_cast<int>(names.size()));
+            for (int row = 0; const std::string& name : names)
+                QCOMPARE(model->index(row++, 0, folder).data().toString().toStdString(), name);
+        };
+        list("opening the folder", namesWithOthers(1), [&] { send(view, Key_Right); });
+        typist.press("arrows and pages", view, {Key_Down, Key_PageDown, Key_End, Key_PageUp, Key_Up});
+        const QPersistentModelIndex chosen = view->currentIndex();
+        list("3 children are replaced", namesWithOthers(100'000), [] {});
+        list("3,000 children are replaced", namesWithOthers(100), [] {});
+        QVERIFY(chosen.isValid() && chosen == view->currentIndex());
+        list("all but two are deleted", {"a", "订单"}, [] {});
+        QVERIFY2(typist.takeMostBlocks() <= 40'000, "no step may cost what all children cost");
     }
 
     void keysInLargeValues_data() {
@@ -221,8 +336,11 @@ private slots:
         };
         add("JSON on one line", valueOf("[", R"({"名称":"订单","port":5432,"on":true},)", "0]"));
         add("formatted JSON", valueOf("[\n", "  {\n    \"名称\": \"订单\",\n    \"port\": 5432\n  },\n", "  0\n]"));
-        add("plain text", valueOf("", "订单 of the day, with a few more words in its line\n"));
-        add("hex", valueOf("", "\x01\xff\x10 bytes"));
+        add("XML", valueOf("<a>", "<订单 port=\"5432\">on</订单>", "</a>"));
+        add("plain text", valueOf("", "订单 of the day, with a port and more in its line\n"));
+        add("DOS text", valueOf("", "订单.port=5432\r\n"));
+        add("base64", valueOf("port", "IG9mIHRoZSBkYXkK"));
+        add("hex", valueOf("", "\x01\xff\x10 port"));
     }
     void keysInLargeValues() {
         using enum Qt::Key;
@@ -230,25 +348,88 @@ private slots:
         Bench b(1000, "订单-");
         for (const char* path : {"/值0", "/值1", "/值2"})
             b.ensemble.create(path, value.toStdString());
-        b.ensemble.flush();
+        b.deliver(0);
         b.panel.refreshNow();
-        Typist typist(b);
+        Typist typist(b.panel, &b);
         b.view->setFocus();
         b.panel.expandTo("/值0");
         typist.press("arrows from value to value", b.view, {Key_Down, Key_Down, Key_Up});
-        QVERIFY2(typist.mostBlocks() <= 40'000, "an arrow may not cost what a whole value costs");
+        QVERIFY2(typist.takeMostBlocks() <= 40'000, "an arrow may not cost what a whole value costs");
         auto* text = b.panel.findChild<QPlainTextEdit*>(u"znodeData"_s);
-        const double begin = test::cpuMs();
-        b.panel.findChild<QWidget*>(u"znodePrettyData"_s)->setFocus();
-        QCoreApplication::sendPostedEvents();
-        qInfo("%-44s     %6.1f ms", "entering the value, which loads it", test::cpuMs() - begin);
+        auto* editor = b.panel.findChild<ZnodeEditor*>();
+        auto* beginning = b.panel.findChild<QWidget*>(u"znodePrettyData"_s);
+        const auto enter = [beginning] { beginning->setFocus(); };
+        typist.act("entering the value", enter);
         QVERIFY(text->hasFocus());
-        typist.press("typing in the editor", text, {Key_PageDown, '1', '2', Key_Return, Key_Backspace, Key_Down});
-        QVERIFY2(typist.mostBlocks() <= 40'000, "typing may not cost what the whole value costs");
-        QVERIFY(!b.panel.unsavedTexts().isEmpty());
-        typist.press("leaving the typed text", b.view, {Key_Down});
+        std::string theirs = value.toStdString();
+        theirs.replace(theirs.find("port"), 4, "PORT");
+        typist.act("somebody else writes it", [&] { b.ensemble.set("/值1", theirs); });
+        typist.press("typing in the editor", text, {Key_PageDown, Key_End, '1', '2', Key_Return, Key_Backspace});
+        QVERIFY(editor->isDirty());
+        typist.act("leaving it just after a key", [&] {
+            send(text, Key_Backspace);
+            b.view->setFocus();
+            send(b.view, Key_Down);
+        });
         typist.press("coming back to it", b.view, {Key_Up});
-        QVERIFY2(typist.mostBlocks() <= 40'000, "an arrow may not cost what a whole text costs");
+        typist.act("entering the typed text", enter);
+        typist.press("to its end and its start", text, {Key_End, Key_Home}, Qt::ControlModifier);
+        typist.press("selecting all, copying", text, {Key_A, Key_C}, Qt::ControlModifier);
+        typist.press("deleting all", text, {Key_Delete});
+        typist.press("pasting, undo, redo, undo, undo", text, {Key_V, Key_Z, Key_Y, Key_Z, Key_Z}, Qt::ControlModifier);
+        typist.act("restoring an old value", [&] { editor->putBytes(value.toStdString()); });
+        typist.act(
+            "saving just after a key",
+            [&] {
+                text->moveCursor(QTextCursor::End);
+                send(text, ' ');
+                editor->save();
+            },
+            [editor] { return editor->unsaved().empty(); });
+        QTest::keyClick(text, Key_F, Qt::ControlModifier);
+        typist.press("finding in it", editor->findChild<QLineEdit*>(), {'0', '~', Key_Escape});
+        auto* format = b.panel.findChild<QComboBox*>(u"znodeFormat"_s);
+        const int first = format->currentIndex();
+        for (const QString& name : {u"Hex"_s, u"Single bytes"_s, u"Decoded (base64)"_s, u"Text"_s, u"JSON"_s})
+            typist.act(qPrintable(u"showing it as "_s + name), [&] { format->setCurrentText(name); });
+        format->setCurrentIndex(first);
+        if (auto* pretty = b.panel.findChild<QToolButton*>(u"znodePretty"_s); pretty->isVisible()) {
+            typist.act("Pretty", [pretty] { pretty->click(); });
+            typist.act("Pretty again", [pretty] { pretty->click(); });
+        }
+        std::unique_ptr<MergeDialog> merge;
+        const MergeSides sides{value.toStdString(), value.toStdString() + " ", theirs};
+        const DataView view{formatFor(theirs), canBeFormatted(theirs)};
+        typist.act("opening a merge", [&] {
+            merge = std::make_unique<MergeDialog>(u"/值1"_s, sides, view);
+            merge->show();
+        });
+        typist.pauseMs = 600;  // longer than the dialog waits with its marks
+        typist.press("typing in the merge", merge->findChild<QWidget*>(u"mergeMine"_s), {'1', '2'});
+        merge.reset();
+        typist.act("comparing with an old value", [&] { compareValues(u"/值1"_s, sides.mine, theirs, &b.panel); });
+        QVERIFY2(typist.takeMostBlocks() <= 40'000, "no deed may cost something for each line of a value");
+    }
+
+    void keysInPackedValues() {
+        using enum Qt::Key;
+        Bench b(1000, "订单-");
+        std::string json = "[0";
+        for (int i = 0; json.size() < 2 * ValueBytes; ++i)
+            json += R"(,{"名称":"订单","id":)" + std::to_string(i * 2'654'435'761LL % 1'000'000'007) + "}";
+        for (const char* path : {"/值0", "/值1", "/值2"})
+            b.ensemble.create(path, packed(json + "]"));
+        b.deliver(0);
+        b.panel.refreshNow();
+        Typist typist(b.panel, &b);
+        b.view->setFocus();
+        b.panel.expandTo("/值0");
+        typist.press("arrows from value to value", b.view, {Key_Down, Key_Down, Key_Up});
+        auto* text = b.panel.findChild<QPlainTextEdit*>(u"znodePrettyData"_s);
+        typist.act(
+            "entering the value", [text] { text->setFocus(); }, [text] { return text->blockCount() > 1000; });
+        QVERIFY(text->toPlainText().endsWith(u"}\n]"_s));
+        QVERIFY2(typist.takeMostBlocks() <= 40'000, "no deed may cost something for each line of a value");
     }
 
     void comparingTwoReplicas() {
