@@ -355,7 +355,7 @@ private slots:
         b.panel.expandTo("/值0");
         typist.press("arrows from value to value", b.view, {Key_Down, Key_Down, Key_Up});
         QVERIFY2(typist.takeMostBlocks() <= 40'000, "an arrow may not cost what a whole value costs");
-        auto* text = b.panel.findChild<QPlainTextEdit*>(u"znodeData"_s);
+        auto* text = b.panel.findChild<DataEdit*>(u"znodeData"_s);
         auto* editor = b.panel.findChild<ZnodeEditor*>();
         auto* beginning = b.panel.findChild<QWidget*>(u"znodePrettyData"_s);
         const auto enter = [beginning] { beginning->setFocus(); };
@@ -363,7 +363,9 @@ private slots:
         QVERIFY(text->hasFocus());
         std::string theirs = value.toStdString();
         theirs.replace(theirs.find("port"), 4, "PORT");
-        typist.act("somebody else writes it", [&] { b.ensemble.set("/值1", theirs); });
+        typist.act(
+            "somebody else writes it", [&] { b.ensemble.set("/值1", theirs); },
+            [&] { return text->bytes() == theirs; });
         typist.press("typing in the editor", text, {Key_PageDown, Key_End, '1', '2', Key_Return, Key_Backspace});
         QVERIFY(editor->isDirty());
         typist.act("leaving it just after a key", [&] {
