@@ -162,7 +162,9 @@ private:
         constexpr Qt::Key Keys[] = {Qt::Key_Down, Qt::Key_Up, Qt::Key_Right, Qt::Key_Return, Qt::Key_Tab, Qt::Key_A};
         if (++m_popupKeys < 6) {
             QWidget* focus = over->focusWidget() ? over->focusWidget() : over;
-            QTest::keyClick(focus, Keys[m_rng.below(std::size(Keys))]);
+            const Qt::Key key = Keys[m_rng.below(std::size(Keys))];
+            // Tab would lead to the other folders of the machine, where Qt's look into a pipe never ends.
+            if (key != Qt::Key_Tab || !qobject_cast<QFileDialog*>(over)) QTest::keyClick(focus, key);
         } else if (auto* box = qobject_cast<QMessageBox*>(over); box && box->button(QMessageBox::Discard)) {
             box->button(QMessageBox::Discard)->click();  // closed, it would lead back to the dialog
         } else {

@@ -308,6 +308,28 @@ private slots:
         QCOMPARE(QApplication::focusWidget(), b.tree);
     }
 
+    void delete_among_the_hits_asks_about_the_highlighted_one() {
+        Bench b;
+        for (const char* path : {"/needle1", "/needle2", "/other"})
+            b.e.create(path);
+        b.settle();
+        b.choose("/other");
+        b.tree->setFocus();
+        QTest::keyClick(b.tree, Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
+        QTest::keyClicks(b.find<QLineEdit>("znodeFind"), u"needle"_s);
+        auto* results = b.find<QTreeView>("znodeResults");
+        QTRY_COMPARE(results->model()->rowCount(), 2);
+        const QRect row = results->visualRect(results->model()->index(0, 0));
+        QTest::mouseClick(results->viewport(), Qt::LeftButton, {}, row.center());
+        QTest::keyClick(results, Qt::Key_Down);
+        b.inDialog("znodeDelete", [](QWidget& d) {
+            QVERIFY(in<QLabel>(d, "deleteQuestion")->text().contains(u"/needle2"_s));
+            QTest::mouseClick(in<QPushButton>(d, "deleteConfirm"), Qt::LeftButton);
+        });
+        b.settle();
+        QVERIFY(b.e.tree().find("/needle1") && !b.e.tree().find("/needle2") && b.e.tree().find("/other"));
+    }
+
     void a_recursive_delete_asks_for_the_count_and_takes_all_in_one() {
         Bench b;
         b.e.create("/a");
