@@ -39,6 +39,18 @@ public:
     }
 };
 
+/// Keeps what is typed into a name. The rows change several times a second, and Qt would fill the field anew each time.
+class NameDelegate : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+    void setEditorData(QWidget* editor, const QModelIndex& index) const override {
+        constexpr const char* Filled = "filled";
+        if (editor->property(Filled).toBool()) return;
+        editor->setProperty(Filled, true);
+        QStyledItemDelegate::setEditorData(editor, index);
+    }
+};
+
 }  // namespace
 
 SessionView::SessionView(const TraceIndex& index, const ClientFacts& facts, ViewState& state, WindowClient& client,
@@ -65,6 +77,7 @@ SessionView::SessionView(const TraceIndex& index, const ClientFacts& facts, View
     m_view->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed);
     m_view->setExpandsOnDoubleClick(false);
     m_view->setItemDelegateForColumn(SessionModel::Life, new LifeDelegate(m_view));
+    m_view->setItemDelegateForColumn(SessionModel::What, new NameDelegate(m_view));
     m_view->setTextElideMode(Qt::ElideMiddle);
     m_view->setContextMenuPolicy(Qt::CustomContextMenu);
     m_view->header()->setStretchLastSection(false);

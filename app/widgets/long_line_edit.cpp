@@ -171,15 +171,21 @@ void LongLineEdit::goTo(int line, int column) {
 /// Text behind the mark of a piece would make the line break there a part of the text.
 void LongLineEdit::stepBeforeMark() {
     QTextCursor cursor = textCursor();
-    if (!cursor.hasSelection() && cursor.atBlockEnd() && goesOn(cursor.block())) {
-        cursor.setPosition(cursor.position() - 1);
-        setTextCursor(cursor);
-    }
+    const auto beforeMark = [this](int position) {
+        const QTextBlock block = document()->findBlock(position);
+        return position == block.position() + block.length() - 1 && goesOn(block) ? position - 1 : position;
+    };
+    const int anchor = beforeMark(cursor.anchor());
+    const int position = beforeMark(cursor.position());
+    if (anchor == cursor.anchor() && position == cursor.position()) return;
+    cursor.setPosition(anchor);
+    cursor.setPosition(position, QTextCursor::KeepAnchor);
+    setTextCursor(cursor);
 }
 
 /// The cursor steps over the end of a piece first, so that each key deletes a character of the text.
 void LongLineEdit::keyPressEvent(QKeyEvent* event) {
-    if (!event->text().isEmpty()) stepBeforeMark();
+    if (!event->text().isEmpty() || event->key() == Qt::Key_Delete) stepBeforeMark();
     QTextCursor cursor = textCursor();
     const QTextBlock at = cursor.block();
     const bool isAtStart = cursor.atBlockStart() && goesOn(at.previous());
@@ -187,9 +193,19 @@ void LongLineEdit::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Backspace && isAtStart) cursor.setPosition(at.position() - 2);
     if (event->key() == Qt::Key_Delete && isAtEnd) cursor.setPosition(at.next().position());
     if (!textCursor().hasSelection()) setTextCursor(cursor);
-    if (event->matches(QKeySequence::DeleteEndOfLine) && !isReadOnly() && at.text().contains(LineEnd)) {
-        restOfLine(cursor, false).deleteChar();
-        return;
+    if (event->matches(QKeySequence::DeleteEndOfLine) && !isReadOnly() && (goesOn(at) || at.text().contains(LineEnd))) {
+        QTextCursor end = textCursor();
+        while (goesOn(end.block()) && end.movePosition(QTextCursor::NextBlock)) {
+        }
+        QTextCursor rest = textCursor();
+        rest.clearSelection();
+        rest.setPosition(restOfLine(end, false).position(), QTextCursor::KeepAnchor);
+        return rest.deleteChar();
+    }
+    // In an empty block Qt would drop the format, which holds mark(), instead of beginning a line.
+    if (event->matches(QKeySequence::InsertParagraphSeparator) && !isReadOnly()) {
+        textCursor().insertBlock();
+        return ensureCursorVisible();
     }
     QPlainTextEdit::keyPressEvent(event);
 }

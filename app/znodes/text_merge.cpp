@@ -13,31 +13,44 @@ namespace {
 constexpr int MostPairs = 1'000'000;
 
 /// Notes in `out` for each line of `a` the line of `b` that it matches, plus `offset`.
-/// Source: Myers, An O(ND) Difference Algorithm and Its Variations, 1986; x is a line of `a`, and k = x - y.
+/// The work grows with the changed lines of the shorter text, so that a long paste costs little. Source: Wu, Manber,
+/// Myers and Miller, An O(NP) Sequence Comparison Algorithm, 1990; x is a line of `a`, and k = x - y.
 void matchBetween(std::span<const QStringView> a, std::span<const QStringView> b, std::span<int> out, int offset) {
+    /// Equal lines of `a` from `begin` to before `end`, on the diagonal k. `before`: index of the snake before it.
+    struct Snake {
+        int k = 0;
+        int begin = -1;
+        int end = -1;
+        std::size_t before = 0;
+    };
     const auto n = static_cast<int>(a.size());
     const auto m = static_cast<int>(b.size());
-    std::vector<int> furthest;  // x on the diagonals k = -d, -d + 2 ... d, for d = 0, 1 ... edits
-    const auto at = [&](int d, int k) { return furthest[static_cast<std::size_t>(d * (d + 1) / 2 + (k + d) / 2)]; };
-    const auto before = [&](int d, int k) {
-        return k == -d || (k != d && at(d - 1, k - 1) < at(d - 1, k + 1)) ? k + 1 : k - 1;
+    std::vector<Snake> snakes(1);  // the first one stands for none
+    std::vector<std::size_t> furthest(a.size() + b.size() + 3);
+    const auto on = [&](int k) -> std::size_t& { return furthest[static_cast<std::size_t>(k + m + 1)]; };
+    int pairs = 0;
+    const auto extend = [&](int k) {
+        const bool skipsInB = snakes[on(k + 1)].end > snakes[on(k - 1)].end;
+        const std::size_t before = on(skipsInB ? k + 1 : k - 1);
+        const int begin = snakes[before].end + (skipsInB ? 0 : 1);
+        int x = begin;
+        while (x < n && x - k < m && a[static_cast<std::size_t>(x)] == b[static_cast<std::size_t>(x - k)])
+            ++x;
+        pairs += 1 + x - begin;
+        on(k) = snakes.size();
+        snakes.push_back({k, begin, x, before});
     };
-    const auto start = [&](int d, int k) { return d == 0 ? 0 : at(d - 1, before(d, k)) + (before(d, k) < k ? 1 : 0); };
-    for (int d = 0, pairs = 0; pairs < MostPairs; ++d) {
-        for (int k = -d; k <= d && pairs < MostPairs; k += 2, ++pairs) {
-            int x = start(d, k);
-            for (; x < n && x - k < m && a[static_cast<std::size_t>(x)] == b[static_cast<std::size_t>(x - k)]; ++x)
-                ++pairs;
-            furthest.push_back(x);
-            if (x != n || x - k != m) continue;
-            for (; d >= 0; --d) {
-                for (x = start(d, k); x < at(d, k); ++x)
-                    out[static_cast<std::size_t>(x)] = offset + x - k;
-                k = before(d, k);
-            }
-            return;
-        }
+    const int last = n - m;
+    for (int p = 0; snakes[on(last)].end < n; ++p) {
+        if (pairs >= MostPairs) return;
+        for (int k = std::min(0, last) - p; k < last; ++k)
+            extend(k);
+        for (int k = std::max(0, last) + p; k >= last; --k)
+            extend(k);
     }
+    for (std::size_t i = on(last); i != 0; i = snakes[i].before)
+        for (int x = snakes[i].begin; x < snakes[i].end; ++x)
+            out[static_cast<std::size_t>(x)] = offset + x - snakes[i].k;
 }
 
 }  // namespace

@@ -69,6 +69,7 @@ class Code(unittest.TestCase):
             waiting.append(subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True))
             require(lambda: len(zk.get_children("/lock")) == 1 + len(waiting), "the next one stands in the queue")
         require(lambda: self.servers.watched("/lock") == len(waiting), "each watches the one before")
+        require(lambda: self.servers.answer("delay client java-2 1ms") == "ok delayed", "the last one has its name")
         zk.delete("/lock/" + next(name for name in zk.get_children("/lock") if name.startswith("_c_1-")))
         tokens = [int(re.search("token (0x[0-9a-f]+)", each.communicate(timeout=60)[0]).group(1), 16) for each in waiting]
         self.assertEqual(tokens, sorted(tokens))

@@ -33,6 +33,9 @@ class Lock(unittest.TestCase):
             require(lambda: len(zk.get_children("/jobs/lock")) == number + 1 if zk.exists("/jobs/lock") else False,
                     "%s stands in the queue" % name)
         require(lambda: lab.watched("/jobs/lock") == len(kinds) - holders, "all that wait watch somebody")
+        for number in range(1, len(kinds) + 1):  # with server processes, a program gets its name a moment later
+            name = "python3" + ("-%d" % number if number > 1 else "")
+            require(lambda: lab.answer("delay client %s 1ms" % name).startswith("ok"), "a client is called " + name)
         status = lab.quit()
         stop(*clients)
         self.assertEqual(status, 0)

@@ -245,6 +245,8 @@ private slots:
 
     void aDeletionTakesWhatIsBelowAndNamesTheNumber() {
         tell("client ada: create /app/child/leaf \"\"");
+        tell("client ada: create /later \"\"");
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"later"_s), PatienceMs);  // so the window's server has the leaf
         allow();
         choose("/app");
         m_window->findChild<QAction*>(u"attachDelete"_s)->trigger();

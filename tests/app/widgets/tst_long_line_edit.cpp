@@ -98,6 +98,24 @@ private slots:
         QCOMPARE(edit.text(), piece + u"12三"_s + piece);
     }
 
+    void deletingToTheEndOfAPieceAddsNoLineBreak() {
+        LongLineEdit edit;
+        const QString piece(LongLineEdit::Piece, u'x');
+        edit.setText(piece + piece);
+        edit.goTo(1, 3);
+        edit.moveCursor(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
+        QTest::keyClick(&edit, Qt::Key_Delete);
+        QCOMPARE(edit.text(), u"xx"_s + piece);
+    }
+
+    void enterInAnEmptyLineBeginsAnotherAndKeepsTheMark() {
+        LongLineEdit edit;
+        edit.replaceText({}, 7);
+        QTest::keyClick(&edit, Qt::Key_Return);
+        QCOMPARE(edit.text(), u"\n"_s);
+        QCOMPARE(edit.mark(), 7);
+    }
+
     /// The time to fill, clear or undo a document grows with its blocks.
     void theLinesOfALongTextShareBlocks() {
         LongLineEdit edit;

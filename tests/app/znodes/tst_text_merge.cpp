@@ -52,6 +52,13 @@ private slots:
         QVERIFY(result.text == changed(mine, 20'000));
     }
 
+    void a_long_paste_leaves_the_other_lines_matched() {
+        const QString pasted = u"pasted\n"_s.repeated(5000);
+        const MergeResult result = mergeLines(u"a\nb\nc\nd\ne"_s, pasted + u"a\nb\nc\nd\nE"_s, u"a\nb\nC\nd\ne"_s);
+        QCOMPARE(result.conflicts, 0);
+        QVERIFY(result.text == pasted + u"a\nb\nC\nd\nE"_s);
+    }
+
     void as_many_lines_are_matched_as_by_the_table_of_all_pairs() {
         qs::Rng rng(1);
         const QString letters = u"abc"_s;
