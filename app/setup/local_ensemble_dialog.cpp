@@ -129,8 +129,15 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
 }
 
 void LocalEnsembleDialog::browse() {
-    const QString chosen = QFileDialog::getExistingDirectory(this, tr("Folder of the ensemble"), m_folder->text());
-    if (!chosen.isEmpty()) m_folder->setText(chosen);
+    // Not getExistingDirectory(): its dialog lies on the stack, and this one may be deleted while it is open.
+    auto* dialog = new QFileDialog(this, tr("Folder of the ensemble"), m_folder->text());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::Directory);
+    dialog->setOption(QFileDialog::ShowDirsOnly);
+    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& chosen) {
+        if (!chosen.isEmpty()) m_folder->setText(chosen);
+    });
+    dialog->open();
 }
 
 void LocalEnsembleDialog::onFolder() {
