@@ -148,6 +148,7 @@ QTabWidget* RemoteZnodes::makeDetails() {
     m_details->addTab(m_stat, tr("St&at"));
     m_details->addTab(makeAccess(), tr("A&CL"));
     connect(m_editor, &ZnodeEditor::saveRequested, this, &RemoteZnodes::save);
+    connect(m_editor, &ZnodeEditor::said, this, &RemoteZnodes::said);
     connect(m_editor, &ZnodeEditor::createRequested, this, [this](const std::string& path, const std::string& bytes) {
         write(createRequest(path, bytes, CreateMode::Persistent));
     });

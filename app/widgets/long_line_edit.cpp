@@ -238,7 +238,10 @@ QMimeData* LongLineEdit::createMimeDataFromSelection() const {
 void LongLineEdit::insertFromMimeData(const QMimeData* source) {
     if (!source->hasText()) return;
     stepBeforeMark();
+    // A paste is a step of its own for undo. Qt joins neighbouring insertions only in a modified document.
+    document()->setModified(false);
     textCursor().insertText(inPieces(source->text().remove(Mark)));
+    document()->setModified(false);
     ensureCursorVisible();
 }
 

@@ -125,10 +125,7 @@ void TreePage::setTrees(const tree::Tree& tree, const std::optional<tree::Tree>&
         m_view->setColumnHidden(ZnodeTreeModel::Marked, !comparing);
         m_view->header()->resizeSection(ZnodeTreeModel::Name, comparing ? ComparedNameWidth : NameWidth);
     }
-    if (first) {
-        m_view->expand(m_model->index(0, 0));
-        m_view->setCurrentIndex(m_model->index(0, 0));
-    }
+    if (first) m_view->expand(m_model->index(0, 0));
     if (m_stack->currentWidget() == m_empty) m_stack->setCurrentWidget(m_view);
     if (m_find->isVisible() && m_find->mode() == FindBar::Mode::Filter) showFound();
 }

@@ -444,14 +444,16 @@ void ZnodeEditor::holdSave(const std::string& bytes) {
     refreshState();
 }
 
-/// Sends the held save, or takes it back if its text is broken. Waits for the check.
+/// Sends the held save, or takes it back if its text is broken; a later save then takes its place. Waits for the check.
 void ZnodeEditor::releaseSave() {
     const std::optional<HeldSave> held = std::exchange(m_held, std::nullopt);
     if (!held) return;
     if (!m_isBroken.result()) return emit saveRequested(held->path, held->bytes, held->base.version, held->base.czxid);
     const bool isShown = held->path == m_path && m_saving == held->bytes;
+    if (isShown && m_next) return saveAgainst(*std::exchange(m_next, std::nullopt), held->base);
     answered(held->path, held->bytes, tr("the text is broken"));
-    if (isShown) warnOfMistake();
+    if (!isShown) return emit said(tr("%1 is not saved: its text is broken.").arg(QString::fromStdString(held->path)));
+    if (m_text->bytes() == held->bytes) warnOfMistake();
 }
 
 void ZnodeEditor::putBytes(const std::string& bytes) {

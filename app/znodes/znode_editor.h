@@ -79,6 +79,8 @@ signals:
     void saveRequested(const std::string& path, const std::string& bytes, std::int32_t version, qs::Zxid created);
     /// The znode was deleted, and the user wants it back with this text.
     void createRequested(const std::string& path, const std::string& bytes);
+    /// A sentence about a znode that is not shown any more.
+    void said(const QString& sentence);
     void stateChanged();
 
 protected:

@@ -219,6 +219,7 @@ void ZnodePanel::connectDetails() {
     connect(m_actions, &ZnodeActions::historyAsked, this, &ZnodePanel::showHistory);
     connect(m_actions, &ZnodeActions::awaited, this, [this](const std::string& path) { m_awaited = path; });
     connect(m_actions, &ZnodeActions::said, this, &ZnodePanel::said);
+    connect(m_editor, &ZnodeEditor::said, this, &ZnodePanel::said);
     connect(m_actions, &ZnodeActions::moved, m_editor, &ZnodeEditor::moveTexts);
     connect(m_editor, &ZnodeEditor::stateChanged, this, [this] { m_actions->setSavable(m_editor->canSave()); });
     connect(m_editor, &ZnodeEditor::saveRequested, this,
@@ -307,7 +308,9 @@ void ZnodePanel::refreshTrees() {
     // The tree would choose the parent of a deleted znode, and so take the text from under the user's hands.
     if (!edited.empty() && !here.find(edited) && !(there && there->find(edited))) m_tree->chooseNone();
     m_tree->model().setReplicas(words(wanted), words(other));
+    const bool isFirst = m_tree->model().rowCount() == 0;
     m_tree->setTrees(here, there);
+    if (isFirst) m_tree->follow(edited.empty() ? "/" : edited);
     if (!edited.empty() && !m_tree->model().find(edited) && m_tree->path() != edited) showKeptText(edited);
 }
 
@@ -322,7 +325,8 @@ void ZnodePanel::showPosition() {
         const Zxid at = m_index.node(wanted).applied;
         position = at == Zxid{} ? tr("Nothing written yet.") : tr("As of zxid %1.").arg(toText(at));
     }
-    m_position->setText(m_readOnly.isEmpty() ? position : tr("%1 %2").arg(position, m_readOnly));
+    if (!m_readOnly.isEmpty()) position = tr("%1 %2").arg(position, m_readOnly);
+    m_position->setText(m_shown ? position : m_readOnly);  // without a tree, a sentence in its place says why
     showDifferences();
 }
 

@@ -15411,6 +15411,10 @@ token (czxid) %4</source>
         <source>the text is broken</source>
         <translation>文本有错误</translation>
     </message>
+    <message>
+        <source>%1 is not saved: its text is broken.</source>
+        <translation>%1 未保存：文本有错误。</translation>
+    </message>
 </context>
 <context>
     <name>ZnodePanel</name>

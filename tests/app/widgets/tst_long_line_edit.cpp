@@ -47,6 +47,18 @@ private slots:
         QVERIFY(longestBlock(edit) <= LongLineEdit::Piece + 2);
     }
 
+    void aPasteIsUndoneApartFromTheKeysAroundIt() {
+        LongLineEdit edit;
+        QTest::keyClicks(&edit, u"ab"_s);
+        QApplication::clipboard()->setText(u"pasted"_s);
+        edit.paste();
+        QTest::keyClicks(&edit, u"oops"_s);
+        for (const QString& left : {u"abpasted"_s, u"ab"_s, QString()}) {
+            edit.undo();
+            QCOMPARE(edit.text(), left);
+        }
+    }
+
     /// The time for a key grows with the block in which it is pressed.
     void whatIsPastedComesInPieces() {
         LongLineEdit edit;

@@ -517,6 +517,33 @@ private slots:
         QVERIFY(b.editor.canSave());
     }
 
+    void a_held_save_that_is_broken_is_reported_after_another_znode_was_chosen() {
+        Bench b;
+        const QSignalSpy said(&b.editor, &ZnodeEditor::said);
+        b.open("<a>" + std::string(100'000, 'x') + "</a>", 0);
+        QTest::keyClick(b.text, Qt::Key_X);
+        b.editor.save();
+        const tree::Znode other = znode("", 0);
+        b.editor.setZnode("/b", &other);
+        QTRY_COMPARE(said.size(), 1);
+        QCOMPARE(said.last().at(0).toString(), u"/a is not saved: its text is broken."_s);
+        QCOMPARE(b.saved.size(), 0);
+        QCOMPARE(b.editor.unsaved(), std::vector<std::string>{"/a"});
+    }
+
+    void mended_text_takes_the_place_of_a_held_save_that_is_broken() {
+        Bench b;
+        const std::string xml = "<a>" + std::string(100'000, 'x') + "</a>";
+        b.open(xml, 0);
+        QTest::keyClick(b.text, Qt::Key_X);
+        b.editor.save();
+        QTest::keyClick(b.text, Qt::Key_Backspace);
+        QTest::keyClick(b.text, Qt::Key_Space);
+        b.editor.save();
+        QTRY_COMPARE(b.saved.size(), 1);
+        QVERIFY(b.savedBytes() == " " + xml);
+    }
+
     void a_merge_of_long_texts_is_whole_even_if_it_is_saved_at_once() {
         const std::string middle(100'000, '\n');
         MergeDialog dialog(u"/a"_s, {"a" + middle + "b", "A" + middle + "b", "a" + middle + "B"}, {});

@@ -22,6 +22,7 @@
 #include "app/znodes/znode_actions.h"
 #include "app/znodes/znode_panel.h"
 #include "tests/support/own_settings.h"
+#include "tests/support/run_lab.h"
 #include "tests/support/small_ensemble.h"
 
 namespace tst_znode_panel {
@@ -233,6 +234,33 @@ private slots:
         QCOMPARE(text->toPlainText(), u"my old"_s);
         next.expandTo("/b");
         QCOMPARE(text->toPlainText(), u"my words"_s);
+    }
+
+    void the_first_tree_does_not_take_the_text_from_under_the_hands() {
+        RunLab lab;
+        lab.submit(*command::parse("client ada at all"));
+        lab.submit(*command::parse("client ada: create /a \"old\""));
+        lab.pass(3000);
+        ZnodePanel before(lab.run.index, lab.run.state, lab.run.clients, lab);
+        before.refreshNow();
+        before.expandTo("/a");
+        QTest::keyClicks(before.findChild<QWidget*>(u"znodeData"_s), u"my "_s);
+        lab.submit(*command::parse("kill all"));
+        lab.pass(100);
+        ZnodePanel next(lab.run.index, lab.run.state, lab.run.clients, lab);
+        next.takeTextsOf(before);
+        next.refreshNow();
+        QCOMPARE(next.findChild<QLabel*>(u"znodePosition"_s)->text(), QString());
+        auto* path = next.findChild<QLineEdit*>(u"znodePath"_s);
+        path->setText(u"/a"_s);
+        QTest::keyClick(path, Qt::Key_Return);
+        const auto* text = next.findChild<QPlainTextEdit*>(u"znodeData"_s);
+        QCOMPARE(text->toPlainText(), u"my old"_s);
+        lab.submit(*command::parse("restart all"));
+        lab.pass(5000);
+        next.refreshNow();
+        QCOMPARE(text->toPlainText(), u"my old"_s);
+        QVERIFY(next.findChild<QPushButton*>(u"znodeSave"_s)->isEnabled());
     }
 
     /// The client of the window outlives the window, for example when a change of language builds a new one.
