@@ -236,6 +236,13 @@ void askWhereToLook(QWidget* parent) {
     makeDialog(parent)->open();
 }
 
+bool closeAttachWindows() {
+    QList<QPointer<AttachWindow>> open;  // windows can be deleted while one of them asks
+    for (QWidget* each : QApplication::topLevelWidgets())
+        open << qobject_cast<AttachWindow*>(each);
+    return std::ranges::all_of(open, [](AttachWindow* window) { return !window || window->close(); });
+}
+
 void lookInto(const QString& address) {
     const Connection connection = connectionTo(address);
     if (!connection.tls.isOn) return (new AttachWindow(connection))->show();

@@ -61,5 +61,7 @@ private:
 void lookInto(const QString& address);
 /// Asks for an ensemble, and opens a window into it.
 void askWhereToLook(QWidget* parent);
+/// Closes every AttachWindow. False: the user has kept one open, because of unsaved text.
+bool closeAttachWindows();
 
 }  // namespace qs::app

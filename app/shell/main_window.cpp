@@ -4,6 +4,7 @@
 #include <QCloseEvent>
 #include <QSettings>
 
+#include "app/attach/attach_window.h"
 #include "app/compare/compare.h"
 #include "app/controls/command_console.h"
 #include "app/controls/events_panel.h"
@@ -252,6 +253,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     event->setAccepted(m_leaving);
     if (m_leaving) return;
     m_files->end([this] {
+        if (!closeAttachWindows()) return;
         m_leaving = true;
         emit closed();
     });

@@ -1,16 +1,20 @@
 // Tests that text typed for a znode is not lost unasked: not when the window closes, and not when another ensemble
 // takes the place of the present one, whatever kind of ensemble runs.
+#include <QApplication>
 #include <QDialog>
 #include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
+#include <QTimer>
 
+#include "app/attach/attach_window.h"
 #include "app/frame/window_frame.h"
 #include "app/setup/new_ensemble_dialog.h"
 #include "app/shell/main_window.h"
 #include "app/shell/run_files.h"
+#include "app/znodes/znode_editor.h"
 #include "engine/sim/lab.h"
 #include "tests/support/own_settings.h"
 
@@ -82,6 +86,34 @@ private slots:
         QSignalSpy closed(m_window.get(), &MainWindow::closed);
         m_window->close();
         QCOMPARE(closed.count(), 1);
+    }
+
+    void aWindowIntoAnotherEnsembleThatStaysOpenCallsTheEndOff() {
+        for (int i = 0; i < 6; ++i)
+            QTest::keyClick(text(), Qt::Key_Backspace);
+        const QPointer other = new AttachWindow(connectionTo(u"127.0.0.1:1"_s));
+        other->show();
+        tree::Znode znode;
+        znode.data = tree::Data("x");
+        auto* editor = other->findChild<ZnodeEditor*>();
+        editor->setZnode("/a", &znode);
+        editor->putBytes("typed");
+        const auto closeAndAnswer = [this](QMessageBox::ButtonRole role) {
+            QTimer::singleShot(0, this, [role] {
+                auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
+                QVERIFY(box);
+                for (QAbstractButton* each : box->buttons())
+                    if (box->buttonRole(each) == role) each->click();
+            });
+            m_window->close();
+        };
+        QSignalSpy closed(m_window.get(), &MainWindow::closed);
+        closeAndAnswer(QMessageBox::RejectRole);
+        QCOMPARE(closed.count(), 0);
+        QVERIFY(other->isVisible());
+        closeAndAnswer(QMessageBox::DestructiveRole);
+        QCOMPARE(closed.count(), 1);
+        QTRY_VERIFY(!other);
     }
 
     void anotherEnsembleAsksFirst() {
