@@ -8,6 +8,7 @@
 #include "app/facts/calm.h"
 #include "app/models/caption_causes.h"
 #include "app/models/caption_words.h"
+#include "app/models/command_sink.h"
 #include "app/models/paxos_words.h"
 #include "app/models/text.h"
 #include "app/widgets/icons.h"
@@ -187,8 +188,9 @@ Narrator::Words Narrator::commandWords(const trace::CommandIssued& command) cons
     };
     const std::string& text = m_index.tables().text(command.text);
     const QString effect = effectOf(text);
-    if (effect.isEmpty()) return {title(), spelt(text), tr("Nothing in the ensemble caused it.")};
-    return {title(), effect, tr("The command: %1").arg(spelt(text))};
+    const QString brief = briefCommand(spelt(text));
+    if (effect.isEmpty()) return {title(), brief, tr("Nothing in the ensemble caused it.")};
+    return {title(), effect, tr("The command: %1").arg(brief)};
 }
 
 /// Caption of the effect of the command `text`: the request of a client, or the first event that the command caused.

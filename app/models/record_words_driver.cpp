@@ -1,3 +1,4 @@
+#include "app/models/command_sink.h"
 #include "app/models/record_words.h"
 
 #include "app/models/text.h"
@@ -10,7 +11,7 @@ using namespace Qt::StringLiterals;
 // --- Commands, processes and clocks --------------------------------------------------------------------------------
 
 QString RecordWords::words(const trace::CommandIssued& e) const {
-    const QString command = spelt(m_tables.text(e.text));
+    const QString command = briefCommand(spelt(m_tables.text(e.text)));
     switch (e.source) {
         case trace::CommandSource::User:
             return tr("command (user): %1").arg(command);

@@ -3,11 +3,34 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/models/command_sink.h"
+
 namespace qs::app {
+
+namespace {
+
+/// The request with only as much of its data and parts as a briefCommand() can show. It is copied for each frame.
+RequestAnswer brief(RequestAnswer asked) {
+    constexpr std::size_t MostBytes = 4 * LongestCommand;  // a character has at most four
+    constexpr std::size_t MostParts = LongestCommand / 4;  // the text of a part has more characters than that
+    const auto cut = [](auto& all, std::size_t most) {
+        if (all.size() <= most) return;
+        all.resize(most);
+        all.shrink_to_fit();
+    };
+    cut(asked.request.data, MostBytes);
+    cut(asked.request.parts, MostParts);
+    for (command::ClientPart& part : asked.request.parts)
+        cut(part.data, MostBytes);
+    if (asked.read && asked.read->data) cut(*asked.read->data, MostBytes);
+    return asked;
+}
+
+}  // namespace
 
 void RequestHistory::begin(std::uint64_t number, RequestAnswer request) {
     std::deque<Entry>& entries = m_entries[request.client];
-    entries.push_back({number, std::move(request)});
+    entries.push_back({number, brief(std::move(request))});
     if (entries.size() > MostRequests) entries.pop_front();
 }
 
@@ -16,7 +39,7 @@ void RequestHistory::update(std::uint64_t number, const RequestAnswer& request) 
     if (client == m_entries.end()) return;
     std::deque<Entry>& entries = client->second;
     const auto entry = std::ranges::lower_bound(entries, number, {}, &Entry::number);
-    if (entry != entries.end() && entry->number == number) entry->request = request;
+    if (entry != entries.end() && entry->number == number) entry->request = brief(request);
 }
 
 void RequestHistory::rename(const std::string& client, const std::string& name) {

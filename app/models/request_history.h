@@ -1,5 +1,5 @@
-// The latest requests of each client with their answers, as they stood at any moment. A client is known by its name:
-// "ada" is a client of this program, "client 1" an outside one.
+// The latest requests of each client with their answers, as they stood at any moment; of long data only the beginning.
+// A client is known by its name: "ada" is a client of this program, "client 1" an outside one.
 #pragma once
 
 #include <deque>

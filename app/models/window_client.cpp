@@ -115,7 +115,7 @@ void WindowClient::ask(ClientRequest request) {
 
 QString WindowClient::text(ClientRequest request) {
     request.client = ClientName;
-    return commandText(request);
+    return briefCommand(commandText(request));
 }
 
 }  // namespace qs::app

@@ -57,7 +57,7 @@ public:
     void ask(command::ClientRequest request);
     /// Submits any other command unchanged.
     void submit(const command::Command& command) { m_sink.submit(command); }
-    /// The command that ask() would submit, as text: for tooltips.
+    /// The command that ask() would submit, as a briefCommand(): for tooltips and cards.
     static QString text(command::ClientRequest request);
 
 private:

@@ -3,7 +3,6 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "app/models/command_sink.h"
 #include "app/models/text.h"
 #include "app/models/window_client.h"
 #include "app/models/znode_text.h"
@@ -27,7 +26,7 @@ VirtualTime newsAt(const PlacedClient& client) {
 
 /// The command of the request without the client's name: "set /hello "c"".
 QString requestWords(const RequestAnswer& asked, bool outside) {
-    QString text = commandText(asked.request).section(QStringLiteral(": "), 1);
+    QString text = WindowClient::text(asked.request).section(QStringLiteral(": "), 1);
     // The data that an outside client writes are not known.
     if (outside && text.endsWith(QStringLiteral(" \"\""))) text.chop(3);
     return text;

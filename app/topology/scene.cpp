@@ -181,9 +181,9 @@ Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus&
                    return island.nodes.contains(p.leader) && island.state != IslandState::CanWrite;
                });
     };
-    for (const ProposalView& p : index.proposals())
-        if (!misleads(p)) s.pies.push_back(pieItem(p, index.membership()));
-    if (std::ssize(s.pies) > MaxPies) s.pies.erase(s.pies.begin(), s.pies.end() - MaxPies);
+    const auto& proposals = index.proposals();
+    for (auto p = proposals.rbegin(); p != proposals.rend() && std::ssize(s.pies) < MaxPies; ++p)
+        if (!misleads(*p)) s.pies.insert(s.pies.begin(), pieItem(*p, index.membership()));
     return s;
 }
 

@@ -25,13 +25,6 @@ QString howWords(const WritePlan& plan) {
         nullptr, static_cast<int>(plan.requests.size()));
 }
 
-/// Text of the first command, cut to 300 characters.
-QString commandText(const WritePlan& plan) {
-    constexpr qsizetype Most = 300;
-    const QString text = WindowClient::text(plan.requests.front());
-    return text.size() > Most ? text.left(Most) + u"…"_s : text;
-}
-
 }  // namespace
 
 DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWidget* parent)
@@ -69,7 +62,7 @@ DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWid
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_delete = buttons->addButton(tr("&Delete"), QDialogButtonBox::AcceptRole);
     m_delete->setObjectName(u"deleteConfirm"_s);
-    m_delete->setToolTip(commandText(plan));
+    m_delete->setToolTip(WindowClient::text(plan.requests.front()));
     m_delete->setAutoDefault(false);
     // Enter below a typed number is meant for it, and does nothing as long as that is wrong.
     buttons->button(QDialogButtonBox::Cancel)->setAutoDefault(!m_typed);

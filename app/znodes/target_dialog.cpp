@@ -76,7 +76,7 @@ void TargetDialog::replan() {
             moves ? tr("%n znode(s) will move in one multi: all or nothing, with new zxids and versions.", nullptr,
                        m_plan.creates)
                   : tr("%n znode(s) will be created; ephemerals become persistent.", nullptr, m_plan.creates));
-        m_go->setToolTip(WindowClient::text(m_plan.requests.front()).left(300));
+        m_go->setToolTip(WindowClient::text(m_plan.requests.front()));
     }
 }
 

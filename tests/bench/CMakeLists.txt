@@ -9,7 +9,7 @@ if(QS_BUILD_APP)
     qs_test_program(bench_${name} bench_${name}.cpp LIBRARIES qs_app_${room} Qt6::Widgets)
     qs_add_test(bench_${name} bench bench_${name})
   endforeach()
-  set_tests_properties(bench_znodes PROPERTIES TIMEOUT 900)
+  set_tests_properties(bench_znodes bench_window PROPERTIES TIMEOUT 900)
 endif()
 
 qs_test_program(bench_lab bench_lab.cpp LIBRARIES qs_sim)

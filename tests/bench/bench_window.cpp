@@ -1,20 +1,28 @@
 // The main window over a running simulation: start-up, memory, and the longest turn of the event loop while the engine
-// runs at full speed. Memory and the records taken in by one turn have a limit; times are only printed.
+// runs at full speed, while a large value is saved, and among 300,000 children. Memory and the records taken in by one
+// turn have a limit; times are only printed.
 #include <time.h>
 
 #include <QElapsedTimer>
 #include <QFile>
 #include <QTest>
+#include <QThread>
 #include <QTimer>
+#include <QTreeView>
 #include <algorithm>
 #include <utility>
 
+#include "app/frame/panel_column.h"
+#include "app/frame/window_frame.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
 #include "app/shell/program_window.h"
 #include "app/shell/theme_choice.h"
+#include "app/znodes/znode_editor.h"
+#include "app/znodes/znode_panel.h"
 #include "engine/scenario/scenario.h"
+#include "tests/support/allocations.h"
 #include "tests/support/cpu_clock.h"
 #include "tests/support/memory.h"
 #include "tests/support/own_settings.h"
@@ -58,6 +66,69 @@ scenario::Scenario busyRun() {
     for (int i = 0; i < 400; ++i)
         text += "repeat 100 client ada: set " + node(i * 7 % 1000) + " \"twenty bytes in place\"\nwait 500ms\n";
     return scenario::parse(text, "busy").value();
+}
+
+/// Costs of turns of the event loop, in this thread's CPU time and allocated bytes.
+struct Turns {
+    double longestMs = 0;
+    double mostBytes = 0;
+};
+
+/// Measures `deed` as the first turn, and further ones until `isDone`.
+Turns turnsOf(const std::function<void()>& deed, const std::function<bool()>& isDone) {
+    Turns out;
+    const auto measure = [&out](const std::function<void()>& turn) {
+        const auto before = test::allocated;
+        const double begin = test::cpuMs();
+        turn();
+        const double ms = test::cpuMs() - begin;
+        out = {std::max(out.longestMs, ms),
+               std::max(out.mostBytes, static_cast<double>((test::allocated - before).bytes))};
+    };
+    measure(deed);
+    for (const QDeadlineTimer end(60'000); !isDone() && !end.hasExpired(); QThread::msleep(1))
+        measure([] { QCoreApplication::processEvents(); });
+    return out;
+}
+
+std::function<bool()> after(int millis) {
+    return [end = QDeadlineTimer(millis)] { return end.hasExpired(); };
+}
+
+/// A Lab in real time that plays these steps, which may use the client ada.
+LabEnsembleOptions labOf(const std::string& steps) {
+    const std::string begin = "ensemble zab replicas=3 seed=7\nexpect leader within 5s as A\nclient ada at all\n";
+    LabEnsembleOptions out;
+    out.clientPort = 0;
+    out.scenario = scenario::parse(begin + steps, "steps").value();
+    out.pace = app::Pace{false, false, 1};
+    return out;
+}
+
+const tree::Znode* atLeader(const LiveSession& session, const std::string& path) {
+    const TraceIndex& index = session.run().index;
+    return index.leader() ? index.node(index.leader()).tree.find(path) : nullptr;
+}
+
+/// Adds rows for showZnode(): Explore with each of these panels below the znodes, and Debug.
+void addPlacesOfZnodes(std::initializer_list<const char*> panels) {
+    QTest::addColumn<QString>("workspace");
+    QTest::addColumn<QString>("panel");
+    for (const char* panel : panels)
+        QTest::newRow(panel) << u"explore"_s << QString::fromLatin1(panel);
+    QTest::newRow("debug") << u"debug"_s << QString();
+}
+
+ZnodePanel& showZnode(LiveSession& session, const std::string& path) {
+    QFETCH(QString, workspace);
+    QFETCH(QString, panel);
+    WindowFrame& frame = session.window().frame();
+    frame.open(workspace);
+    if (!panel.isEmpty()) frame.panels().openOnly({u"znodes"_s, panel});
+    auto& out = *session.window().findChild<ZnodePanel*>();
+    out.refreshNow();
+    out.expandTo(path);
+    return out;
 }
 
 }  // namespace
@@ -131,6 +202,59 @@ private slots:
         // The ensemble waits while nine batches wait for the window; a batch has some 10,000 records.
         QVERIFY2(mostAtOnce <= 150'000, "the ensemble runs ahead of the window");
         QVERIFY2(full < 250, "a million records must fit into 250 MB");
+    }
+
+    void savingALargeValue_data() {
+        addPlacesOfZnodes({"clients", "faults", "inbox", "logs", "events", "charts", "promises"});
+    }
+    /// The value of a write passes through many views besides the editor. None may work on all of it for each frame.
+    void savingALargeValue() {
+        constexpr std::size_t ValueBytes = 900 * 1024;
+        std::string value;
+        while (value.size() < ValueBytes)
+            value += "订单 of the day, with a port and more in its line\\n";
+        LiveSession session(labOf("client ada: create /large \"" + value + "\"\n"), m_screen, m_theme, m_language, {});
+        QTRY_VERIFY_WITH_TIMEOUT(atLeader(session, "/large"), 60'000);
+        auto* editor = showZnode(session, "/large").findChild<ZnodeEditor*>();
+        editor->offerBytes(std::string(ValueBytes, 'x'));
+        QTest::qWait(1000);
+
+        const Turns saving = turnsOf([editor] { editor->save(); }, [&] { return editor->unsaved().empty(); });
+        QCOMPARE(atLeader(session, "/large")->version, 1);
+        const Turns told = turnsOf([] {}, after(500));
+        const Turns later = turnsOf([&] { session.window().update(); }, after(500));
+        qInfo("longest turn until it is saved %.1f ms of CPU, then %.1f; later %.1f, with %.2f MB allocated",
+              saving.longestMs, told.longestMs, later.longestMs, later.mostBytes / 1e6);
+        QVERIFY2(later.mostBytes < 2 * ValueBytes, "no frame may cost what the value costs");
+    }
+
+    void keysAmongThreeHundredThousandChildren_data() { addPlacesOfZnodes({"events"}); }
+    void keysAmongThreeHundredThousandChildren() {
+        constexpr int Children = 300'000;
+        constexpr int AtOnce = 100;
+        std::string steps = "client ada: create /folder \"\"\n";
+        std::string multi = "client ada: multi create -s /folder/订单- \"v\"";
+        for (int i = 1; i < AtOnce; ++i)
+            multi += "; create -s /folder/订单- \"v\"";
+        for (int i = 0; i < Children / AtOnce; i += 10)
+            steps += "repeat 10 " + multi + "\nwait 10ms\n";
+        for (int i = 0; i < 6000; ++i)  // 500 writes a second
+            steps += "repeat 5 client ada: create -s /folder/新- \"v\"\nwait 10ms\n";
+        LiveSession session(labOf(steps), m_screen, m_theme, m_language, {});
+        const auto children = [&session] {
+            const tree::Znode* folder = atLeader(session, "/folder");
+            return folder ? folder->childCount : 0;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(children() >= Children, 300'000);
+        auto* view = showZnode(session, "/folder").findChild<QTreeView*>(u"znodeTree"_s);
+        QTest::qWait(1000);
+        const auto before = children();
+        double longestMs = 0;
+        using enum Qt::Key;
+        for (const Qt::Key key : {Key_Right, Key_Down, Key_PageDown, Key_End, Key_PageUp, Key_Up, Key_Home})
+            longestMs = std::max(longestMs, turnsOf([&] { QTest::keyClick(view, key); }, after(400)).longestMs);
+        qInfo("longest turn %.1f ms of CPU, during %d writes", longestMs, static_cast<int>(children() - before));
+        QVERIFY(children() > before);
     }
 
 private:
