@@ -101,7 +101,7 @@ std::string encodeReply(const ReplyHeader& header, std::int32_t opcode, const Re
     std::string out = w.take();
     Writer length;
     length.i32(static_cast<std::int32_t>(out.size() - LengthSize));
-    out.replace(0, LengthSize, length.bytes());
+    length.bytes().copy(out.data(), LengthSize);
     return out;
 }
 

@@ -1,14 +1,37 @@
 #include "engine/codec/jute.h"
 
+#include <array>
 #include <bit>
 #include <cstring>
 
 namespace qs::codec {
 
-void Writer::bigEndian(std::uint64_t value, int bytes) {
+namespace {
+
+/// A word that begins in memory with the lowest `bytes` bytes of `value`, the most significant one first.
+std::uint64_t inNetworkOrder(std::uint64_t value, std::size_t bytes) {
     value <<= 64 - 8 * bytes;
-    if constexpr (std::endian::native == std::endian::little) value = __builtin_bswap64(value);
-    m_out.append(reinterpret_cast<const char*>(&value), static_cast<std::size_t>(bytes));
+    return std::endian::native == std::endian::little ? __builtin_bswap64(value) : value;
+}
+
+/// The numbers one behind the other, each big-endian and as long as its type.
+template <class... Numbers>
+auto packed(Numbers... numbers) {
+    std::array<char, (sizeof(Numbers) + ...)> out;
+    char* at = out.data();
+    const auto put = [&at](auto number) {
+        const std::uint64_t word = inNetworkOrder(static_cast<std::uint64_t>(number), sizeof number);
+        std::memcpy(std::exchange(at, at + sizeof number), &word, sizeof number);
+    };
+    (put(numbers), ...);
+    return out;
+}
+
+}  // namespace
+
+void Writer::bigEndian(std::uint64_t value, int bytes) {
+    const std::uint64_t word = inNetworkOrder(value, static_cast<std::size_t>(bytes));
+    m_out.append(reinterpret_cast<const char*>(&word), static_cast<std::size_t>(bytes));
 }
 
 void Writer::string(std::string_view v) {
@@ -40,17 +63,10 @@ void Writer::acl(const std::vector<tree::Acl>& v) {
 }
 
 void Writer::stat(const tree::Stat& v) {
-    zxid(v.czxid);
-    zxid(v.mzxid);
-    i64(v.ctimeMs);
-    i64(v.mtimeMs);
-    i32(v.version);
-    i32(v.cversion);
-    i32(v.aversion);
-    i64(v.ephemeralOwner.value);
-    i32(v.dataLength);
-    i32(v.numChildren);
-    zxid(v.pzxid);
+    const auto bytes = packed(v.czxid.value, v.mzxid.value, v.ctimeMs, v.mtimeMs, v.version, v.cversion, v.aversion,
+                              v.ephemeralOwner.value, v.dataLength, v.numChildren, v.pzxid.value);
+    static_assert(sizeof bytes == 68);
+    m_out.append(bytes.data(), bytes.size());
 }
 
 std::string Writer::frame() {

@@ -258,6 +258,13 @@ void QuorumLinks::send(std::uint32_t connection, const zab::QuorumPacket& packet
         return;
     }
     if (!link.stream->hasGathered()) m_unflushed.push_back(link.stream);
+    if (const auto* proposal = std::get_if<zab::Proposal>(&packet)) {
+        if (m_proposed != proposal->txn) {
+            m_proposed = proposal->txn;
+            m_proposal = wire::encodeQuorumPacket(packet, true, m_speaker);
+        }
+        return link.stream->write(m_proposal);
+    }
     const auto* snap = std::get_if<zab::Snap>(&packet);
     if (!snap) return link.stream->write(wire::encodeQuorumPacket(packet, !link.fromLeader, m_speaker));
     link.stream->write(wire::encodeAnnouncement(*snap));
@@ -294,6 +301,7 @@ std::optional<control::LinkName> QuorumLinks::nameOf(std::uint32_t connection) c
 
 void QuorumLinks::flush() {
     flushAll(m_unflushed);
+    m_proposed.reset();
     const auto lags = [](const auto& each) { return each.second.stream->unsent() > each.second.mostUnsent; };
     const auto slow = std::ranges::find_if(m_links, lags);
     if (slow == m_links.end()) return;

@@ -100,6 +100,8 @@ private:
     std::map<std::uint32_t, Link> m_links;
     std::vector<StreamPtr> m_unflushed;  ///< streams to be written by flush(), even after close()
     std::deque<std::uint32_t> m_paused;  ///< connections that wait for a turn, the next one first
+    tree::TxnPtr m_proposed;  ///< transaction of the last PROPOSAL, which goes to each follower; null after flush()
+    std::string m_proposal;   ///< that packet in bytes
     std::uint32_t m_last = 0;
     asio::steady_timer m_claims;  ///< runs while the introduction of a learner waits
 };

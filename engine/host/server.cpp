@@ -252,15 +252,15 @@ void Server::feed(const node::Input& input) {
         }
     }
     const VirtualTime at = now();
-    const std::int64_t origin = wallMs() - at.ms();
-    m_replica.setClockOrigin(origin);
+    if (std::exchange(m_originReadMs, at.ms()) != at.ms()) m_originMs = wallMs() - at.ms();
+    m_replica.setClockOrigin(m_originMs);
     node::Effects effects =
         std::exchange(m_effects, {});  // taken, because carrying out the effects may call feed() again
     m_replica.step(input, at, effects);
     m_clients.giveTurns(m_replica.turnsOver());
     if (m_supervisor.inputs) {
         const std::uint64_t done = replay::fingerprintOf(effects, m_replica.peer().core().config);
-        m_supervisor.inputs(replay::encode(replay::Step{at, origin, input, done}));
+        m_supervisor.inputs(replay::encode(replay::Step{at, m_originMs, input, done}));
     }
     for (node::Effect& effect : effects)
         carryOut(effect);

@@ -105,6 +105,8 @@ private:
     Readiness& m_readiness;
     const config::ZooConfig m_config;
     const Clock::time_point m_begin;
+    std::int64_t m_originMs = 0;       ///< m_begin by the wall clock, which may be set at any time
+    std::int64_t m_originReadMs = -1;  ///< now() when m_originMs was read, as it is once a millisecond
     wire::Speaker m_speaker;
     Members m_members;
     node::Replica m_replica;

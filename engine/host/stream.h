@@ -26,7 +26,10 @@ public:
 
     void start(OnBytes onBytes, OnEnd onEnd) override;
     void whenWritten(std::function<void()> f) override { m_onWritten = std::move(f); }
-    void write(std::string_view bytes) override { m_gathered += bytes; }
+    void write(std::string_view bytes) override {
+        if (m_gathered.empty()) m_gathered.reserve(m_expected);
+        m_gathered += bytes;
+    }
     /// The same as write(), but does not copy many bytes if no others are gathered.
     void hand(std::string&& bytes) {
         constexpr std::size_t Many = 64 * 1024;
@@ -87,6 +90,7 @@ private:
     std::uint16_t m_port = 0;
     std::uint16_t m_ownPort = 0;
     std::string m_gathered;
+    std::size_t m_expected = 0;       ///< bytes that the next flush() may have, judging by the last one
     std::string m_released;           ///< the last flushed bytes, to be written after m_pieces
     std::list<std::string> m_pieces;  ///< earlier flushed bytes, to be written after m_underWay
     std::size_t m_inPieces = 0;       ///< number of bytes in m_pieces

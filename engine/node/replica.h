@@ -282,18 +282,18 @@ private:
     SessionId nextSessionId();
 
     // replica_requests.cpp: one client's requests, in order
-    void enqueue(ConnectionId id, codec::ClientFrame frame, std::size_t frameSize, Effects& out);
-    void forward(ConnectionId id, zab::Request request, Effects& out);
+    void enqueue(ConnectionId id, codec::ClientFrame&& frame, std::size_t frameSize, Effects& out);
+    void forward(ConnectionId id, zab::Request&& request, Effects& out);
     void forwardHeld(ConnectionId id, Effects& out);
     bool isMuchToRead(std::size_t work) const { return work / 8 > m_config.turn; }
-    void submit(zab::Request request, Effects& out);
+    void submit(zab::Request&& request, Effects& out);
     void pump(ConnectionId id, Effects& out);
     void resolveWrite(ConnectionId id, const tree::TxnPtr& txn, const tree::Outcome& outcome, Effects& out);
     void doubtWrite(ConnectionId id, Waiting& write, Effects& out);
     void resolveSync(Effects& out);
     void judgeWrite(ConnectionId id, std::uint32_t doubt, Effects& out);
     void answer(Waiting& w, const codec::ReplyHeader& header, const codec::ReplyBody& body) const;
-    void reply(ConnectionId id, Waiting w, Effects& out);
+    void reply(ConnectionId id, Waiting&& w, Effects& out);
     void sendTo(ConnectionId id, std::string bytes, Effects& out);
     void touch(const Connection& c);
     bool authenticate(ConnectionId id, const codec::AuthRequest& r, Effects& out);
@@ -301,7 +301,8 @@ private:
     // replica_reads.cpp: answers from this server's own tree and watches
     void answerLocally(ConnectionId id, Waiting& w, Effects& out);
     std::size_t workFor(const codec::Request& read) const;
-    tree::ErrorCode readZnode(ConnectionId id, const std::string& path, codec::ReplyBody& body) const;
+    tree::ErrorCode readZnode(ConnectionId id, const std::string& path, codec::ReplyBody& body,
+                              bool withData = false) const;
     tree::ErrorCode listChildren(const std::string& path, std::size_t room, codec::ReplyBody& body) const;
     tree::ErrorCode exists(ConnectionId id, const codec::ExistsRequest& r, codec::ReplyBody& body, Effects& out);
     tree::ErrorCode getData(ConnectionId id, const codec::GetDataRequest& r, codec::ReplyBody& body, Effects& out);

@@ -123,12 +123,13 @@ bool Replica::may(ConnectionId id, const tree::AclList& acl, Perm perm) const {
     return out;
 }
 
-/// Writes the znode's stat to `body`. Errors: NoNode; NoAuth if the client has no READ permission.
-ErrorCode Replica::readZnode(ConnectionId id, const std::string& path, codec::ReplyBody& body) const {
+/// Writes the znode's stat to `body`, and its data if `withData`. Errors: NoNode; NoAuth without READ permission.
+ErrorCode Replica::readZnode(ConnectionId id, const std::string& path, codec::ReplyBody& body, bool withData) const {
     const tree::Znode* node = tree().find(path);
     if (!node) return ErrorCode::NoNode;
     if (!may(id, node->acl, Perm::Read)) return ErrorCode::NoAuth;
     body.stat = tree::statOf(*node);
+    if (withData) body.data = node->data;
     return ErrorCode::Ok;
 }
 
@@ -139,10 +140,8 @@ ErrorCode Replica::exists(ConnectionId id, const codec::ExistsRequest& r, codec:
 }
 
 ErrorCode Replica::getData(ConnectionId id, const codec::GetDataRequest& r, codec::ReplyBody& body, Effects& out) {
-    const ErrorCode code = readZnode(id, r.path, body);
-    if (code != ErrorCode::Ok) return code;
-    body.data = tree().find(r.path)->data;
-    if (r.watch) watch(id, tree::WatchKind::DataWatch, r.path, out);
+    const ErrorCode code = readZnode(id, r.path, body, true);
+    if (r.watch && code == ErrorCode::Ok) watch(id, tree::WatchKind::DataWatch, r.path, out);
     return code;
 }
 
@@ -194,14 +193,13 @@ ErrorCode Replica::multiRead(ConnectionId id, const codec::MultiReadRequest& r, 
         const std::string& path = std::visit([](const auto& p) -> const std::string& { return p.path; }, request);
         codec::ReplyBody::Part part;
         part.opcode = static_cast<std::int32_t>(children ? codec::Opcode::GetChildren : codec::Opcode::GetData);
-        part.error = readZnode(id, path, part.body);
+        part.error = readZnode(id, path, part.body, !children);
         part.failed = part.error != ErrorCode::Ok;
         const std::size_t room = m_config.longestAnswer() - size;
         if (!part.failed && children && listChildren(path, room, part.body) != ErrorCode::Ok) {
             m_worked += size;
             return ErrorCode::MarshallingError;
         }
-        if (!part.failed && !children) part.body.data = tree().find(path)->data;
         size += sizeOf(part.body) + part.body.children.size() * LookAtZnode;  // a short name takes memory, too
         if (size > m_config.longestAnswer()) {
             m_worked += size;

@@ -100,7 +100,7 @@ bool Replica::tellsOf(const codec::ClientFrame& frame, bool forwarded) const {
     return !isPing(frame.request);
 }
 
-void Replica::enqueue(ConnectionId id, codec::ClientFrame frame, std::size_t frameSize, Effects& out) {
+void Replica::enqueue(ConnectionId id, codec::ClientFrame&& frame, std::size_t frameSize, Effects& out) {
     Connection& c = m_connections.at(id);
     touch(c);
     auto op = forwardedOp(frame);
@@ -133,7 +133,7 @@ void Replica::enqueue(ConnectionId id, codec::ClientFrame frame, std::size_t fra
     pump(id, out);
 }
 
-void Replica::forward(ConnectionId id, zab::Request request, Effects& out) {
+void Replica::forward(ConnectionId id, zab::Request&& request, Effects& out) {
     if (std::holds_alternative<zab::SyncRequest>(request.op)) m_syncs.push_back({id, request.cxid});
     submit(std::move(request), out);
 }
@@ -154,7 +154,7 @@ void Replica::forwardHeld(ConnectionId id, Effects& out) {
         if (m_connections.contains(id)) forward(id, std::move(request), out);
 }
 
-void Replica::submit(zab::Request request, Effects& out) {
+void Replica::submit(zab::Request&& request, Effects& out) {
     if (m_peer.leading()) {
         onPacket(m_config.zab.self, std::move(request), out);
     } else {
@@ -238,7 +238,7 @@ void Replica::answer(Waiting& w, const codec::ReplyHeader& header, const codec::
     w.content = hashed ? codec::contentHash(w.frame.opcode, body) : 0;
 }
 
-void Replica::reply(ConnectionId id, Waiting w, Effects& out) {
+void Replica::reply(ConnectionId id, Waiting&& w, Effects& out) {
     const std::size_t size = w.reply.size() - codec::LengthSize;
     m_statistics.responseSizes.add(size);
     sendTo(id, std::move(w.reply), out);

@@ -35,12 +35,11 @@ tree::Data dataOf(const zab::EnsembleId& id) {
     return dataOf(w);
 }
 
-/// Type and body of a request, in the layout of a client's frame.
-std::string requestBytes(const zab::Request& request) {
+/// Writes the type and body of a request, in the layout of a client's frame.
+void writeRequest(Writer& w, const zab::Request& request) {
     // A refused request has lost its bytes. Another request takes its place, which the leader refuses for the same
     // reason: a create without a body is malformed, and deleteContainer of the root is a bad argument.
     constexpr std::int32_t WithoutBody = static_cast<std::int32_t>(codec::Opcode::Create);
-    Writer w;
     const auto asClient = [&](const codec::Request& r) {
         // The first 8 bytes are the length and the xid of the client's frame.
         w.raw(std::string_view(codec::encodeRequest(request.cxid, r)).substr(8));
@@ -61,7 +60,6 @@ std::string requestBytes(const zab::Request& request) {
                    op);
     };
     std::visit(overload{[&](const zab::SyncRequest&) { asClient(codec::SyncRequest{"/"}); }, write}, request.op);
-    return w.take();
 }
 
 RawPacket rawOf(const zab::QuorumPacket& packet, const Speaker& speaker) {
@@ -137,7 +135,7 @@ RawPacket rawOf(const zab::QuorumPacket& packet, const Speaker& speaker) {
                        plain(PacketType::ForwardedRequest, Zxid{NoZxid});
                        w.i64(m.session.value);
                        w.i32(m.cxid);
-                       w.raw(requestBytes(m));
+                       writeRequest(w, m);
                        out.data = dataOf(w);
                        out.origin = m.who;
                    },

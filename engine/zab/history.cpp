@@ -5,10 +5,11 @@ namespace qs::zab {
 History::History() : m_base(std::make_shared<const Snapshot>()) {}
 
 std::size_t History::indexAfter(Zxid zxid) const {
-    constexpr std::size_t Near = 4;  // most searches are for one of the last transactions
     std::size_t low = 0;
     std::size_t high = m_log.size();
-    if (high > Near && m_log[high - Near]->zxid <= zxid) low = high - Near;
+    // Within an epoch zxids count up by one, so the distance from the last one is a good guess.
+    const std::uint64_t behind = lastZxid().value - zxid.value;
+    if (behind < high && m_log[high - 1 - behind]->zxid == zxid) return high - behind;
     while (low < high) {
         const std::size_t middle = low + (high - low) / 2;
         if (m_log[middle]->zxid <= zxid) {

@@ -17,7 +17,7 @@ public:
     const SnapshotPtr& baseSnapshot() const { return m_base; }
     const PersistentVector<tree::TxnPtr>& log() const { return m_log; }
     /// Last transaction, null when there is none.
-    tree::TxnPtr last() const { return m_log.empty() ? m_base->last : m_log.back(); }
+    const tree::TxnPtr& last() const { return m_log.empty() ? m_base->last : m_log.back(); }
     Zxid lastZxid() const { return last() ? last()->zxid : Zxid{}; }
 
     /// Index of the first log entry with a zxid above `zxid`; log().size() when there is none.
