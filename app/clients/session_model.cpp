@@ -1,7 +1,10 @@
 #include "app/clients/session_model.h"
 
 #include <algorithm>
+#include <map>
+#include <tuple>
 
+#include "app/models/program_name.h"
 #include "app/models/znode_text.h"
 
 namespace qs::app {
@@ -61,9 +64,30 @@ void SessionModel::addCutOff(std::vector<Session>& sessions) const {
             if (at <= m_index.now() && isIts(session)) last = std::max(last, {at, session});
         if (!last.second) continue;
         const SessionLife life{SessionLife::State::Expired, {}, true};
-        sessions.insert(std::ranges::lower_bound(sessions, last.second, {}, &Session::id),
-                        {last.second, listedName(client), 0, life, ClientLink::Cut, {}});
+        sessions.push_back({last.second, listedName(client), 0, life, ClientLink::Cut, {}});
     }
+}
+
+/// Sorts the sessions so that a client which comes back with a new session has the place of its old one.
+void SessionModel::place(std::vector<Session>& sessions) const {
+    using Age = std::tuple<VirtualTime, bool, SessionId>;  // its expiry, whether it is its program's newest, its id
+    const RequestLedger& requests = m_facts.requests;
+    std::map<std::string, Age> firsts;
+    const auto note = [&](SessionId session, VirtualTime expired) {
+        const std::string& name = requests.nameOf(session);
+        const Age age{expired, programOf(name) == name, session};
+        Age& first = firsts.try_emplace(programOf(name), age).first->second;
+        first = std::min(first, age);
+    };
+    for (const auto& [session, at] : m_facts.sessions.expired())
+        note(session, at);
+    for (const Session& each : sessions)
+        note(each.id, VirtualTime::never());
+    for (Session& each : sessions) {
+        const std::string program = programOf(requests.nameOf(each.id));
+        each.first = program.empty() ? each.id : std::get<SessionId>(firsts.at(program));
+    }
+    std::ranges::sort(sessions, {}, [](const Session& each) { return std::pair(each.first, each.id); });
 }
 
 void SessionModel::refresh(NodeId replica) {
@@ -77,11 +101,12 @@ void SessionModel::refresh(NodeId replica) {
     }
     m_open = static_cast<int>(fresh.size());
     addCutOff(fresh);
-    const auto sameId = [](const Session& a, const Session& b) { return a.id == b.id; };
-    if (!std::equal(m_sessions.begin(), m_sessions.end(), fresh.begin(), fresh.end(), sameId)) {
+    place(fresh);
+    const auto isSame = [](const Session& a, const Session& b) { return a.id == b.id && a.first == b.first; };
+    if (!std::equal(m_sessions.begin(), m_sessions.end(), fresh.begin(), fresh.end(), isSame)) {
         // Rows are removed and inserted one by one, so that the others stay expanded.
         for (std::size_t i = m_sessions.size(); i-- > 0;) {
-            const auto stays = [&](const Session& s) { return s.id == m_sessions[i].id; };
+            const auto stays = [&](const Session& s) { return isSame(s, m_sessions[i]); };
             if (std::any_of(fresh.begin(), fresh.end(), stays)) continue;
             beginRemoveRows({}, static_cast<int>(i), static_cast<int>(i));
             m_sessions.erase(m_sessions.begin() + static_cast<std::ptrdiff_t>(i));
@@ -147,9 +172,7 @@ const SessionFact* SessionModel::factAt(const QModelIndex& index) const {
 }
 
 std::size_t SessionModel::rowOf(SessionId session) const {
-    const auto it = std::ranges::lower_bound(m_sessions, session, {}, &Session::id);
-    const bool is = it != m_sessions.end() && it->id == session;
-    return is ? static_cast<std::size_t>(it - m_sessions.begin()) : m_sessions.size();
+    return static_cast<std::size_t>(std::ranges::find(m_sessions, session, &Session::id) - m_sessions.begin());
 }
 
 QModelIndex SessionModel::indexOf(SessionId session) const {
@@ -268,7 +291,8 @@ Qt::ItemFlags SessionModel::flags(const QModelIndex& index) const {
 bool SessionModel::setData(const QModelIndex& index, const QVariant& value, int role) {
     const std::string name = value.toString().trimmed().toStdString();
     if (role != Qt::EditRole || !command::isClientName(name)) return false;
-    emit renamed(outsideConnection(sessionAt(index)), name);
+    const SessionId session = sessionAt(index);
+    if (name != m_facts.requests.outsideName(session)) emit renamed(outsideConnection(session), name);
     return true;
 }
 

@@ -74,10 +74,12 @@ private:
         SessionLife life;
         ClientLink link = ClientLink::Good;  ///< the fault between the client and its node
         std::vector<SessionFact> facts;
+        SessionId first = {};  ///< the first session of its client, which gives the row its place
     };
 
     Session sessionNow(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree) const;
     void addCutOff(std::vector<Session>& sessions) const;
+    void place(std::vector<Session>& sessions) const;
     /// Row of the session; m_sessions.size() if there is none.
     std::size_t rowOf(SessionId session) const;
     /// The connection of an outside client; none: another client, or it is not connected.
@@ -90,7 +92,7 @@ private:
 
     const TraceIndex& m_index;
     const ClientFacts& m_facts;
-    std::vector<Session> m_sessions;  ///< all sessions, in the order of their ids
+    std::vector<Session> m_sessions;  ///< all sessions, in the order of Session::first
     int m_open = 0;                   ///< see openSessions()
 };
 

@@ -63,6 +63,7 @@ SessionView::SessionView(const TraceIndex& index, const ClientFacts& facts, View
       m_model(new SessionModel(index, facts, this)),
       m_count(new QLabel(this)),
       m_view(new QTreeView(this)),
+      m_rename(new QAction(tr("&Rename"), this)),
       m_reset(new QAction(tr("&Break its connection"), this)),
       m_close(new QAction(tr("&Close the session"), this)),
       m_expire(new QAction(tr("Let the session &expire"), this)) {
@@ -74,7 +75,7 @@ SessionView::SessionView(const TraceIndex& index, const ClientFacts& facts, View
     for (const int column : {SessionModel::At, SessionModel::Owns, SessionModel::Watches})
         m_view->hideColumn(column);
     m_view->setUniformRowHeights(true);
-    m_view->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed);
+    m_view->setEditTriggers(QAbstractItemView::DoubleClicked);
     m_view->setExpandsOnDoubleClick(false);
     m_view->setItemDelegateForColumn(SessionModel::Life, new LifeDelegate(m_view));
     m_view->setItemDelegateForColumn(SessionModel::What, new NameDelegate(m_view));
@@ -127,6 +128,11 @@ void SessionView::changeEvent(QEvent* event) {
 }
 
 void SessionView::makeActions() {
+    m_rename->setObjectName(u"sessionRename"_s);
+    m_rename->setShortcut(Qt::Key_F2);
+    m_rename->setShortcutContext(Qt::WidgetShortcut);
+    connect(m_rename, &QAction::triggered, this,
+            [this] { m_view->edit(m_model->indexOf(m_model->sessionAt(m_view->currentIndex()))); });
     m_reset->setObjectName(u"sessionReset"_s);
     m_close->setObjectName(u"sessionClose"_s);
     m_expire->setObjectName(u"sessionExpire"_s);
@@ -137,7 +143,7 @@ void SessionView::makeActions() {
     connect(m_expire, &QAction::triggered, this, [this] { m_client.submit(expiry()); });
     auto* go = new QAction(tr("&Go to its znode or server"), this);
     connect(go, &QAction::triggered, this, [this] { activate(m_view->currentIndex()); });
-    m_view->addActions({go, m_reset, m_close, m_expire});
+    m_view->addActions({go, m_rename, m_reset, m_close, m_expire});
 }
 
 void SessionView::showWide(const QString& whenEmpty) {
@@ -268,6 +274,10 @@ std::string SessionView::nameChosen() const {
 }
 
 void SessionView::refreshActions() {
+    const QModelIndex row = m_model->indexOf(m_model->sessionAt(m_view->currentIndex()));
+    m_rename->setEnabled(m_model->flags(row).testFlag(Qt::ItemIsEditable));
+    m_rename->setToolTip(m_rename->isEnabled() ? tr("The program keeps the name when it is started anew.")
+                                               : tr("Only a program of yours that is connected can be renamed."));
     const QString whyNot = whyNotBreak();
     m_reset->setEnabled(whyNot.isEmpty());
     m_reset->setToolTip(whyNot.isEmpty() ? commandText(*breaking()) : whyNot);

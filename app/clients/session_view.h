@@ -57,6 +57,7 @@ private:
     SessionModel* m_model;
     QLabel* m_count;
     QTreeView* m_view;
+    QAction* m_rename;
     QAction* m_reset;
     QAction* m_close;
     QAction* m_expire;

@@ -174,8 +174,9 @@ void CallReader::readExpiry(const Call& call, const trace::SessionExpired& expir
     out.object = CallTexts::tr("leader ends its session");
     out.sign = AnswerSign::Bad;
     out.answer = isOrdered ? CallTexts::tr("by a command")
-                 : session ? CallTexts::tr("silent for over %1").arg(spanInWords(VirtualTime::ofMs(session->timeoutMs)))
-                           : CallTexts::tr("silent for too long");
+                 : session
+                     ? CallTexts::tr("last ping over %1 ago").arg(spanInWords(VirtualTime::ofMs(session->timeoutMs)))
+                     : CallTexts::tr("silent for too long");
 }
 
 /// A connection that never got its session was an attempt to connect.
@@ -195,7 +196,9 @@ void CallReader::readEnd(const Call& call, const trace::ClientDisconnected& gone
                          ? CallTexts::tr("told: session expired")
                          : CallTexts::tr("refused, start it anew: %1").arg(inWindowLanguage(why));
     } else if (isAttempt && (why.phrase == Phrase::SessionCameBack || why.phrase == Phrase::ClientClosed)) {
-        out.answer = CallTexts::tr("it had given up this try");
+        out.answer = CallTexts::tr("earlier try, given up");
+    } else if (why.phrase == Phrase::ClientClosed) {
+        out.answer = CallTexts::tr("it hung up; that ends no session");
     } else {
         out.answer = inWindowLanguage(why);
     }
@@ -204,7 +207,7 @@ void CallReader::readEnd(const Call& call, const trace::ClientDisconnected& gone
 void CallReader::readFault(const trace::ClientLinkChanged& fault, CallWords& out) const {
     const NodeSet cut{fault.cutFrom};
     const bool isOver = cut.empty() && fault.delay.us == 0;
-    out.object = isOver ? CallTexts::tr("its fault ends") : CallTexts::tr("a fault", "of a client");
+    out.object = isOver ? CallTexts::tr("its network is healed") : CallTexts::tr("a fault in its network");
     out.sign = isOver ? AnswerSign::Good : AnswerSign::Bad;
     const bool isAlone = m_run.index.membership().all().without(cut).empty();
     out.answer = isOver        ? CallTexts::tr("it reaches all servers")

@@ -37,33 +37,35 @@ void LockLine::refresh() {
     Run& run = m_context.run;
     const VirtualTime now = run.index.now();
     const std::vector<Tenure>& tenures = run.clients.locks.tenures();
-    const auto newest = std::find_if(tenures.rbegin(), tenures.rend(),
-                                     [now](const Tenure& each) { return each.isLock && each.from <= now; });
     const std::vector<LostPlace> losses = lostPlacesOf({}, run.index, run.clients);
     const auto lost = std::ranges::find_if(losses, &LostPlace::isLock);
     const bool isLost = lost != losses.end();
-    if (isLost) {
-        m_path = lost->path;
-        m_words->setWords(tr("%1 lost the lock %2. %3").arg(lost->who, spelt(m_path), lossInWords(*lost)));
-    } else if (newest != tenures.rend()) {
+    const auto newest = std::find_if(tenures.rbegin(), tenures.rend(), [&](const Tenure& each) {
+        return each.isLock && each.from <= now && (!isLost || each.path == lost->path);
+    });
+    if (newest != tenures.rend()) {
         m_path = newest->path;
         const QString who = holderOf(*newest, run.clients.requests);
         const QString text = dataInWords(newest->written, who);
-        m_words->setWords(newest->until <= now ? tr("Nobody holds the lock %1.").arg(spelt(m_path))
-                          : text.isEmpty()     ? tr("%1 holds the lock %2.").arg(who, spelt(m_path))
-                                           : tr("%1 holds the lock %2. Its znode has the %3.", "data and their text")
-                                                 .arg(who, spelt(m_path), text));
+        QString words = newest->until <= now ? tr("Nobody holds the lock %1.").arg(spelt(m_path))
+                        : text.isEmpty()     ? tr("%1 holds the lock %2.").arg(who, spelt(m_path))
+                                             : tr("%1 holds the lock %2. Its znode has the %3.", "data and their text")
+                                               .arg(who, spelt(m_path), text);
+        if (isLost)
+            words += u'\n' + tr("Before, %1 lost it. %2", "a client, the lock").arg(lost->who, lossInWords(*lost));
+        m_words->setWords(words);
     }
-    setVisible(isLost || newest != tenures.rend());
+    setVisible(newest != tenures.rend());
     run.state.selectLock(isLost ? m_path : std::string());
-    if (std::exchange(m_isLost, isLost) != isLost) update();
+    const bool warns = isLost && lost->worksUntil.isNever();
+    if (std::exchange(m_warns, warns) != warns) update();
 }
 
 void LockLine::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     QPainter p(this);
     p.fillRect(rect(), theme.background);
-    if (m_isLost) p.fillRect(0, 0, 4, height(), theme.looking);
+    if (m_warns) p.fillRect(0, 0, 4, height(), theme.looking);
 }
 
 }  // namespace qs::app

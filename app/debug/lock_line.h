@@ -1,4 +1,4 @@
-// The line below the sessions that tells of a lock: of a holder that lost it lately, or else of the newest holder. Its
+// The line below the sessions that tells of a lock: of its present holder, and then of one that lost it lately. Its
 // button leads to the picture of that lock. The line is hidden while there is no lock.
 #pragma once
 
@@ -26,8 +26,8 @@ protected:
 private:
     const Context m_context;
     WrappedLabel* m_words;
-    std::string m_path;  ///< parent of the znodes of the lock
-    bool m_isLost = false;
+    std::string m_path;    ///< parent of the znodes of the lock
+    bool m_warns = false;  ///< a client has lost the lock, and may not know it
 };
 
 }  // namespace qs::app

@@ -143,6 +143,10 @@ void LabEnsemble::execute(const command::Command& command, trace::CommandSource 
         emit commandAnswered(text, false, qs::say<Phrase::ConnIsReserved>());
         return;
     }
+    if (const auto* named = std::get_if<command::NameClient>(&command); named && m_programs.keeps(named->name)) {
+        emit commandAnswered(text, false, qs::say<Phrase::AnotherClient>(named->name));
+        return;
+    }
     Result<Text> answer = Error{{}, qs::say<Phrase::EnsembleDoesNotRun>()};
     guarded([&] {
         if (!m_run) return;
@@ -268,8 +272,13 @@ Result<Text> LabEnsemble::run(const command::Command& command, trace::CommandSou
 }
 
 void LabEnsemble::exchange() {
-    for (const command::NameClient& named : m_run->takeRenamings())
-        m_programs.give(named.name, m_gateway->programOf(named.connection).process);
+    for (const command::NameClient& named : m_run->takeRenamings()) {
+        // The name before is the one that the process has just left free; its fault has gone with the new one.
+        const auto useOf = [this](const std::string& each) {
+            return command::NameUse{false, lab().useOf(each).isHeld, {}};
+        };
+        m_programs.rename(m_programs.earlierName(m_gateway->programOf(named.connection).process, useOf), named.name);
+    }
     syncNodes();
     const auto outputs = lab().takeClientOutput();
     if (!outputs.empty()) m_gateway->deliver(outputs, lab().now());

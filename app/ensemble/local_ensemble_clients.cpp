@@ -107,7 +107,8 @@ void LocalEnsemble::followClients(const trace::Batch& batch) {
 
 LocalEnsemble::Answer LocalEnsemble::nameClient(const command::NameClient& command) {
     if (!m_outside.isConnected(command.connection)) return Error{{}, qs::say<Phrase::NoSuchConnection>()};
-    if (knowsClient(command.name)) return Error{{}, qs::say<Phrase::AnotherClient>(command.name)};
+    if (m_clients->has(command.name) || m_outside.keeps(command.name))
+        return Error{{}, qs::say<Phrase::AnotherClient>(command.name)};
     accept();
     const std::string before = m_outside.rename(command.connection, command.name);
     if (auto fault = m_clientFaults.extract(before)) {

@@ -37,7 +37,6 @@ std::vector<ConnectionId> OutsideNames::follow(const trace::Batch& batch, const 
 /// Takes the name from the session, if it has one.
 void OutsideNames::forget(SessionId session) {
     if (const auto named = m_names.extract(session)) m_byName.erase(named.mapped());
-    m_processes.erase(session);
 }
 
 std::string OutsideNames::nameFor(ConnectionId connection, const PeerProgram& program,
@@ -53,7 +52,6 @@ std::string OutsideNames::nameFor(ConnectionId connection, const PeerProgram& pr
     forget(sessionOf(name));
     m_names[session] = name;
     m_byName[name] = session;
-    m_processes[session] = program.process;
     return name;
 }
 
@@ -62,7 +60,7 @@ std::string OutsideNames::rename(ConnectionId connection, const std::string& nam
     std::string before = std::exchange(m_names.at(session), name);
     m_byName.erase(before);
     m_byName[name] = session;
-    m_programs.give(name, m_processes.at(session));
+    m_programs.rename(before, name);
     return before;
 }
 

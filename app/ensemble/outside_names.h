@@ -1,5 +1,5 @@
 // Names of the programs that are connected to server processes. The servers know sessions, and commands know names. A
-// name belongs to a session, and after its end to the process that had the session (program_names.h).
+// name belongs to a session, and after its end to the program that had the session (program_names.h).
 #pragma once
 
 #include <map>
@@ -21,10 +21,12 @@ public:
     /// Gives the client of the connection the name that ProgramNames chooses, and returns it. Requires: follow() has
     /// returned the connection.
     std::string nameFor(ConnectionId connection, const PeerProgram& program, const ProgramNames::UseOf& useOf);
-    /// Gives the client another name, and returns the one before. Requires: isConnected(connection), and !has(name).
+    /// Gives the client another name, and returns the one before. Requires: isConnected(connection), and !keeps(name).
     std::string rename(ConnectionId connection, const std::string& name);
 
     bool has(const std::string& name) const { return m_byName.contains(name); }
+    /// Whether a program has the name, or gets it back when it comes again.
+    bool keeps(const std::string& name) const { return has(name) || m_programs.keeps(name); }
     /// Whether the connection is open and has a client with a name.
     bool isConnected(ConnectionId connection) const;
     /// Whether a client of any kind has opened or resumed the session, and it has not ended.
@@ -48,7 +50,6 @@ private:
     std::map<ConnectionId, Connection> m_connections;  ///< open connections from outside
     std::map<SessionId, std::string> m_names;          ///< by open session
     std::map<std::string, SessionId> m_byName;         ///< the reverse of m_names
-    std::map<SessionId, qint64> m_processes;           ///< by session with a name; 0: not known
     std::set<SessionId> m_open;                        ///< see isOpen()
     std::set<std::string> m_cut;                       ///< clients that are cut off, as far as the trace has told
     ProgramNames m_programs;

@@ -53,7 +53,7 @@ bool isCutFromAll(const std::string& client, const Picture& now) {
 ClientDeed cutFromAll(const std::string& client, const Picture& now) {
     if (isCutFromAll(client, now)) return connecting(client, NodeSet{faultOf(client, now).cutFrom});
     return {Icon::Split, ClientDeeds::tr("Cut it off from all servers"), command::CutClient{client, {}},
-            ClientDeeds::tr("silence", "what a client hears")};
+            ClientDeeds::tr("it expires", "the session of a client")};
 }
 
 ClientDeed cutFromNode(const std::string& client, NodeId node, const Picture& now) {

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <span>
 
 #include "app/models/beliefs.h"
 #include "app/models/recipe_ledger.h"
@@ -98,21 +97,14 @@ QString newsInWords(const LostPlace& lost) {
     using enum ExpiryNews::Kind;
     const bool mayWork = lost.worksUntil.isNever();
     const QString until = mayWork ? QString() : timeInWords(lost.worksUntil);
-    if (lost.worksUntil <= lost.at)
+    if (lost.worksUntil <= lost.at && lost.worksUntil < lost.news.at)
         return LossWords::tr("It had closed its connection at %1: the program has probably ended.").arg(until);
-    if (lost.news.at.isNever()) {
-        if (!mayWork) return LossWords::tr("It may have worked until %1.").arg(until);
+    if (mayWork)
         return lost.news.kind == None ? LossWords::tr("It has not been told, and may still be working.")
                                       : LossWords::tr("It may not know, and may still be working.");
-    }
-    const QString news = timeInWords(lost.news.at);
-    if (lost.news.kind == Told)
-        return mayWork ? LossWords::tr("It was told at %1, but that does not stop its code: it may still be working.")
-                             .arg(news)
-                       : LossWords::tr("It was told at %1, and may have worked until %2.").arg(news, until);
-    return mayWork
-               ? LossWords::tr("It came back with a new session at %1, and may still be working.").arg(news)
-               : LossWords::tr("It came back with a new session at %1, and may have worked until %2.").arg(news, until);
+    if (lost.news.at > lost.worksUntil) return LossWords::tr("It may have worked until %1.").arg(until);
+    return lost.news.kind == Told ? LossWords::tr("It was told at %1, and has to stop by itself.").arg(until)
+                                  : LossWords::tr("It came back with a new session at %1.").arg(until);
 }
 
 }  // namespace
@@ -127,15 +119,8 @@ QString dataInWords(const tree::Data& written, const QString& who) {
 }
 
 VirtualTime workEndOf(const Tenure& lost, const ClientFacts& clients) {
-    const VirtualTime out = std::min(lost.givenBack, clients.expiries.endOf(lost.session));
-    const std::string& name = clients.requests.nameOf(lost.session);
-    if (name.empty()) return out;
-    for (const Tenure& later : std::span(&lost, &clients.locks.tenures().back() + 1).subspan(1)) {
-        if (later.from >= out || later.from - lost.until > ExpiryLedger::AwaitedFor) break;
-        if (later.path == lost.path && later.from >= lost.until && clients.requests.nameOf(later.session) == name)
-            return later.from;
-    }
-    return out;
+    const VirtualTime news = clients.expiries.newsOf(lost.session, VirtualTime::never()).at;
+    return std::min({lost.givenBack, clients.expiries.endOf(lost.session), news});
 }
 
 std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {
@@ -155,6 +140,7 @@ std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& i
         });
         if (next != tenures.end() && next->from <= now && (next->from == lost.at || next->from < workEnd)) {
             lost.next = holderOf(*next, clients.requests);
+            lost.nextFrom = next->from;
             if (next->from == lost.at) lost.nextToken = next->token;
         }
         out.push_back(std::move(lost));
@@ -165,7 +151,11 @@ std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& i
 
 QString lossInWords(const LostPlace& lost) {
     const QString story = LossWords::tr("Its session expired at %1. %2").arg(timeInWords(lost.at), newsInWords(lost));
-    return lost.next.isEmpty() ? story : LossWords::tr("%1 Meanwhile %2 took over.").arg(story, lost.next);
+    if (lost.next.isEmpty()) return story;
+    if (lost.worksUntil.isNever() || lost.worksUntil <= lost.nextFrom)
+        return LossWords::tr("%1 Meanwhile %2 took over.").arg(story, lost.next);
+    return LossWords::tr("%1 By then it may have worked for %2 after %3 took over.")
+        .arg(story, timeInWords(lost.worksUntil - lost.nextFrom), lost.next);
 }
 
 LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {

@@ -34,10 +34,11 @@ struct LostPlace {
     Zxid token;
     VirtualTime at;  ///< time at which its znode went
     ExpiryNews news;
-    VirtualTime worksUntil;  ///< as workEndOf() has it; never(): there is no such sign up to the moment shown
-    QString next = {};       ///< the first client that held the lock while `who` may have worked; empty: none did
-    Zxid nextToken = {};     ///< token of `next`; 0: the lock did not pass to it at once
-    bool isLock = false;     ///< its znode had a name that only locks give
+    VirtualTime worksUntil;     ///< as workEndOf() has it; never(): there is no such sign up to the moment shown
+    QString next = {};          ///< the first client that held the lock while `who` may have worked; empty: none did
+    Zxid nextToken = {};        ///< token of `next`; 0: the lock did not pass to it at once
+    VirtualTime nextFrom = {};  ///< time at which `next` got the lock
+    bool isLock = false;        ///< its znode had a name that only locks give
 };
 
 struct LockPicture {
@@ -66,13 +67,13 @@ LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, cons
 /// The holders that lost the lock at `path` in the last ten minutes before the moment shown, the newest first. Only
 /// clients of other programs count, and only the last few. An empty `path` stands for all locks.
 std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients);
-/// The story of the loss in short sentences: its time, when the client was told, how long it may have worked, and who
-/// held the lock meanwhile.
+/// The story of the loss in short sentences: its time, when the client was told, who held the lock meanwhile, and for
+/// how long both may have worked.
 QString lossInWords(const LostPlace& lost);
 
-/// The time of the first sign that a client which lost the lock no longer works under it: it gives the lock back, holds
-/// it again, or ends. The news of its expiry is no such sign, because no library stops the code of its program.
-/// never(): there is none. Requires: `lost` is an element of the tenures in `clients`.
+/// The time until which a client that lost the lock may take it for its own: it is told, comes back with a new session,
+/// gives the lock back, or ends. never(): nothing of that has happened. No library stops the code of its program, so a
+/// program that ignores the news works longer.
 VirtualTime workEndOf(const Tenure& lost, const ClientFacts& clients);
 
 /// The name of a tenure's client.

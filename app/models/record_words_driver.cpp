@@ -1,5 +1,6 @@
 #include "app/models/record_words.h"
 
+#include "app/models/client_facts.h"
 #include "app/models/text.h"
 #include "engine/base/overload.h"
 
@@ -10,7 +11,13 @@ using namespace Qt::StringLiterals;
 // --- Commands, processes and clocks --------------------------------------------------------------------------------
 
 QString RecordWords::words(const trace::CommandIssued& e) const {
-    const QString command = spelt(m_tables.text(e.text));
+    QString command = spelt(m_tables.text(e.text));
+    if (m_clients && command.startsWith(u"name conn ")) {
+        const QString name = command.section(u' ', -1);
+        const QString before =
+            spelt(m_clients->requests.nameAt(m_clients->requests.presentName(name.toStdString(), m_seq), m_seq - 1));
+        if (before != name) command = tr("%1 (%2 is now called %3)").arg(command, before, name);
+    }
     switch (e.source) {
         case trace::CommandSource::User:
             return tr("command (user): %1").arg(command);

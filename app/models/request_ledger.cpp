@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "app/models/program_name.h"
 #include "engine/command/words.h"
 
 namespace qs::app {
@@ -12,8 +13,6 @@ using command::ClientVerb;
 namespace {
 
 constexpr std::size_t MostWaiting = 10'000;
-/// Stands before the number of a session whose name another one has taken over. Names in commands do not contain it.
-const std::string EarlierMark = " #";
 /// Error of a request that was withdrawn. No server sends it.
 constexpr tree::ErrorCode OperationTimeout{-7};
 /// Number of newest transactions among which errorOfMulti() looks for the multi.
@@ -175,8 +174,8 @@ void RequestLedger::onOpened(const trace::Record& record, const trace::SessionOp
     Connection& connection = m_connections[opened.connection];
     connection.session = opened.session;
     if (const auto known = m_outsideNames.find(opened.session); known != m_outsideNames.end()) {
-        const std::size_t number = known->second.find(EarlierMark);  // its program has come back
-        if (number != std::string::npos) nameOutside(opened.session, known->second.substr(0, number));
+        const std::string program = programOf(known->second);
+        if (program != known->second) nameOutside(opened.session, program);  // its program has come back
     } else if (!connection.name.empty()) {
         nameOutside(opened.session, connection.name);
     }
@@ -250,7 +249,7 @@ void RequestLedger::onNamed(const trace::Record& record, const command::NameClie
         return;
     m_renamings.push_back({record.seq, before, named.name});
     for (auto& [session, name] : m_outsideNames)
-        if (name == before || name.starts_with(before + EarlierMark))
+        if (name == before || programOf(name) == before)
             renameOutside(session, named.name + name.substr(before.size()));
 }
 

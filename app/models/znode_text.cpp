@@ -126,12 +126,15 @@ std::optional<std::string> fromHexText(const QString& text) {
 namespace {
 
 /// Lifetime of a znode.
-QString lifeInWords(const tree::Znode& znode) {
+QString lifeInWords(const tree::Znode& znode, const QString& owner) {
     switch (znode.kind) {
         case tree::ZnodeKind::Persistent:
             return ZnodeWords::tr("until it is deleted (persistent)");
         case tree::ZnodeKind::Ephemeral:
-            return ZnodeWords::tr("until session %1 ends (ephemeral)").arg(nameOfSession(znode.owner));
+            if (owner.isEmpty())
+                return ZnodeWords::tr("until session %1 ends (ephemeral)").arg(nameOfSession(znode.owner));
+            return ZnodeWords::tr("until session %1 of %2 ends (ephemeral)")
+                .arg(nameOfSession(znode.owner), owner.toHtmlEscaped());
         case tree::ZnodeKind::Container:
             return ZnodeWords::tr("until its last child is gone (container)");
         case tree::ZnodeKind::Ttl:
@@ -143,7 +146,7 @@ QString lifeInWords(const tree::Znode& znode) {
 
 }  // namespace
 
-QList<StatLine> statInWords(const tree::Znode& znode, bool epochTimes) {
+QList<StatLine> statInWords(const tree::Znode& znode, bool epochTimes, const QString& owner) {
     const tree::Stat stat = tree::statOf(znode);
     const QLocale locale = QLocale::c();
     const auto number = [&locale](std::int32_t n) { return locale.toString(n); };
@@ -160,7 +163,7 @@ QList<StatLine> statInWords(const tree::Znode& znode, bool epochTimes) {
     lines.append({ZnodeWords::tr("ACL"), ZnodeWords::tr("%1, version %2")
                                              .arg(QString::fromStdString(tree::formatAcl(*znode.acl)).toHtmlEscaped(),
                                                   number(stat.aversion))});
-    lines.append({ZnodeWords::tr("Lives"), lifeInWords(znode)});
+    lines.append({ZnodeWords::tr("Lives"), lifeInWords(znode, owner)});
     return lines;
 }
 

@@ -35,7 +35,8 @@ struct StatLine {
     QString label;
     QString words;  ///< rich text; zxids are links "zxid:1:5", an ephemeral's owner is a link "session:0x..."
 };
-QList<StatLine> statInWords(const tree::Znode& znode, bool epochTimes);
+/// `owner`: name of the client that owns an ephemeral; empty: not known.
+QList<StatLine> statInWords(const tree::Znode& znode, bool epochTimes, const QString& owner = {});
 
 /// The reason for a refusal as the end of a sentence, like "the znode has another version by now".
 QString reasonInWords(tree::ErrorCode error);

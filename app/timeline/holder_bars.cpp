@@ -46,14 +46,9 @@ void addOtherBars(std::vector<HolderBar>& out, const std::string& path, const Ba
         out.push_back({who, holdsInWords(who, each->token), each->token, placeOf(each->from), placeOf(each->until)});
         if (!each->isLost) continue;
         const VirtualTime over = std::min(workEndOf(*each, clients), each->until + ExpiryLedger::AwaitedFor);
-        const VirtualTime told =
-            std::clamp(clients.expiries.newsOf(each->session, end).at, std::min(each->until, over), over);
-        const auto addWrong = [&](const QString& words, VirtualTime from, VirtualTime to) {
-            if (from < to && from <= end)
-                out.push_back({who, words.arg(who), each->token, placeOf(from), placeOf(to), true});
-        };
-        addWrong(HolderBars::tr("%1 may not know", "a client, that it has lost the lock"), each->until, told);
-        addWrong(HolderBars::tr("%1 may work on", "a client that knows that it has lost the lock"), told, over);
+        if (over <= each->until) continue;
+        const QString words = HolderBars::tr("%1 may not know", "a client, that it has lost the lock").arg(who);
+        out.push_back({who, words, each->token, placeOf(each->until), placeOf(over), true});
     }
 }
 

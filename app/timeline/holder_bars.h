@@ -1,6 +1,6 @@
 // The bars of the time band for the holders of one lock. A client of this program says itself when it takes the lock
 // for its own. For any other client the bar lasts as long as its znode is the first one; if it loses the lock with its
-// session, a second bar goes on until it is told, and a third one as long as it may still be working.
+// session, a second bar goes on as long as it may not know that.
 #pragma once
 
 #include <QString>

@@ -320,9 +320,10 @@ QString TimeBand::clientWords(const BandStop& stop, bool isBrief) const {
 
 QString TimeBand::expiryWords(const BandStop& stop, bool isBrief) const {
     const SessionId session = std::get<trace::SessionExpired>(m_index.records().at(stop.seq).event).session;
-    if (isBrief || stop.count > 1 || !m_clients || m_clients->requests.nameOf(session).empty())
+    if (stop.count > 1 || !m_clients || m_clients->requests.nameOf(session).empty())
         return tr("%n session(s) lost", nullptr, stop.count);
-    return tr("%1: session lost", "a client").arg(listedName(session, m_clients->requests));
+    const QString who = listedName(session, m_clients->requests);
+    return isBrief ? who : tr("%1: session lost", "a client").arg(who);
 }
 
 QString TimeBand::wordsOf(const BandStop& stop, bool isBrief) const {

@@ -77,6 +77,9 @@ std::uint64_t TimelineIndex::follow() {
     m_end.resize(m_records.size() + 1);
     while (m_read < m_records.size())
         take(m_records.at(m_read + 1));
+    // With server processes, a session gets its name a moment after it has opened.
+    for (std::size_t lane = 0; lane < m_lanes.size(); ++lane)
+        if (const std::size_t earlier = laneOfProgram(m_lanes[lane].session); earlier < lane) join(lane--, earlier);
     return m_changedFrom;
 }
 
@@ -109,9 +112,40 @@ void TimelineIndex::takeClient(const trace::Record& r) {
     if (!opened) return;
     m_sessions[opened->connection] = opened->session;
     if (m_laneOfSession.contains(opened->session)) return;
-    const bool full = m_laneOfSession.size() >= MaxClientLanes;
-    m_laneOfSession[opened->session] = full ? m_lanes.size() - 1 : addLane({Lane::Kind::Client, {}, opened->session});
-    if (full) m_lanes.back().session = {};
+    std::size_t lane = laneOfProgram(opened->session);
+    if (lane < m_lanes.size()) {
+        m_lanes[lane].session = opened->session;
+    } else if (m_lanes.size() <= m_laneOfNode.size() + MaxClientLanes) {
+        addLane({Lane::Kind::Client, {}, opened->session});
+    } else {
+        m_lanes[--lane].session = {};
+    }
+    m_laneOfSession[opened->session] = lane;
+}
+
+std::size_t TimelineIndex::laneOfProgram(SessionId session) const {
+    const std::string program = m_programOf(session);
+    if (program.empty()) return m_lanes.size();
+    const auto isIts = [&](const Lane& lane) { return m_programOf(lane.session) == program; };
+    return static_cast<std::size_t>(std::ranges::find_if(m_lanes, isIts) - m_lanes.begin());
+}
+
+/// Moves the sessions and the totals of `lane` to the lane `earlier`, and removes it.
+void TimelineIndex::join(std::size_t lane, std::size_t earlier) {
+    const auto add = [](MarkCounts& sum, const MarkCounts& more) {
+        std::ranges::transform(sum, more, sum.begin(), std::plus{});
+    };
+    const Totals& from = m_totals[lane];
+    Totals& to = m_totals[earlier];
+    add(to.now, from.now);
+    for (std::size_t i = 0; i < from.atBlock.size(); ++i)
+        add(to.atBlock[from.firstBlock - to.firstBlock + i], from.atBlock[i]);
+    m_lanes[earlier].session = m_lanes[lane].session;
+    m_lanes.erase(m_lanes.begin() + static_cast<std::ptrdiff_t>(lane));
+    m_totals.erase(m_totals.begin() + static_cast<std::ptrdiff_t>(lane));
+    for (auto& [session, its] : m_laneOfSession)
+        if (its >= lane) its = its == lane ? earlier : its - 1;
+    m_changedFrom = 1;
 }
 
 std::size_t TimelineIndex::laneOf(const trace::Record& r) const {

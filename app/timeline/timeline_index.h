@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <array>
 #include <deque>
+#include <functional>
 #include <map>
+#include <string>
 #include <tuple>
 #include <vector>
 
@@ -15,12 +17,12 @@
 
 namespace qs::app {
 
-/// A lane of the diagram: the ensemble as a whole (commands), a replica, or the session of a client.
+/// A lane of the diagram: the ensemble as a whole (commands), a replica, or a client.
 struct Lane {
     enum class Kind { Ensemble, Node, Client };
     Kind kind = Kind::Ensemble;
     NodeId node;
-    SessionId session;
+    SessionId session;  ///< the newest session of the client; none: the lane of all further clients
 };
 
 /// A period in which the state of a replica stays the same. It ends where the next one begins.
@@ -54,15 +56,21 @@ using MarkCounts = std::array<std::uint32_t, static_cast<std::size_t>(Mark::Coun
 
 class TimelineIndex {
 public:
+    /// Gives the name of the program that has a session; empty: not known, or not yet.
+    using ProgramOf = std::function<std::string(SessionId)>;
+
     TimelineIndex(const RecordStore& records, const Membership& membership);
+
+    /// The sessions of one program share a lane from the next follow() on.
+    void setPrograms(ProgramOf programOf) { m_programOf = std::move(programOf); }
 
     /// Reads the records appended to the store since the last call. Returns the seq from which on the diagram has
     /// changed: that of the first new record, or of an earlier message or fault that has ended.
     std::uint64_t follow();
 
     const RecordStore& records() const { return m_records; }
-    /// The ensemble, then the replicas, then the sessions in the order in which they opened. The number of session
-    /// lanes is limited; the last of them holds all further sessions.
+    /// The ensemble, then the replicas, then the clients in the order in which they came. The number of client
+    /// lanes is limited; the last of them holds all further clients.
     const std::vector<Lane>& lanes() const { return m_lanes; }
     std::size_t laneOf(NodeId node) const { return m_laneOfNode.at(node); }
     /// Lane of the client session that the record is about; 0: none, or not known yet.
@@ -97,10 +105,14 @@ private:
     void takeState(const trace::Record& r);
     void takeFaults(const trace::Record& r);
     void takeClient(const trace::Record& r);
+    /// The first lane of the session's program; lanes().size(): it has none.
+    std::size_t laneOfProgram(SessionId session) const;
+    void join(std::size_t lane, std::size_t earlier);
     void countMark(const trace::Record& r);
     std::size_t addLane(const Lane& lane);
 
     const RecordStore& m_records;
+    ProgramOf m_programOf = [](SessionId) { return std::string(); };
     std::uint64_t m_read = 0;
     std::uint64_t m_changedFrom = 1;
     std::vector<Lane> m_lanes;

@@ -7,6 +7,9 @@
 #include <cmath>
 #include <utility>
 
+#include "app/models/client_facts.h"
+#include "app/models/program_name.h"
+
 namespace qs::app {
 
 namespace {
@@ -90,6 +93,7 @@ void TimelineView::dropStripsFrom(double pixel) {
 
 void TimelineView::setClients(const ClientFacts& clients) {
     m_clients = &clients;
+    m_timeline.setPrograms([&clients](SessionId session) { return programOf(clients.requests.outsideName(session)); });
     relayout();
 }
 

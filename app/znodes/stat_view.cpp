@@ -34,18 +34,19 @@ StatView::StatView(QWidget* parent)
     show();
 }
 
-void StatView::setZnode(const std::string& path, const tree::Znode* znode) {
+void StatView::setZnode(const std::string& path, const tree::Znode* znode, const QString& owner) {
     const bool same = znode && m_znode && path == m_path && znode->mzxid == m_znode->mzxid &&
                       znode->pzxid == m_znode->pzxid && znode->aversion == m_znode->aversion &&
-                      znode->czxid == m_znode->czxid;
+                      znode->czxid == m_znode->czxid && owner == m_owner;
     if (same || (!znode && !m_znode)) return;
     m_path = path;
+    m_owner = owner;
     m_znode = znode ? std::optional(*znode) : std::nullopt;
     show();
 }
 
 void StatView::show() {
-    const QList<StatLine> lines = m_znode ? statInWords(*m_znode, m_epoch->isChecked()) : QList<StatLine>();
+    const QList<StatLine> lines = m_znode ? statInWords(*m_znode, m_epoch->isChecked(), m_owner) : QList<StatLine>();
     while (m_rows.size() < lines.size()) {
         auto* words = new WrappedLabel(this);
         words->setTextFormat(Qt::RichText);

@@ -20,8 +20,9 @@ class StatView : public SteadyScrollArea {
     Q_OBJECT
 public:
     explicit StatView(QWidget* parent = nullptr);
-    /// `znode`: the chosen znode, which is `path`; null: no znode is chosen, or the chosen one is gone.
-    void setZnode(const std::string& path, const tree::Znode* znode);
+    /// `znode`: the chosen znode, which is `path`; null: no znode is chosen, or the chosen one is gone. `owner`: as
+    /// for statInWords().
+    void setZnode(const std::string& path, const tree::Znode* znode, const QString& owner = {});
 
 signals:
     /// `ofChild`: the transaction changed the children of the znode, and not the znode itself.
@@ -34,6 +35,7 @@ private:
 
     std::string m_path;
     std::optional<tree::Znode> m_znode;
+    QString m_owner;
     QLabel* m_empty;
     QFormLayout* m_form;
     QCheckBox* m_epoch;

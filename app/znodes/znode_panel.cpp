@@ -390,7 +390,10 @@ void ZnodePanel::showChosen() {
 void ZnodePanel::showDetails() {
     const std::string path = m_tree->path();
     const QWidget* shown = shownDetails();
-    if (shown == m_stat) m_stat->setZnode(path, path.empty() ? nullptr : m_tree->model().find(path));
+    if (shown == m_stat) {
+        const tree::Znode* znode = path.empty() ? nullptr : m_tree->model().find(path);
+        m_stat->setZnode(path, znode, znode ? clientName(znode->owner, m_facts.requests) : QString());
+    }
     if (shown == m_watches) m_watches->refresh(path);
     if (shown == m_history) m_history->refresh(path, m_shown ? m_index.node(m_shown).history : trace::TxnRef{});
 }

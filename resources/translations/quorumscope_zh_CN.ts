@@ -410,29 +410,12 @@
         <translation>由命令结束</translation>
     </message>
     <message>
-        <source>silent for over %1</source>
-        <translation>沉默超过 %1</translation>
-    </message>
-    <message>
         <source>silent for too long</source>
         <translation>沉默太久</translation>
     </message>
     <message>
         <source>told: session expired</source>
         <translation>得知：会话已过期</translation>
-    </message>
-    <message>
-        <source>it had given up this try</source>
-        <translation>它早已放弃这次尝试</translation>
-    </message>
-    <message>
-        <source>its fault ends</source>
-        <translation>它的故障结束</translation>
-    </message>
-    <message>
-        <source>a fault</source>
-        <comment>of a client</comment>
-        <translation>故障</translation>
     </message>
     <message>
         <source>it reaches all servers</source>
@@ -449,6 +432,26 @@
     <message>
         <source>cut off from %1</source>
         <translation>已与 %1 切断</translation>
+    </message>
+    <message>
+        <source>last ping over %1 ago</source>
+        <translation>上次心跳已超过 %1</translation>
+    </message>
+    <message>
+        <source>earlier try, given up</source>
+        <translation>较早的尝试，已放弃</translation>
+    </message>
+    <message>
+        <source>it hung up; that ends no session</source>
+        <translation>它挂断了；会话不会因此结束</translation>
+    </message>
+    <message>
+        <source>its network is healed</source>
+        <translation>它的网络已恢复</translation>
+    </message>
+    <message>
+        <source>a fault in its network</source>
+        <translation>它的网络出现故障</translation>
     </message>
 </context>
 <context>
@@ -2533,9 +2536,9 @@
         <translation>把它与所有服务器切断</translation>
     </message>
     <message>
-        <source>silence</source>
-        <comment>what a client hears</comment>
-        <translation>一片沉默</translation>
+        <source>it expires</source>
+        <comment>the session of a client</comment>
+        <translation>会话将过期</translation>
     </message>
 </context>
 <context>
@@ -5455,11 +5458,6 @@ The last two entries in the menu of Cut move them.</source>
         <comment>a client, that it has lost the lock</comment>
         <translation>%1 可能不知情</translation>
     </message>
-    <message>
-        <source>%1 may work on</source>
-        <comment>a client that knows that it has lost the lock</comment>
-        <translation>%1 可能仍在工作</translation>
-    </message>
 </context>
 <context>
     <name>ImportDialog</name>
@@ -6261,10 +6259,6 @@ The last two entries in the menu of Cut move them.</source>
         <translation>查看这把锁</translation>
     </message>
     <message>
-        <source>%1 lost the lock %2. %3</source>
-        <translation>%1 失去了锁 %2。%3</translation>
-    </message>
-    <message>
         <source>%1 holds the lock %2.</source>
         <translation>%1 持有锁 %2。</translation>
     </message>
@@ -6276,6 +6270,11 @@ The last two entries in the menu of Cut move them.</source>
         <source>%1 holds the lock %2. Its znode has the %3.</source>
         <comment>data and their text</comment>
         <translation>%1 持有锁 %2。它的 znode 里有%3。</translation>
+    </message>
+    <message>
+        <source>Before, %1 lost it. %2</source>
+        <comment>a client, the lock</comment>
+        <translation>此前 %1 失去了它。%2</translation>
     </message>
 </context>
 <context>
@@ -6560,25 +6559,21 @@ token (czxid) %4</source>
         <translation>它可能一直工作到 %1。</translation>
     </message>
     <message>
-        <source>It was told at %1, but that does not stop its code: it may still be working.</source>
-        <translation>它在 %1时得知，但代码不会因此停下：它可能仍在工作。</translation>
-    </message>
-    <message>
-        <source>It was told at %1, and may have worked until %2.</source>
-        <translation>它在 %1时得知，可能一直工作到 %2。</translation>
-    </message>
-    <message>
-        <source>It came back with a new session at %1, and may still be working.</source>
-        <translation>它在 %1时带着新会话回来了，可能仍在工作。</translation>
-    </message>
-    <message>
-        <source>It came back with a new session at %1, and may have worked until %2.</source>
-        <translation>它在 %1时带着新会话回来了，可能一直工作到 %2。</translation>
-    </message>
-    <message>
         <source>data &quot;%1&quot;</source>
         <comment>of a znode</comment>
         <translation>数据“%1”</translation>
+    </message>
+    <message>
+        <source>It was told at %1, and has to stop by itself.</source>
+        <translation>它在 %1时得知，必须自己停下。</translation>
+    </message>
+    <message>
+        <source>It came back with a new session at %1.</source>
+        <translation>它在 %1时带着新会话回来了。</translation>
+    </message>
+    <message>
+        <source>%1 By then it may have worked for %2 after %3 took over.</source>
+        <translation>%1到那时，它可能在 %3 接手后又工作了 %2。</translation>
     </message>
 </context>
 <context>
@@ -11570,6 +11565,10 @@ token (czxid) %4</source>
         <source>turns to %1</source>
         <translation>连接到领导者 %1</translation>
     </message>
+    <message>
+        <source>%1 (%2 is now called %3)</source>
+        <translation>%1（%2 现在叫 %3）</translation>
+    </message>
 </context>
 <context>
     <name>RegistryScene</name>
@@ -13114,6 +13113,18 @@ token (czxid) %4</source>
     <message>
         <source>Go to %1</source>
         <translation>前往 %1</translation>
+    </message>
+    <message>
+        <source>&amp;Rename</source>
+        <translation>重命名(&amp;R)</translation>
+    </message>
+    <message>
+        <source>The program keeps the name when it is started anew.</source>
+        <translation>程序重新启动后仍保留这个名字。</translation>
+    </message>
+    <message>
+        <source>Only a program of yours that is connected can be renamed.</source>
+        <translation>只有你的已连接的程序才能重命名。</translation>
     </message>
 </context>
 <context>
@@ -15675,6 +15686,10 @@ token (czxid) %4</source>
     <message>
         <source>it exists already</source>
         <translation>已经存在</translation>
+    </message>
+    <message>
+        <source>until session %1 of %2 ends (ephemeral)</source>
+        <translation>直到 %2 的会话 %1 结束（临时节点）</translation>
     </message>
 </context>
 <context>

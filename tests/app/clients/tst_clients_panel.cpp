@@ -85,10 +85,10 @@ private slots:
         Bench b;
         b.sessions->setCurrentIndex(b.sessions->model()->index(0, 0));
         const auto actions = b.sessions->actions();
-        QCOMPARE(actions.at(1)->toolTip(), u"reset client ada"_s);
-        actions.at(1)->trigger();
-        QCOMPARE(b.ensemble.commands.last(), u"reset client ada"_s);
+        QCOMPARE(actions.at(2)->toolTip(), u"reset client ada"_s);
         actions.at(2)->trigger();
+        QCOMPARE(b.ensemble.commands.last(), u"reset client ada"_s);
+        actions.at(3)->trigger();
         QCOMPARE(b.ensemble.commands.last(), u"client ada: close"_s);
     }
 
@@ -131,16 +131,16 @@ private slots:
         b.ensemble.settle();
         b.panel->showSession(session);
         const auto actions = b.sessions->actions();
-        QVERIFY(actions.at(1)->isEnabled());
-        actions.at(1)->trigger();
+        QVERIFY(actions.at(2)->isEnabled());
+        actions.at(2)->trigger();
         QCOMPARE(b.ensemble.commands.last(), u"conn 51 close"_s);
         b.ensemble.run("name conn 51 billing");
         b.ensemble.settle();
         b.panel->showSession(session);
-        actions.at(1)->trigger();
+        actions.at(2)->trigger();
         QCOMPARE(b.ensemble.commands.last(), u"reset client billing"_s);
-        QVERIFY(!actions.at(2)->isEnabled());
-        QVERIFY(actions.at(2)->toolTip().startsWith(u"Only the program"_s));
+        QVERIFY(!actions.at(3)->isEnabled());
+        QVERIFY(actions.at(3)->toolTip().startsWith(u"Only the program"_s));
     }
 };
 

@@ -208,10 +208,12 @@ private slots:
         QCOMPARE(words->text(), u"billing holds the lock /."_s);
         b.run.state.selectClient("billing");
         b.press("faultCutAll");
-        QCOMPARE(b.last(), u"billing | a fault | cut off from all servers"_s);
+        QCOMPARE(b.last(), u"billing | a fault in its network | cut off from all servers"_s);
         QVERIFY(!b.button("faultCut").isEnabled());
         QVERIFY2(b.session("billing", SessionModel::Life).startsWith(u"cut off, "_s), "the session runs out");
         b.after(30'000);
+        QVERIFY2(words->text().startsWith(u"Nobody holds the lock /.\nBefore, billing lost it."_s),
+                 qPrintable(words->text()));
         QVERIFY2(words->text().contains(u"has not been told"_s), qPrintable(words->text()));
         QCOMPARE(b.session("billing", SessionModel::Life), u"cut off, expired"_s);
         QCOMPARE(b.sessions->currentIndex().data().toString(), u"billing"_s);
@@ -225,7 +227,7 @@ private slots:
         for (int row = 0; row < b.requests->model()->rowCount(); ++row)
             rows << b.rowAt(row);
         const QRegularExpression story(
-            uR"(billing \| leader ends its session \| silent for over [\d.]+ s.*billing \| its fault ends.*)"
+            uR"(billing \| leader ends its session \| last ping over [\d.]+ s ago.*billing \| its network is healed.*)"
             uR"(billing \| connect node . \| told: session expired)"_s);
         QVERIFY2(rows.join(u' ').contains(story) && !rows.join(u' ').contains(u"came back"_s),
                  qPrintable(rows.join(u'\n')));

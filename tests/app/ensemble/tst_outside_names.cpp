@@ -28,8 +28,8 @@ struct Bench {
         names.follow(batch, tables);
         return connection;
     }
-    std::string come(SessionId session, qint64 process) {
-        return names.nameFor(open(session), {"python3", process}, useOf);
+    std::string come(SessionId session, qint64 process, const QByteArray& start = {}) {
+        return names.nameFor(open(session), {"python3", process, start}, useOf);
     }
     void end(SessionId session) {
         trace::Batch batch;
@@ -77,7 +77,8 @@ private slots:
         b.end(SessionId{1});
         b.end(SessionId{2});
         QCOMPARE(b.come(SessionId{3}, 200), std::string("python3-2"));
-        QCOMPARE(b.come(SessionId{4}, 300), std::string("python3"));
+        QCOMPARE(b.come(SessionId{4}, 300), std::string("python3-3"));
+        QCOMPARE(b.come(SessionId{5}, 100), std::string("python3"));
     }
 
     void alsoANameThatTheUserGave() {
@@ -116,6 +117,48 @@ private slots:
         b.end(SessionId{3});
         QCOMPARE(b.come(SessionId{4}, 400), std::string("python3-3"));
         QCOMPARE(b.come(SessionId{5}, 300), std::string("python3-2"));
+    }
+
+    void programsThatAreStartedAnewInAnotherOrderHaveTheirOwnNames() {
+        Bench b;
+        b.come(SessionId{1}, 100, "a");
+        b.come(SessionId{2}, 200, "b");
+        b.names.rename(ConnectionId{2}, "bob");
+        b.ended = {100, 200};
+        b.end(SessionId{1});
+        b.end(SessionId{2});
+        QVERIFY(b.names.keeps("python3") && b.names.keeps("bob") && !b.names.keeps("python3-2"));
+        QCOMPARE(b.come(SessionId{3}, 300, "c"), std::string("python3-3"));
+        QCOMPARE(b.come(SessionId{4}, 400, "b"), std::string("bob"));
+        QCOMPARE(b.come(SessionId{5}, 500, "b"), std::string("python3-4"));
+        QCOMPARE(b.come(SessionId{6}, 600, "a"), std::string("python3"));
+    }
+
+    void aNameTellsOfTheProgramAndOfNoArgument_data() {
+        QTest::addColumn<QString>("name");
+        for (const auto& [line, name] : std::initializer_list<std::pair<const char*, const char*>>{
+                 {"/usr/bin/python3.11 -u -W ignore -Xdev app/worker.py secret", "worker"},
+                 {"python -um billing.service secret", "service"},
+                 {"python3 -c secret secret", "process"},
+                 {"python3 -ucsecret secret", "process"},
+                 {"python3 - secret", "process"},
+                 {"python3 -m pytest secret", "process"},
+                 {"python3 -m", "process"},
+                 {"java -Dkey=secret -cp secret --add-opens secret org.shop.Billing secret", "Billing"},
+                 {"java -jar lib/billing-api-1.2-SNAPSHOT.jar secret", "billing-api"},
+                 {"java -p secret -m shop/org.shop.Billing secret", "Billing"},
+                 {"java Lock.java secret", "Lock"},
+                 {"java @options secret", "process"},
+                 {"java --module=shop secret", "process"},
+                 {"java --unknown secret Main", "process"},
+                 {"java -jar /tmp/surefirebooter4711.jar secret", "process"},
+                 {"cli_mt secret", "process"}})
+            QTest::newRow(line) << QString::fromLatin1(name);
+    }
+    void aNameTellsOfTheProgramAndOfNoArgument() {
+        QFETCH(QString, name);
+        const QStringList line = QString::fromLatin1(QTest::currentDataTag()).split(u' ');
+        QCOMPARE(programName(QStringLiteral("process"), line), name.toStdString());
     }
 
     void aNewSessionIsNoWayAroundACut() {

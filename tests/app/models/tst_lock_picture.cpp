@@ -246,35 +246,39 @@ private slots:
         b.refuse();
         QCOMPARE(
             lossInWords(b.look().lost.at(0)),
-            u"Its session expired at 3.0 s. It was told at 15.0 s, but that does not stop its code: it may still be working. Meanwhile b took over."_s);
+            u"Its session expired at 3.0 s. It was told at 15.0 s, and has to stop by itself. By then it may have worked for 12.0 s after b took over."_s);
         b.ensemble.index.showMoment(VirtualTime::ofMs(9000));
         QCOMPARE(lossInWords(b.look().lost.at(0)), untold);
     }
 
-    void a_holder_that_was_told_may_work_until_there_is_a_sign_data() {
-        QTest::addColumn<int>("opcode");
-        QTest::newRow("it gives the lock back") << 2;
-        QTest::newRow("it closes its session") << -11;
-        QTest::newRow("it holds the lock again") << 0;
+    void a_holder_may_work_until_there_is_a_sign_data() {
+        QTest::addColumn<QString>("sign");
+        QTest::addColumn<QString>("words");
+        QTest::newRow("it gives the lock back") << u"delete"_s << u"It may have worked until 5.0 s."_s;
+        QTest::newRow("it is told") << u"told"_s << u"It was told at 5.0 s, and has to stop by itself."_s;
+        QTest::newRow("it queues again") << u"queue"_s << u"It came back with a new session at 5.0 s."_s;
     }
-    void a_holder_that_was_told_may_work_until_there_is_a_sign() {
-        QFETCH(int, opcode);
+    void a_holder_may_work_until_there_is_a_sign() {
+        QFETCH(QString, sign);
+        QFETCH(QString, words);
         Bench b;
-        b.expire(b.joinAsProgram("a", 0));
+        const SessionId first = b.joinAsProgram("a", 0);
+        const SessionId next = b.joinAsProgram("b", 1);
         b.ensemble.pass(1000);
-        b.refuse();
-        const SessionId next = b.program("a");
+        b.expire(first);
         b.ask(next, 2, "/lock/another");
         b.ensemble.pass(4000);
-        QVERIFY2(b.story().endsWith(u"may still be working."_s), qPrintable(b.story()));
-        if (opcode == 0) {
-            b.ensemble.create("/lock/x__lock__0000000001", {}, tree::ZnodeKind::Ephemeral, next);
-        } else {
-            b.ask(next, opcode, "/lock/x__lock__0000000000");
-        }
-        QCOMPARE(b.story(), u"Its session expired at 0.0 s. It was told at 1.0 s, and may have worked until 5.0 s."_s);
+        const QString open = u"may still be working. Meanwhile b took over."_s;
+        QVERIFY2(b.story().endsWith(open), qPrintable(b.story()));
+        if (sign == u"delete") b.ask(first, 2, "/lock/x__lock__0000000000");
+        if (sign == u"told") b.refuse();
+        if (sign == u"queue") b.joinAsProgram("a", 2);
+        b.ensemble.pass(60'000);
+        QCOMPARE(
+            b.story(),
+            u"Its session expired at 1.0 s. %1 By then it may have worked for 4.0 s after b took over."_s.arg(words));
         b.ensemble.index.showMoment(VirtualTime::ofMs(3000));
-        QVERIFY2(b.story().endsWith(u"may still be working."_s), qPrintable(b.story()));
+        QVERIFY2(b.story().endsWith(open), qPrintable(b.story()));
     }
 
     void a_holder_that_was_killed_does_not_work_on() {
@@ -308,7 +312,8 @@ private slots:
             b.ensemble.pass(6000);
             b.expire(session);
             if (!isCut) b.refuse();
-            QVERIFY2(b.story().endsWith(u"may still be working."_s), qPrintable(b.story()));
+            QVERIFY2(b.story().endsWith(isCut ? u"may still be working."_s : u"has to stop by itself."_s),
+                     qPrintable(b.story()));
         }
     }
 

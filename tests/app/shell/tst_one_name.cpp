@@ -1,15 +1,18 @@
-// Tests that a program from outside has one name in all places of the window: that of its process, or the one that the
+// Tests that a program from outside has one name in all places of the window: the one that it got, or the one that the
 // user gave it. The text that it writes into the znode of its lock is data.
 #include <QAbstractButton>
 #include <QAbstractItemView>
+#include <QAction>
 #include <QLabel>
 #include <QLineEdit>
 #include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
 #include <map>
+#include <set>
 
 #include "app/ensemble/lab_run.h"
+#include "app/ensemble/program_names.h"
 #include "app/ensemble/scenario_file.h"
 #include "app/frame/window_frame.h"
 #include "app/models/caption_words.h"
@@ -117,13 +120,18 @@ struct Bench : CommandSink {
     Run run{lab.lab().setting()};
     LiveFacts live;
     MainWindow window{{}, Context{run, *this, live}, theme, language};
+    std::set<qint64> ended;  ///< processes that do not run any more
+    ProgramNames programs{[this](qint64 process) { return !ended.contains(process); }};
+    QStringList submitted;
 
     Bench() {
         window.resize(1440, 900);
         window.show();
         pass(3000);
     }
-    void submit(const command::Command&) override {}
+    void submit(const command::Command& command) override {
+        submitted << QString::fromStdString(command::format(command));
+    }
     void pass(int millis) {
         lab.runUntil(lab.lab().now() + VirtualTime::ofMs(millis));
         window.feed(lab.takeBatch());
@@ -149,6 +157,31 @@ struct Bench : CommandSink {
             "/f00__lock__", tree::Data(identifier), {{tree::AllPerms, "world", "anyone"}}, EphemeralSequential};
         outside(command::ConnectionSend{connection, codec::encodeRequest(1, create)});
         pass(200);
+    }
+    /// Starts `worker.py IDENTIFIER` as the process `number`, which is the number of its connection, too.
+    void start(std::uint32_t number, const char* identifier) {
+        const auto useOf = [this](const std::string& name) { return lab.lab().useOf(name); };
+        join(number, programs.choose({"worker", number, identifier}, useOf), identifier);
+    }
+    void kill(std::uint32_t number) {
+        outside(command::ConnectionClose{ConnectionId{number}});
+        ended.insert(number);
+    }
+    void rename(std::uint32_t number, const std::string& before, const std::string& name) {
+        order("name conn " + std::to_string(number) + ' ' + name);
+        programs.rename(before, name);
+    }
+    QAbstractItemView& sessions() {
+        window.frame().open(u"debug"_s);
+        emit live.refreshAsked();
+        return *window.findChild<QWidget*>(u"debugPage"_s)->findChild<QAbstractItemView*>(u"sessionTree"_s);
+    }
+    QString rows() {
+        QStringList out;
+        const QAbstractItemModel& model = *sessions().model();
+        for (int row = 0; row < model.rowCount(); ++row)
+            out << model.index(row, 0).data().toString();
+        return out.join(u", "_s);
     }
     Places places() { return placesOf(window, run, live); }
 };
@@ -187,6 +220,63 @@ private slots:
         StillWindow& again = **saved;
         again.run().state.selectClient("billing");
         checkNames(placesOf(again.window(), again.run(), again.live()), u"billing"_s, u"worker-|python3"_s);
+    }
+
+    void programsThatAreStartedAnewInAnotherOrderKeepTheirNamesRowsAndPasts() {
+        Bench b;
+        b.start(1, "worker-a");
+        b.start(3, "worker-b");
+        b.rename(1, "worker", "ann");
+        QCOMPARE(b.rows(), u"ann, worker-2"_s);
+        b.kill(1);
+        b.kill(3);
+        b.pass(1000);
+        b.start(5, "worker-b");
+        b.start(7, "worker-a");
+        QCOMPARE(b.rows(), u"ann #1, ann, worker-2 #1, worker-2"_s);
+        b.pass(40'000);
+        b.rename(5, "worker-2", "bob");
+        QCOMPARE(b.rows(), u"ann, bob"_s);
+        const Places places = b.places();
+        const QString line = places.at(u"lockWords"_s).first();
+        QVERIFY2(line.startsWith(u"bob holds the lock /. Its znode has the data \"worker-b\".\nBefore, "_s),
+                 qPrintable(line));
+        QVERIFY(places.at(u"bars"_s).first().startsWith(u"ann #1 holds it"_s));
+        QVERIFY(places.at(u"events"_s).join(u'\n').contains(u"name conn 5 bob (worker-2 is now called bob)"_s));
+    }
+
+    void theMarkOfALostSessionHasTheNameEvenWhereItIsBrief() {
+        Bench b;
+        b.start(1, "worker-a");
+        b.order("expire client worker");
+        const auto* band = b.window.findChild<TimeBand*>();
+        const auto& stops = band->band().stops();
+        const auto lost = std::ranges::find(stops, BandStop::Kind::Expired, &BandStop::kind);
+        QVERIFY(lost != stops.end());
+        QCOMPARE(band->wordsOf(*lost, true), u"worker"_s);
+    }
+
+    void aNameCanBeTypedSlowlyWhileTheListChanges() {
+        Bench b;
+        b.start(1, "worker-a");
+        QAbstractItemView& view = b.sessions();
+        auto* rename = view.parentWidget()->findChild<QAction*>(u"sessionRename"_s);
+        QVERIFY(view.actions().contains(rename));
+        for (const QString& name : {u"worker"_s, u"ann"_s}) {  // the same name is no command
+            view.setCurrentIndex(view.model()->index(0, 1));
+            rename->trigger();
+            auto* field = qobject_cast<QLineEdit*>(view.indexWidget(view.model()->index(0, 0)));
+            QVERIFY(field);
+            for (const QChar key : name) {
+                QTest::keyClicks(field, QString(key));
+                b.pass(300);
+                emit b.live.refreshAsked();
+            }
+            QCOMPARE(field->text(), name);
+            QTest::keyClick(field, Qt::Key_Return);
+            QCoreApplication::processEvents();
+        }
+        QCOMPARE(b.submitted, QStringList{u"name conn 1 ann"_s});
     }
 };
 

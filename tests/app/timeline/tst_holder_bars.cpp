@@ -37,10 +37,8 @@ private slots:
         b.order("heal all");
         b.pass(30'000);
         const std::vector<HolderBar> told = bars("/");
-        QCOMPARE(told.size(), std::size_t{4});
-        QVERIFY(told[1].right < told[3].right);
-        QCOMPARE(told[2].words, u"zoe may work on"_s);
-        QVERIFY(told[2].left == told[1].right && told[2].right == told[3].right && told[2].lane == told[1].lane);
+        QCOMPARE(told.size(), std::size_t{3});
+        QVERIFY(told[1].isWrong && told[1].right < told[2].right);
         QVERIFY(bars("/other").empty());
     }
 };

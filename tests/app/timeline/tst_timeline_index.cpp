@@ -44,6 +44,31 @@ private slots:
                  std::vector<std::uint32_t>{static_cast<std::uint32_t>(held)});
     }
 
+    /// With server processes, a session gets its name after it has opened.
+    void theSessionsOfAProgramShareALane() {
+        RecordStore records;
+        TimelineIndex timeline(records, Membership::ofSize(3, 0));
+        std::map<SessionId, std::string> names;
+        timeline.setPrograms([&names](SessionId session) { return names[session]; });
+        test::Batches b;
+        constexpr std::uint32_t Sessions = 40;
+        for (std::uint32_t i = 1; i <= Sessions; ++i) {
+            b.add({}, 1, trace::SessionOpened{ConnectionId{i}, SessionId{i}, 4000, false});
+            while (b.add({}, 1, trace::ClientCall{ConnectionId{i}, SessionId{i}, 1, 4, {}}) %
+                       TimelineIndex::BlockSize !=
+                   0) {
+            }
+            records.append(b.take());
+            timeline.follow();
+            names[SessionId{i}] = i % 2 == 0 ? "bob" : "ann";
+            timeline.follow();
+            QCOMPARE(timeline.laneOf(records.at(records.size())), std::size_t{5 - i % 2});
+        }
+        QCOMPARE(timeline.lanes().size(), std::size_t{6});
+        QCOMPARE(timeline.countBefore(5, records.size() + 1)[static_cast<std::size_t>(Mark::Client)],
+                 static_cast<std::uint32_t>(Sessions / 2 * (TimelineIndex::BlockSize - 1)));
+    }
+
     void statesAndFaultsAreStretches() {
         RecordStore records;
         TimelineIndex timeline(records, Membership::ofSize(3, 0));

@@ -818,6 +818,7 @@ private slots:
         b.settle();
         b.choose("/e");
         b.details->setCurrentIndex(1);
+        QVERIFY(b.find<QLabel>("stat5")->text().endsWith(u" of client ada ends (ephemeral)"_s));
         auto* created = b.find<QLabel>("stat1");
         const Zxid czxid = b.e.tree().find("/e")->czxid;
         emit created->linkActivated(u"zxid:%1"_s.arg(QString::fromStdString(toString(czxid))));
