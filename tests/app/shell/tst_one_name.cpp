@@ -230,11 +230,11 @@ private slots:
         QCOMPARE(b.rows(), u"ann, worker-2"_s);
         b.kill(1);
         b.kill(3);
-        b.pass(1000);
+        b.pass(5000);
         b.start(5, "worker-b");
         b.start(7, "worker-a");
         QCOMPARE(b.rows(), u"ann #1, ann, worker-2 #1, worker-2"_s);
-        b.pass(40'000);
+        b.pass(5500);  // the old sessions expire: the Lab grants 10 s at most
         b.rename(5, "worker-2", "bob");
         QCOMPARE(b.rows(), u"ann, bob"_s);
         const Places places = b.places();
