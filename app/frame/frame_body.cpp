@@ -44,7 +44,12 @@ void FrameBody::setPicture(QWidget* picture) {
     m_picture->show();
 }
 
+void FrameBody::notePanels() {
+    if (!m_rail->isHidden()) m_noted = m_column->openPanels();
+}
+
 void FrameBody::setRailShown(bool shown) {
+    if (shown && m_rail->isHidden()) m_column->openOnly(m_noted);
     m_rail->setVisible(shown);
     if (!shown) m_column->closeAll();
     layOut();

@@ -25,6 +25,9 @@ public:
     void setPanels(const QList<Panel>& panels);
     /// Shows this picture, and hides the one before it.
     void setPicture(QWidget* picture);
+    /// Notes the open panels, if the rail is shown.
+    void notePanels();
+    /// The panels close when the rail goes. The noted ones open when it comes back.
     void setRailShown(bool shown);
     /// Width of the panels, not scaled; it is kept within its limits.
     void setPanelWidth(int width);
@@ -43,6 +46,7 @@ private:
     Rail* m_rail;
     PanelColumn* m_column;
     Grip* m_grip;
+    QStringList m_noted;  ///< see notePanels()
     int m_panelWidth = UsualPanelWidth;
 };
 

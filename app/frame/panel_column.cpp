@@ -76,11 +76,6 @@ QStringList PanelColumn::openPanels() const {
     return out;
 }
 
-bool PanelColumn::isLent(const QString& name) const {
-    const PanelFrame* frame = frameOf(name);
-    return frame && frame->isLent();
-}
-
 void PanelColumn::openOnly(const QStringList& names) {
     const QStringList before = openPanels();
     const bool leavesFocus = hidesFocus(names);

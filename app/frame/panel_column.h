@@ -25,7 +25,6 @@ public:
     QWidget* panel(const QString& name);
     /// The same panel, for a picture that takes it as its child. The column takes it back when it is opened here.
     QWidget* lend(const QString& name);
-    bool isLent(const QString& name) const;
     /// True: there is a panel of that name, and it can be opened.
     bool offers(const QString& name) const;
     /// True: the panel was made.

@@ -77,6 +77,7 @@ void WindowFrame::setCorner(QWidget* corner) {
 
 void WindowFrame::open(int workspace) {
     if (std::exchange(m_current, workspace) == workspace) return;
+    m_body->notePanels();  // before the new picture borrows one of them
     make(workspace);
     const bool fromTabs = m_tabs->isAncestorOf(QApplication::focusWidget());
     m_body->setPicture(m_pictures.at(workspace));
@@ -141,6 +142,7 @@ void WindowFrame::showBars() {
 void WindowFrame::setOnStage(bool on) {
     if (on == m_onStage) return;
     m_onStage = on;
+    m_body->notePanels();
     m_tabs->setOnStage(on);
     showBars();
 }

@@ -42,7 +42,6 @@ bool PresenterMode::acts(const Key& key) const {
 
 void PresenterMode::enter() {
     m_before = m_window.window()->windowState();
-    m_panels = m_frame.panels().openPanels();
     m_focus = m_window.focusWidget();
     m_lanesHeight = m_frame.lanesHeight();
     m_type = std::make_unique<LargeType>(std::max(LeastFactor, m_window.screen()->size().height() / UsualHeight));
@@ -58,10 +57,6 @@ void PresenterMode::leave() {
     m_window.window()->setWindowState(m_before);
     m_type.reset();
     m_frame.setOnStage(false);
-    // A picture without a rail may show a panel itself. Opening that panel in the column would take it away.
-    if (!m_frame.workspaces().at(m_frame.current()).hasRail)
-        m_panels.removeIf([this](const QString& name) { return m_frame.panels().isLent(name); });
-    m_frame.panels().openOnly(m_panels);
     m_frame.setLanesHeight(m_lanesHeight);
     if (m_focus) m_focus->setFocus(Qt::OtherFocusReason);
 }

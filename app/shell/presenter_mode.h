@@ -50,9 +50,8 @@ private:
     QList<Key> m_keys;
     bool m_on = false;
     std::unique_ptr<LargeType> m_type;
-    /// The state before the mode was entered: window, open panels, widget with the keyboard, height of the timeline.
+    /// The state before the mode was entered: window, widget with the keyboard, height of the timeline.
     Qt::WindowStates m_before;
-    QStringList m_panels;
     QPointer<QWidget> m_focus;
     int m_lanesHeight = 0;
 };

@@ -506,6 +506,20 @@ private slots:
         QCOMPARE(m_window->findChild<QWidget*>(u"picture"_s)->width(), picture);
     }
 
+    /// Debug borrows the panel for its picture.
+    void aPanelIsBackAfterAWorkspaceWithoutRail() {
+        WindowFrame& frame = m_window->frame();
+        openPanel(u"znodes"_s);
+        for (const QString& other : {u"start"_s, u"debug"_s}) {
+            frame.open(other);
+            QVERIFY(frame.panels().openPanels().isEmpty());
+            frame.open(u"learn"_s);
+            frame.open(u"explore"_s);
+            QCOMPARE(frame.panels().openPanels(), QStringList{u"znodes"_s});
+            QVERIFY(frame.panels().panel(u"znodes"_s)->isVisible());
+        }
+    }
+
     /// A panel that goes gives the keyboard to the one that comes, or to the picture.
     void theKeyboardFollowsThePanels() {
         PanelColumn& panels = m_window->frame().panels();
