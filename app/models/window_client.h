@@ -55,6 +55,8 @@ public:
 
     /// Submits the request as the window's client. The first request of the run also starts the client.
     void ask(command::ClientRequest request);
+    /// Whether this object has submitted a request. Answers that come before are those to somebody else.
+    bool hasAsked() const { return !m_started.empty(); }
     /// Submits any other command unchanged.
     void submit(const command::Command& command) { m_sink.submit(command); }
     /// The command that ask() would submit, as text: for tooltips.

@@ -75,16 +75,6 @@ void forEachFurtherLine(const QTextBlock& block, const F& f) {
         f(position + static_cast<int>(end) + 1);
 }
 
-/// For each line of the text its first position in the document, and at last the position behind the document's end.
-std::vector<int> lineStartsOf(const QTextDocument& document) {
-    std::vector<int> out{0};
-    for (QTextBlock at = document.begin(); at.isValid(); at = at.next()) {
-        forEachFurtherLine(at, [&out](int position) { out.push_back(position); });
-        if (!goesOn(at) || at == document.lastBlock()) out.push_back(at.position() + at.length());
-    }
-    return out;
-}
-
 /// Selects the part of the cursor's line that lies in its block, from the cursor on or whole.
 QTextCursor restOfLine(QTextCursor cursor, bool isWhole) {
     const QString text = cursor.block().text();
@@ -142,22 +132,17 @@ int LongLineEdit::mark() const {
     return document()->firstBlock().blockFormat().intProperty(MarkProperty);
 }
 
-std::vector<QTextCursor> LongLineEdit::runsOf(const std::vector<bool>& lines) const {
-    const std::vector<int> starts = lineStartsOf(*document());
-    std::vector<QTextCursor> out;
-    const std::size_t count = std::min(lines.size(), starts.size() - 1);
-    for (std::size_t line = 0; line < count; ++line) {
-        if (!lines[line]) continue;
-        out.emplace_back(document()).setPosition(starts[line]);
-        while (line + 1 < count && lines[line + 1])
-            ++line;
-        out.back().setPosition(std::min(starts[line + 1], starts.back() - 1), QTextCursor::KeepAnchor);
+std::vector<int> LongLineEdit::lineStarts() const {
+    std::vector<int> out{0};
+    for (QTextBlock at = document()->begin(); at.isValid(); at = at.next()) {
+        forEachFurtherLine(at, [&out](int position) { out.push_back(position); });
+        if (!goesOn(at) || at == document()->lastBlock()) out.push_back(at.position() + at.length());
     }
     return out;
 }
 
 void LongLineEdit::goTo(int line, int column) {
-    const std::vector<int> starts = lineStartsOf(*document());
+    const std::vector<int> starts = lineStarts();
     const auto index = static_cast<std::size_t>(std::clamp(line, 1, static_cast<int>(starts.size()) - 1));
     int position = starts[index - 1] + std::max(column, 1) - 1;
     for (QTextBlock at = document()->findBlock(starts[index - 1]);

@@ -29,8 +29,9 @@ public:
     void replaceText(const QString& text, int mark = 0);
     /// 0 after setText().
     int mark() const;
-    /// A selection for each run of lines of the text that are true in `lines`.
-    std::vector<QTextCursor> runsOf(const std::vector<bool>& lines) const;
+    /// For each line of the text its first position in the document, and at last the position behind the document's
+    /// end.
+    std::vector<int> lineStarts() const;
     /// Places the cursor. `line`, `column`: from 1; a place outside the text means its nearest end.
     void goTo(int line, int column);
 

@@ -265,7 +265,8 @@ void AclDialog::signIn() {
     if (std::ranges::any_of(all, [&](const tree::Acl& entry) { return names(entry) && entry.id == hashed; })) {
         m_hint->setText(tr("The ACL names %1 with this password.").arg(who));
     } else if (std::ranges::any_of(all, names)) {
-        m_hint->setText(tr("\u26a0 Wrong password for %1: the ACL has another one.").arg(who));
+        m_hint->setText(
+            tr("\u26a0 Wrong password for %1: signing in works with any, but the ACL has another one.").arg(who));
     } else {
         m_hint->setText(tr("The ACL does not name %1.").arg(who));
     }

@@ -100,6 +100,13 @@ bool isEditableText(const std::string& bytes) {
            isPlainText(withoutCarriageReturns(bytes));
 }
 
+QString previewOf(const tree::Data& data) {
+    constexpr std::size_t Looked = 4096;
+    std::string head(headOf(*data, Looked));
+    if (head.size() < data.size() && head.ends_with('\r')) head.pop_back();
+    return contentPreview(isEditableText(head) ? tree::Data(withoutCarriageReturns(head)) : data);
+}
+
 bool isOneLine(const std::string& bytes) {
     return !QByteArrayView(bytes).trimmed().contains('\n');
 }

@@ -6,6 +6,8 @@
 #include <optional>
 #include <string>
 
+#include "engine/tree/tree.h"
+
 namespace qs::app {
 
 enum class DataFormat { Text, Json, Xml, Hex };
@@ -21,6 +23,8 @@ struct DataView {
 /// Whether the bytes can be edited as text: isPlainText() (znode_text.h) is true of them, or would be if they had no
 /// carriage return at the ends of lines.
 bool isEditableText(const std::string& bytes);
+/// contentPreview() (znode_text.h) of the beginning alone, which is fast for large data. Lines may end with CR LF.
+QString previewOf(const tree::Data& data);
 /// White space at the ends does not count.
 bool isOneLine(const std::string& bytes);
 /// Whether the bytes are JSON on one line, which can be shown formatted.

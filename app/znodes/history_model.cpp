@@ -4,6 +4,7 @@
 
 #include "app/models/slice.h"
 #include "app/models/znode_text.h"
+#include "app/znodes/data_format.h"
 #include "engine/base/overload.h"
 
 namespace qs::app {
@@ -158,7 +159,7 @@ QString HistoryModel::words(const ZnodeChange& change) const {
         case ZnodeChange::What::Created:
             return tr("created");
         case ZnodeChange::What::DataSet:
-            return tr("data set, version %1").arg(change.version);
+            return tr("version %1").arg(change.version);
         case ZnodeChange::What::AclSet:
             return tr("ACL set, version %1").arg(change.version);
         case ZnodeChange::What::Deleted:
@@ -190,7 +191,7 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const {
         case What:
             return words(row.change);
         case Value:
-            return contentPreview(row.change.data);
+            return previewOf(row.change.data);
         case By:
             return actor(row);
         case ColumnCount:

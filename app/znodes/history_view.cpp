@@ -36,8 +36,8 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
       m_view(new LowList(this)),
       m_children(new QCheckBox(tr("&Children, too"), this)),
       m_compare(new QPushButton(tr("Compare…"), this)),
-      m_take(new QPushButton(tr("R&estore…"), this)),
-      m_go(new QPushButton(tr("&Proposal"), this)) {
+      m_take(new QPushButton(tr("To &editor"), this)),
+      m_go(new QPushButton(tr("Sh&ow write"), this)) {
     m_model->setNames([this](SessionId session) {
         return isWindowClient(m_facts.requests.clientOf(session)) ? tr("this window")
                                                                   : shortSessionName(session, m_facts.requests);
@@ -58,7 +58,7 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
     m_take->setObjectName(u"historyTake"_s);
     m_take->setToolTip(tr("Put the data of this change into the editor, to look at them or to save them again"));
     m_go->setObjectName(u"historyGo"_s);
-    m_go->setToolTip(tr("Select the record of the proposal that made this change (Enter)"));
+    m_go->setToolTip(tr("Show the moment at which this write was proposed (Enter)"));
     auto* head = new QHBoxLayout;
     head->addWidget(m_words, 1);
     head->addWidget(m_children);
@@ -79,7 +79,12 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &HistoryView::showState);
     connect(m_go, &QPushButton::clicked, this, &HistoryView::goToProposal);
     connect(m_compare, &QPushButton::clicked, this, [this] {
-        if (const tree::Data* chosen = chosenData()) emit comparisonAsked(std::string(**chosen));
+        const tree::Data* chosen = chosenData();
+        if (!chosen) return;
+        const QModelIndex row = m_view->currentIndex();
+        const QString zxid = row.siblingAtColumn(HistoryModel::ZxidColumn).data().toString();
+        emit comparisonAsked(tr("Version %1 (zxid %2)").arg(m_model->changeAt(row.row()).version).arg(zxid),
+                             std::string(**chosen));
     });
     connect(m_take, &QPushButton::clicked, this, [this] {
         if (const tree::Data* chosen = chosenData()) emit dataTaken(std::string(**chosen));

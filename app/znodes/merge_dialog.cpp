@@ -25,7 +25,7 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
     m_hint->setWordWrap(true);
     auto* buttons = new QDialogButtonBox(this);
     m_save = buttons->addButton(tr("&Save this text"), QDialogButtonBox::AcceptRole);
-    auto* theirs = buttons->addButton(tr("Take &theirs"), QDialogButtonBox::AcceptRole);
+    auto* theirs = buttons->addButton(tr("&Discard mine"), QDialogButtonBox::AcceptRole);
     auto* cancel = buttons->addButton(QDialogButtonBox::Cancel);
     auto* overwrite = new QPushButton(tr("&Overwrite theirs with mine"), this);
     m_save->setObjectName(u"mergeSave"_s);
@@ -53,20 +53,19 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
 void MergeDialog::fillPanes() {
     m_mine = m_panes->addPane(tr("To save: mine with theirs merged in"), u"mergeMine"_s);
     m_theirs = m_panes->addPane(tr("Theirs, version %1").arg(m_sides.theirVersion), u"mergeTheirText"_s);
-    m_base = m_panes->addPane(tr("Base, version %1").arg(m_sides.baseVersion), u"mergeBaseText"_s);
+    m_base = m_panes->addPane(tr("Before both changes, version %1").arg(m_sides.baseVersion), u"mergeBaseText"_s);
     m_panes->then([this] { m_base->setText(m_baseText = shownText(m_sides.base, m_panes->view())); });
     m_panes->then([this] { m_theirs->setText(m_theirText = shownText(m_sides.theirs, m_panes->view())); });
     m_panes->then([this] { merge(); });
+    m_panes->then([this] { m_mine->setText(m_merged); });
+    m_panes->compareWith(m_base);
     m_panes->then([this] {
-        m_mine->setText(m_merged);
         m_mine->setReadOnly(false);
         connect(m_mine, &LongLineEdit::textChanged, this, [this] {
             constexpr int PauseMs = 400;
             m_panes->isLong() ? m_pause.start(PauseMs) : followMine();
         });
     });
-    m_panes->then([this] { markChanges(*m_theirs, m_baseText); });
-    m_panes->then([this] { markChanges(*m_mine, m_baseText); });
 }
 
 void MergeDialog::merge() {
@@ -84,7 +83,7 @@ void MergeDialog::merge() {
 
 void MergeDialog::followMine() {
     m_panes->then([this] { m_save->setEnabled(canSave()); });
-    m_panes->then([this] { markChanges(*m_mine, m_baseText); });
+    m_panes->follow(m_mine);
 }
 
 bool MergeDialog::canSave() const {

@@ -82,56 +82,63 @@ std::vector<int> originsOf(const TextLines& lines, const TextLines& before) {
     return out;
 }
 
+std::vector<TextDifference> differencesOf(const std::vector<std::vector<int>>& origins) {
+    std::vector<std::size_t> keepers;  // for each line of the base, the number of texts that have it
+    for (const std::vector<int>& text : origins) {
+        for (const int origin : text) {
+            if (origin < 0) continue;
+            if (origin >= std::ssize(keepers)) keepers.resize(static_cast<std::size_t>(origin) + 1);
+            ++keepers[static_cast<std::size_t>(origin)];
+        }
+    }
+    const auto isCommon = [&](int origin) {
+        return origin >= 0 && keepers[static_cast<std::size_t>(origin)] == origins.size();
+    };
+    std::vector<TextDifference> out;
+    for (TextDifference place; place[0].end <= std::ssize(origins[0]);) {
+        bool differs = false;
+        for (std::size_t i = 0; i < origins.size(); ++i) {
+            const auto common = std::find_if(origins[i].begin() + place[i].begin, origins[i].end(), isCommon);
+            place[i].end = static_cast<int>(common - origins[i].begin());
+            differs = differs || place[i].begin < place[i].end;
+        }
+        if (differs) out.push_back(place);
+        for (LineRun& run : place)
+            run.begin = ++run.end;
+    }
+    return out;
+}
+
 MergeResult mergeLines(const QString& base, const QString& mine, const QString& theirs) {
     const TextLines b = linesOf(base);
     const TextLines m = linesOf(mine);
     const TextLines t = linesOf(theirs);
-    const std::vector<int> toMine = originsOf(b, m);
-    const std::vector<int> toTheirs = originsOf(b, t);
     MergeResult result;
     result.text.reserve(mine.size() + 1);
-    const auto part = [](const TextLines& lines, qsizetype begin, qsizetype end) {
-        return std::span(lines.data() + begin, lines.data() + end);
+    const auto part = [](const TextLines& lines, LineRun run) {
+        return std::span(lines.data() + run.begin, lines.data() + run.end);
     };
     const auto add = [&result](std::span<const QStringView> lines) {
         for (const QStringView line : lines)
             result.text.append(line).append(u'\n');
     };
-    qsizetype i = 0;
-    qsizetype j = 0;
-    qsizetype k = 0;
-    while (i < b.size() || j < m.size() || k < t.size()) {
-        // The next line of the base that both sides kept. The lines before it are merged as one place.
-        qsizetype next = i;
-        while (next < b.size() &&
-               (toMine[static_cast<std::size_t>(next)] < 0 || toTheirs[static_cast<std::size_t>(next)] < 0))
-            ++next;
-        const qsizetype mineEnd = next < b.size() ? toMine[static_cast<std::size_t>(next)] : m.size();
-        const qsizetype theirsEnd = next < b.size() ? toTheirs[static_cast<std::size_t>(next)] : t.size();
-        const auto was = part(b, i, next);
-        const auto ours = part(m, j, mineEnd);
-        const auto others = part(t, k, theirsEnd);
+    int done = 0;  // lines of the base
+    for (const TextDifference& place : differencesOf({originsOf(b, b), originsOf(m, b), originsOf(t, b)})) {
+        add(part(b, {done, place[0].begin}));
+        done = place[0].end;
+        const auto was = part(b, place[0]);
+        const auto ours = part(m, place[1]);
+        const auto others = part(t, place[2]);
         if (std::ranges::equal(ours, was)) {
             add(others);
         } else {
             if (!std::ranges::equal(others, was) && !std::ranges::equal(others, ours)) ++result.conflicts;
             add(ours);
         }
-        if (next < b.size()) add(part(b, next, next + 1));
-        i = next + 1;
-        j = mineEnd + 1;
-        k = theirsEnd + 1;
-        if (next >= b.size()) break;
     }
+    add(part(b, {done, static_cast<int>(b.size())}));
     result.text.chop(1);
     return result;
-}
-
-std::vector<bool> changedLines(const QString& base, const QString& text) {
-    const std::vector<int> found = originsOf(linesOf(text), linesOf(base));
-    std::vector<bool> out(found.size());
-    std::transform(found.begin(), found.end(), out.begin(), [](int at) { return at < 0; });
-    return out;
 }
 
 }  // namespace qs::app

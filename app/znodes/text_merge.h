@@ -4,6 +4,7 @@
 
 #include <QList>
 #include <QString>
+#include <array>
 #include <vector>
 
 namespace qs::app {
@@ -21,7 +22,16 @@ MergeResult mergeLines(const QString& base, const QString& mine, const QString& 
 /// For each line its index in `before`, by a longest common subsequence; -1: it is not there.
 std::vector<int> originsOf(const TextLines& lines, const TextLines& before);
 
-/// Tells for each line of `text` whether it was changed or added since `base`.
-std::vector<bool> changedLines(const QString& base, const QString& text);
+/// The lines from `begin` to before `end`, counted from 0.
+struct LineRun {
+    int begin = 0;
+    int end = 0;
+    bool operator==(const LineRun&) const = default;
+};
+/// A place at which texts differ from their base: its lines in each of them. Some of the runs may be empty.
+using TextDifference = std::array<LineRun, 3>;
+/// The places between the lines that all texts have kept of their base, in order. `origins`: for each text, originsOf()
+/// its lines in the base. Requires: two or three texts, of which one is the base itself.
+std::vector<TextDifference> differencesOf(const std::vector<std::vector<int>>& origins);
 
 }  // namespace qs::app

@@ -7,6 +7,8 @@
 namespace qs::app {
 
 QString refusalInWords(const command::ClientRequest& request, tree::ErrorCode error) {
+    // The window names the version that it has read.
+    if (error == tree::ErrorCode::BadVersion) return WriteRun::tr("somebody else has changed it meanwhile");
     if (request.verb != command::ClientVerb::Create || error != tree::ErrorCode::NoNode) return reasonInWords(error);
     const std::string parent(tree::parentPath(request.path));
     return WriteRun::tr("the parent %1 does not exist").arg(QString::fromStdString(parent));

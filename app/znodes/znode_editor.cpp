@@ -40,7 +40,7 @@ ZnodeEditor::ZnodeEditor(QWidget* parent)
       m_noticeBar(new QWidget(this)),
       m_notice(new QLabel(m_noticeBar)),
       m_merge(new QPushButton(tr("Merge…"), m_noticeBar)),
-      m_theirs(new QPushButton(tr("Take theirs"), m_noticeBar)),
+      m_theirs(new QPushButton(tr("Discard mine"), m_noticeBar)),
       m_create(new QPushButton(tr("Create it again"), m_noticeBar)),
       m_discard(new QPushButton(tr("Discard…"), m_noticeBar)),
       m_stack(new QStackedWidget(this)),

@@ -210,9 +210,11 @@ void ZnodePanel::connectDetails() {
     };
     connect(m_actions, &ZnodeActions::dataRead, this, putBytes);
     connect(m_history, &HistoryView::dataTaken, this, putBytes);
-    connect(m_history, &HistoryView::comparisonAsked, this, [this](const std::string& bytes) {
+    connect(m_history, &HistoryView::comparisonAsked, this, [this](const QString& title, const std::string& bytes) {
         const tree::Znode* now = m_tree->model().find(m_tree->path());
-        if (now) compareValues(QString::fromStdString(m_tree->path()), bytes, std::string(*now->data), this);
+        if (!now) return;
+        compareValues(QString::fromStdString(m_tree->path()), {title, bytes},
+                      {tr("Now: version %1").arg(now->version), std::string(*now->data)}, this);
     });
     connect(m_actions, &ZnodeActions::watchAsked, m_watches, &WatchView::arm);
     connect(m_actions, &ZnodeActions::unwatchAsked, m_watches, &WatchView::disarm);
@@ -426,14 +428,20 @@ void ZnodePanel::takeAnswer(const RequestAnswer& answer) {
     if (answer.request.verb == command::ClientVerb::Create) m_actions->created(path, why, answer.known);
     if (why.isEmpty()) return;
     if (path == m_awaited) m_awaited.clear();
-    if (inRun) return;  // the run reports its own end
-    const QString what = WindowClient::text(answer.request).left(120);
+    if (inRun) return;                 // the run reports its own end
+    if (!m_client.hasAsked()) return;  // servers that were kept running tell the answers to earlier windows, too
+    if (isSave) {
+        const QString words = refused ? tr("%1 is not saved: %2.") : tr("%1 is perhaps not saved: %2.");
+        return emit said(words.arg(QString::fromStdString(path), why));
+    }
+    const QString what = WindowClient::text(answer.request).left(120).section(u": "_s, 1);
     emit said(refused ? tr("Refused, %1: %2").arg(what, why) : tr("Unknown, %1: %2").arg(what, why));
 }
 
 /// Reports the watches of the window's own client that have fired: those in SessionLedger::fired() from index `before`
-/// on.
+/// on. Those of an earlier window are no news.
 void ZnodePanel::sayFired(std::size_t before) {
+    if (!m_client.hasAsked()) return;
     const std::vector<WatchEvent>& fired = m_facts.sessions.fired();
     for (std::size_t i = before; i < fired.size(); ++i) {
         if (!isWindowClient(m_facts.requests.clientOf(fired[i].session))) continue;

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "app/models/znode_text.h"
-#include "app/znodes/data_reading.h"
+#include "app/znodes/data_format.h"
 #include "engine/tree/acl.h"
 
 namespace qs::app {
@@ -47,13 +47,6 @@ std::string childPath(const std::string& parent, const std::string& name) {
 
 bool sameTree(const tree::Tree& a, const tree::Tree& b) {
     return a.lastZxid() == b.lastZxid() && a.digest() == b.digest() && a.size() == b.size();
-}
-
-/// contentPreview() looks at all bytes, which is too slow for each paint of a row with large data.
-QString previewOf(const tree::Data& data) {
-    constexpr std::size_t Looked = 4096;
-    const std::string_view head = headOf(*data, Looked);
-    return contentPreview(head.size() < data.size() && isPlainText(head) ? tree::Data(head) : data);
 }
 
 }  // namespace

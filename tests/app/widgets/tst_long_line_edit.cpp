@@ -147,12 +147,12 @@ private slots:
         QTest::keyClick(&edit, Qt::Key_End);
         QTest::keyClick(&edit, Qt::Key_Exclam);
         QVERIFY(edit.text().contains(u"\n30000!\n30001\n"_s));
-        std::vector<bool> lines(50'000);
-        lines[7] = lines[8] = lines[49'999] = true;
-        const std::vector<QTextCursor> runs = edit.runsOf(lines);
-        QCOMPARE(runs.size(), std::size_t{2});
-        QCOMPARE(runs[0].selectedText(), u"7\u20288\u2028"_s);
-        QCOMPARE(runs[1].selectedText(), u"49999"_s);
+        const std::vector<int> starts = edit.lineStarts();
+        const QString raw = edit.document()->toRawText();
+        QCOMPARE(starts.size(), std::size_t{50'001});
+        QCOMPARE(raw.sliced(starts[7], starts[9] - starts[7]), u"7\u20288\u2028"_s);
+        QCOMPARE(raw.sliced(starts[49'999]), u"49999"_s);
+        QCOMPARE(starts.back(), raw.size() + 1);
     }
 
     void aPlaceIsFoundByLineAndColumn() {

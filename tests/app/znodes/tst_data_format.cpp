@@ -14,6 +14,17 @@ class TstDataFormat : public QObject {
     Q_OBJECT
 
 private slots:
+    void text_with_dos_line_ends_has_a_preview() {
+        QCOMPARE(previewOf(qs::tree::Data("one\r\ntwo\r\n")), u"one two"_s);
+        for (const char* begin : {"", "1", "12"}) {  // the part that is looked at may end between CR and LF
+            std::string text = begin;
+            while (text.size() < 10'000)
+                text += "a\r\n";
+            QVERIFY(previewOf(qs::tree::Data(text)).contains(u"a a a"_s));
+        }
+        QCOMPARE(previewOf(qs::tree::Data(std::string(5000, '\0'))), u"5000 byte(s)"_s);
+    }
+
     void the_format_follows_the_bytes_data() {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<int>("format");

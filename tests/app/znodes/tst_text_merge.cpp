@@ -1,4 +1,4 @@
-// Tests the three-way merge by lines, and the marks of changed lines.
+// Tests the three-way merge by lines, and the places at which texts differ.
 #include <QTest>
 
 #include "app/znodes/text_merge.h"
@@ -88,9 +88,19 @@ private slots:
         }
     }
 
-    void changed_lines_are_those_that_the_base_lacks() {
-        QCOMPARE(changedLines(u"a\nb\nc"_s, u"a\nX\nc\nd"_s), (std::vector<bool>{false, true, false, true}));
-        QCOMPARE(changedLines(u"a"_s, u"a"_s), (std::vector<bool>{false}));
+    void differences_lie_between_the_common_lines() {
+        const auto between = [](const QString& base, const QString& text) {
+            std::vector<std::pair<LineRun, LineRun>> out;
+            const TextLines lines = linesOf(base);
+            for (const TextDifference& place :
+                 differencesOf({originsOf(lines, lines), originsOf(linesOf(text), lines)}))
+                out.emplace_back(place[0], place[1]);
+            return out;
+        };
+        using Places = std::vector<std::pair<LineRun, LineRun>>;
+        QCOMPARE(between(u"a\nb\nc"_s, u"a\nX\nc\nd"_s), (Places{{{1, 2}, {1, 2}}, {{3, 3}, {3, 4}}}));
+        QCOMPARE(between(u"a\nb"_s, u"b"_s), (Places{{{0, 1}, {0, 0}}}));
+        QCOMPARE(between(u"a"_s, u"a"_s), Places());
     }
 };
 

@@ -181,6 +181,17 @@ private slots:
         QVERIFY2(b.last().startsWith(u"client window: create %1/n"_s.arg(flags)), qPrintable(b.last()));
     }
 
+    /// Servers that were kept running tell a new window all that has happened.
+    void what_an_earlier_window_was_told_is_no_news() {
+        Bench b;
+        b.e.create("/a", "old");
+        b.e.run("client window: get -w /a");
+        b.e.run("client window: set /a mine 7");
+        b.e.run("client window: set /a mine 0");
+        b.settle();
+        QCOMPARE(b.lastSaid(), QString());
+    }
+
     void saving_goes_through_the_ensemble_and_a_refusal_is_said() {
         Bench b;
         b.e.create("/a", "old");
@@ -193,7 +204,7 @@ private slots:
         QTest::mouseClick(b.find<QPushButton>("znodeSave"), Qt::LeftButton);
         QCOMPARE(b.last(), u"client window: set /a \"my old\" 0"_s);
         b.settle();
-        QVERIFY2(b.lastSaid().contains(u"another version"_s), qPrintable(b.lastSaid()));
+        QCOMPARE(b.lastSaid(), u"/a is not saved: somebody else has changed it meanwhile."_s);
         QCOMPARE(text->toPlainText(), u"my old"_s);
         QVERIFY(b.find<QPushButton>("znodeMerge")->isVisible());
     }
