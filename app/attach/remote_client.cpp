@@ -1,34 +1,15 @@
 #include "app/attach/remote_client.h"
 
-#include <QTimer>
-#include <algorithm>
 #include <memory>
 #include <utility>
 
 #include "app/attach/connection.h"
+#include "app/attach/remote_line.h"
 #include "app/znodes/acl_dialog.h"
 #include "app/znodes/write_run.h"
 #include "engine/base/overload.h"
 
 namespace qs::app {
-
-namespace {
-
-constexpr int CloseMs = 5000;  ///< time for a session to end, before its connection is dropped
-
-client::ClientConfig configFor(const client::ConnectString& ensemble) {
-    client::ClientConfig out;
-    for (std::size_t i = 1; i <= ensemble.servers.size(); ++i)
-        out.servers.push_back(NodeId{static_cast<std::uint8_t>(i)});
-    out.chroot = ensemble.chroot;
-    out.timeoutMs = 10'000;
-    out.backoff = VirtualTime::ofMs(1000);
-    out.patience = VirtualTime::ofMs(10'000);
-    out.readOnly = true;
-    return out;
-}
-
-}  // namespace
 
 QString problemOf(const client::Answer& answer, const command::ClientRequest& request) {
     if (answer.withdrawn) return RemoteClient::tr("it was not sent, because no server answers");
@@ -43,62 +24,29 @@ QString problemOf(const client::Answer& answer) {
 }
 
 RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::optional<Tls>& tls, QObject* parent)
-    : QObject(parent), m_ensemble(ensemble), m_tls(tls), m_home(new QObject) {
-    m_home->moveToThread(&m_thread);
-    connect(&m_thread, &QThread::finished, m_home, &QObject::deleteLater);
-    m_thread.start();
+    : QObject(parent), m_ensemble(ensemble), m_tls(tls), m_line(new RemoteLine(ensemble, tls)) {
+    connect(m_line, &RemoteLine::stepped, this, [this](int opening, const std::shared_ptr<RemoteLine::Step>& step) {
+        if (opening != m_openings) return;
+        m_session = step->session;
+        m_isConnected = step->isConnected;
+        for (client::Effect& effect : step->effects)
+            hear(effect);
+    });
+    connect(m_line, &RemoteLine::lost, this,
+            [this](int opening, NodeId server, QAbstractSocket::SocketError error, const QString& why) {
+                if (opening == m_openings) onLost(server, error, why);
+            });
     open();
 }
 
 RemoteClient::~RemoteClient() {
-    m_thread.quit();
-    m_thread.wait();
+    m_line->leave();
 }
 
 void RemoteClient::open() {
     m_session = {};
     m_isConnected = false;
-    QMetaObject::invokeMethod(m_home, [this, opening = ++m_openings] { openSocket(opening); });
-}
-
-void RemoteClient::report(int opening, std::function<void()> work) {
-    QMetaObject::invokeMethod(this, [this, opening, work = std::move(work)] {
-        if (opening == m_openings) work();
-    });
-}
-
-/// Runs on m_thread. Ends the session of the socket before.
-void RemoteClient::openSocket(int opening) {
-    if (m_socket) {
-        m_socket->disconnect(m_home);
-        client::Request close;
-        close.verb = client::Verb::Close;
-        m_socket->submit(close);
-        QTimer::singleShot(CloseMs, m_socket, &QObject::deleteLater);
-    }
-    const auto placeOf = [this](NodeId server) {
-        const client::ServerAddress& place = m_ensemble.servers[server.value - 1U];
-        return ServerPlace{QString::fromStdString(place.host), place.port};
-    };
-    m_socket = new ClientSocket(configFor(m_ensemble), placeOf, {}, m_home);
-    m_socket->setTls(m_tls);
-    connect(m_socket, &ClientSocket::stepped, m_home, [this, opening](const client::Effects& effects) {
-        const auto own = std::make_shared<client::Effects>(effects);
-        for (client::Effect& effect : *own)
-            if (auto* answer = std::get_if<client::Answer>(&effect)) std::ranges::sort(answer->children);
-        const client::Client& machine = m_socket->machine();
-        report(opening, [this, own, session = machine.session(), isConnected = machine.established()] {
-            m_session = session;
-            m_isConnected = isConnected;
-            for (client::Effect& effect : *own)
-                hear(effect);
-        });
-    });
-    connect(m_socket, &ClientSocket::lost, m_home,
-            [this, opening](NodeId server, QAbstractSocket::SocketError error, const QString& why) {
-                report(opening, [this, server, error, why] { onLost(server, error, why); });
-            });
-    m_socket->start();
+    m_line->open(++m_openings);
 }
 
 void RemoteClient::onLost(NodeId server, QAbstractSocket::SocketError error, const QString& why) {
@@ -114,7 +62,7 @@ void RemoteClient::onLost(NodeId server, QAbstractSocket::SocketError error, con
 
 void RemoteClient::ask(const client::Request& request, QObject* context, Done done) {
     m_waiting[++m_asked] = {context, std::move(done)};
-    QMetaObject::invokeMethod(m_home, [this, request] { m_socket->submit(request); });
+    m_line->submit(request);
 }
 
 // --- Users ---------------------------------------------------------------------------------------------------------

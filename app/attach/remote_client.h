@@ -1,10 +1,8 @@
-// The session of a window with an ensemble that others run. Answers come by callback, on the thread that asked. The
-// socket has a thread of its own, since decoding a long list of names takes longer than a key may take.
+// The session of a window with an ensemble that others run. Answers come by callback, on the thread that asked.
 #pragma once
 
 #include <QPointer>
 #include <QStringList>
-#include <QThread>
 #include <functional>
 #include <map>
 
@@ -13,6 +11,8 @@
 #include "engine/command/command.h"
 
 namespace qs::app {
+
+class RemoteLine;
 
 /// The reason that a request was not carried out, or that it is unknown whether it was, as the end of a sentence;
 /// empty: it was.
@@ -29,6 +29,7 @@ public:
     /// Connects at once. Requires: at most NodeId::MaxTraced servers.
     explicit RemoteClient(const client::ConnectString& ensemble, const std::optional<Tls>& tls = {},
                           QObject* parent = nullptr);
+    /// Ends the session, and does not wait for that.
     ~RemoteClient() override;
 
     /// Calls `done` with the answer, unless `context` is deleted before. A request that cannot be sent for ten seconds
@@ -66,19 +67,14 @@ private:
     };
 
     void open();
-    void openSocket(int opening);
-    /// Lets the thread of the window do `work`, unless the socket with that number has been replaced by then.
-    void report(int opening, std::function<void()> work);
     void onLost(NodeId server, QAbstractSocket::SocketError error, const QString& why);
     void hear(client::Effect& effect);
     QString nameAt(NodeId server) const;
 
     const client::ConnectString m_ensemble;
     const std::optional<Tls> m_tls;
-    QThread m_thread;
-    QObject* const m_home;             ///< lives on m_thread, and owns the sockets
-    ClientSocket* m_socket = nullptr;  ///< to be used on m_thread only
-    int m_openings = 0;                ///< number of sockets so far
+    RemoteLine* const m_line;
+    int m_openings = 0;  ///< number of calls of open() so far
     SessionId m_session;
     bool m_isConnected = false;
     QStringList m_identities;
