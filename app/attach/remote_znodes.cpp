@@ -15,9 +15,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/attach/remote_finder.h"
 #include "app/attach/remote_tree.h"
 #include "app/attach/subtree_reader.h"
 #include "app/models/window_client.h"
+#include "app/widgets/icons.h"
 #include "app/widgets/steady_scroll_area.h"
 #include "app/widgets/wrapped_label.h"
 #include "app/znodes/acl_dialog.h"
@@ -42,12 +44,14 @@ RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWid
       m_run([this](const command::ClientRequest& request) { step(request); }),
       m_typed(new QLineEdit(this)),
       m_view(new QTreeView(this)),
+      m_finder(new RemoteFinder(client, chroot, m_view, this)),
       m_unsaved(new UnsavedLine(this)),
       m_data(new QStackedWidget(this)),
       m_unread(new QLabel(tr("Choose a znode."), this)),
       m_editor(new ZnodeEditor(this)),
       m_stat(new StatView(this)),
       m_acl(new WrappedLabel(this)),
+      m_search(new QAction(lineIcon(Icon::Search), tr("Search"), this)),
       m_create(new QAction(tr("&New child..."), this)),
       m_delete(new QAction(tr("&Delete..."), this)),
       m_changeAcl(new QAction(tr("C&hange..."), this)) {
@@ -88,11 +92,7 @@ void RemoteZnodes::makeKeys() {
         if (m_editor->path() == m_path) m_editor->save();
     });
     addAction(QString(), QKeySequence(Qt::CTRL | Qt::Key_L), this, toPath);
-    addAction(QString(), QKeySequence::Find, this, [this, toPath] {
-        toPath();
-        emit said(
-            tr("Type a path. There is no search here, as it would read every znode. In the data, Ctrl+F finds text."));
-    });
+    addAction(m_search);
 }
 
 QWidget* RemoteZnodes::makeTools() {
@@ -103,13 +103,17 @@ QWidget* RemoteZnodes::makeTools() {
     m_typed->setPlaceholderText(tr("Path of a znode"));
     m_typed->setAccessibleName(tr("Path of a znode"));
     row->addWidget(m_typed, 1);
+    m_search->setObjectName(u"attachSearch"_s);
+    m_search->setToolTip(tr("Search names or data, from the chosen znode down (Ctrl+Shift+F)"));
+    m_search->setShortcuts({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_F), QKeySequence(Qt::CTRL | Qt::Key_F)});
     m_create->setObjectName(u"attachCreate"_s);
     m_delete->setObjectName(u"attachDelete"_s);
-    for (QAction* action : {m_create, m_delete}) {
+    for (QAction* action : {m_search, m_create, m_delete}) {
         auto* button = new QToolButton(bar);
         button->setDefaultAction(action);
         row->addWidget(button);
     }
+    connect(m_search, &QAction::triggered, m_finder, &RemoteFinder::open);
     connect(m_create, &QAction::triggered, this, &RemoteZnodes::askToCreate);
     connect(m_delete, &QAction::triggered, this, qOverload<>(&RemoteZnodes::askToDelete));
     connect(m_typed, &QLineEdit::returnPressed, this, [this] { goTo(m_typed->text().trimmed().toStdString()); });
@@ -130,9 +134,18 @@ QWidget* RemoteZnodes::makeTree() {
         if (!now.isValid()) return;
         choose(m_tree->pathOf(now));
         m_typed->setText(QString::fromStdString(m_path));
+        m_finder->setTop(m_path);
+        m_finder->showTree();
+    });
+    connect(m_finder, &RemoteFinder::hitChosen, this, [this](const std::string& path, const QStringList& sought) {
+        m_editor->setSought(sought);
+        chooseWithoutRow(path);
+    });
+    connect(m_finder, &RemoteFinder::closed, this, [this] {
+        if (!m_path.empty() && !m_view->currentIndex().isValid()) goTo(m_path);
     });
     connect(m_tree, &RemoteTree::read, this, &RemoteZnodes::goOn);
-    return m_view;
+    return m_finder;
 }
 
 QTabWidget* RemoteZnodes::makeDetails() {
@@ -238,6 +251,9 @@ void RemoteZnodes::takeData(const client::Answer& answer) {
     }
     const tree::Znode* znode = m_znode ? &*m_znode : nullptr;
     m_stat->setZnode(m_path, znode);
+    // A search of one leaf would be of no use. A chosen hit leaves the top of its search as it is.
+    if (znode && znode->childCount == 0 && m_path != "/" && m_view->currentIndex().isValid())
+        m_finder->setTop(std::string(tree::parentPath(m_path)));
     const QString hint = answer.error == tree::ErrorCode::NoAuth ? tr("Sign in as a user whom it names.") : QString();
     m_unread->setText(tr("%1 cannot be read: %2. %3").arg(spelt(m_path), problem, hint).trimmed());
     // Text that is not saved stays when its znode is deleted.
@@ -286,11 +302,12 @@ void RemoteZnodes::goOn() {
     const std::string wanted = std::exchange(m_wanted, {});
     if (near != wanted) {
         const QString problem = m_tree->problemAt(at);
-        if (problem.isEmpty() && hasText(wanted)) return showText(wanted);
+        if (problem.isEmpty() && hasText(wanted)) return chooseWithoutRow(wanted);
         return emit said(problem.isEmpty()
                              ? tr("There is no znode %1. The way to it ends at %2.").arg(spelt(wanted), spelt(near))
                              : tr("%1 cannot be looked into: %2.").arg(spelt(near), problem));
     }
+    m_finder->showTree();  // the row may be the current one already
     m_view->setCurrentIndex(at);
     m_view->scrollTo(at);
 }
@@ -323,8 +340,8 @@ bool RemoteZnodes::hasText(const std::string& path) const {
     return std::ranges::find(unsaved, path) != unsaved.end();
 }
 
-/// Shows the text that was typed into a znode that is deleted by now.
-void RemoteZnodes::showText(const std::string& path) {
+/// Chooses a hit of the search, or a znode that is deleted by now and still has typed text.
+void RemoteZnodes::chooseWithoutRow(const std::string& path) {
     m_view->setCurrentIndex({});
     choose(path);
     m_typed->setText(QString::fromStdString(path));
@@ -398,7 +415,7 @@ void RemoteZnodes::askToDelete() {
     QTimer::singleShot(500, progress, &QWidget::show);  // without a maximum it never shows itself
     connect(reader, &QObject::destroyed, progress, &QObject::deleteLater);
     connect(progress, &QProgressDialog::canceled, reader, &QObject::deleteLater);
-    connect(reader, &SubtreeReader::progressed, progress,
+    connect(reader, &SubtreeReader::visited, progress,
             [reader, progress] { progress->setLabelText(tr("Counting the znodes: %1").arg(reader->count())); });
     connect(reader, &SubtreeReader::finished, this, [this, reader, path = m_path](const QString& problem) {
         reader->deleteLater();

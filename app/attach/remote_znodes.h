@@ -21,6 +21,7 @@ class QTreeView;
 
 namespace qs::app {
 
+class RemoteFinder;
 class RemoteTree;
 class StatView;
 class SubtreeReader;
@@ -67,7 +68,7 @@ private:
     void write(const command::ClientRequest& request);
     void finishSave(const std::string& path, const std::string& bytes, const QString& problem, bool isKnown);
     bool hasText(const std::string& path) const;
-    void showText(const std::string& path);
+    void chooseWithoutRow(const std::string& path);
     void showUnsaved();
     QString whyNotSent() const;
     void askToCreate();
@@ -88,6 +89,7 @@ private:
     WriteRun m_run;  ///< the deletion of a subtree
     QLineEdit* m_typed;
     QTreeView* m_view;
+    RemoteFinder* m_finder;
     UnsavedLine* m_unsaved;                 ///< names what is not saved and not in sight
     std::vector<std::string> m_creating{};  ///< new znodes for which there is no answer yet
     QTabWidget* m_details = nullptr;
@@ -96,6 +98,7 @@ private:
     ZnodeEditor* m_editor;
     StatView* m_stat;
     WrappedLabel* m_acl;
+    QAction* m_search;
     QAction* m_create;
     QAction* m_delete;
     QAction* m_changeAcl;

@@ -1,5 +1,5 @@
 // Line for the text to find. Above the tree it filters the children of one znode by name, or searches names and data of
-// all znodes. Above the editor it finds text in one value. Escape closes the line.
+// all znodes, or those below one znode on demand. Above the editor it finds text in one value. Escape closes the line.
 #pragma once
 
 #include <QWidget>
@@ -14,12 +14,15 @@ namespace qs::app {
 class FindBar : public QWidget {
     Q_OBJECT
 public:
-    enum class Mode { Filter, Search, Value };
+    /// Subtree: a search that costs servers something, so that typing alone does not start it.
+    enum class Mode { Filter, Search, Subtree, Value };
 
     explicit FindBar(QWidget* parent = nullptr);
 
     /// Shows the bar for the znode at the path `folder`, and gives the bar the keyboard focus.
     void open(Mode mode, const QString& folder);
+    /// Names another znode as the one that the bar is for.
+    void setFolder(const QString& folder);
     Mode mode() const { return m_mode; }
     QString text() const;
     bool inData() const;
@@ -30,6 +33,8 @@ public:
 signals:
     /// The text or the box for data changed, or the bar was opened.
     void asked();
+    /// Mode::Subtree: the button was pressed, or Enter after a change. The text has a word.
+    void startAsked();
     void stopAsked();
     /// Down or Enter was pressed: the keyboard focus goes to the matches.
     void leftDown();
@@ -48,7 +53,9 @@ private:
     QLineEdit* m_edit;
     QCheckBox* m_data;
     QLabel* m_state;
+    QToolButton* m_start;
     QToolButton* m_stop;
+    bool m_isChanged = false;  ///< the text, the box or the znode has changed since startAsked()
 };
 
 }  // namespace qs::app

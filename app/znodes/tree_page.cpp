@@ -34,7 +34,7 @@ TreePage::TreePage(QWidget* parent)
       m_find(new FindBar(this)),
       m_stack(new QStackedWidget(this)),
       m_view(new QTreeView(m_stack)),
-      m_results(new QTreeView(m_stack)),
+      m_results(makeHitList(*m_search, m_stack)),
       m_empty(new QLabel(m_stack)) {
     makeView();
     makeResults();
@@ -89,13 +89,6 @@ void TreePage::makeView() {
 }
 
 void TreePage::makeResults() {
-    m_results->setObjectName(u"znodeResults"_s);
-    m_results->setAccessibleName(tr("Znodes that were found"));
-    m_results->setModel(m_search);
-    m_results->setRootIsDecorated(false);
-    m_results->setTextElideMode(Qt::ElideLeft);  // the end of a path tells the hits apart
-    m_results->setUniformRowHeights(true);
-    m_results->header()->resizeSection(SubtreeSearch::Path, 180);
     m_results->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_results->setSelectionMode(QAbstractItemView::ExtendedSelection);
     connect(m_results->selectionModel(), &QItemSelectionModel::currentChanged, this, &TreePage::pathChanged);
@@ -155,8 +148,7 @@ std::vector<std::string> TreePage::highlighted() const {
 }
 
 QStringList TreePage::soughtInData() const {
-    if (m_stack->currentWidget() != m_results || !m_find->inData()) return {};
-    return m_find->text().split(u' ', Qt::SkipEmptyParts);
+    return m_stack->currentWidget() == m_results ? m_search->soughtInData() : QStringList();
 }
 
 void TreePage::chooseNone() {
@@ -250,16 +242,7 @@ void TreePage::showFound() {
         m_find->setState(tr("%1 of %n child(ren)", nullptr, all).arg(m_model->filteredCount()), false);
         return;
     }
-    const int found = m_search->rowCount();
-    if (m_find->text().isEmpty()) {
-        m_find->setState({}, false);
-    } else if (m_search->running()) {
-        m_find->setState(tr("%1 found, %2 looked at…").arg(found).arg(m_search->visited()), true);
-    } else if (found == SubtreeSearch::MostMatches) {
-        m_find->setState(tr("The first %1; a longer text finds fewer.").arg(found), false);
-    } else {
-        m_find->setState(tr("%1 found, %2 looked at.").arg(found).arg(m_search->visited()), false);
-    }
+    m_find->setState(m_search->stateInWords(), m_search->running());
 }
 
 void TreePage::closeFind() {

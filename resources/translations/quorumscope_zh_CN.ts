@@ -144,10 +144,6 @@
         <translation>尚未登录。</translation>
     </message>
     <message>
-        <source>⚠ Wrong password for %1: the ACL has another one.</source>
-        <translation>⚠ %1 的密码不对：ACL 中是另一个密码。</translation>
-    </message>
-    <message>
         <source>⚠ Sign in first: auth stands for the users who are signed in.</source>
         <translation>⚠ 请先登录：auth 代表已登录的用户。</translation>
     </message>
@@ -170,6 +166,10 @@
     <message>
         <source>Only those whom the ACL names will get at this znode, and this window is not signed in as one of them. A mistyped password cannot be mended afterwards.</source>
         <translation>只有 ACL 写明的用户才能访问这个 znode，而本窗口没有以其中任何一个登录。密码如果输错，事后无法更正。</translation>
+    </message>
+    <message>
+        <source>⚠ Wrong password for %1: signing in works with any, but the ACL has another one.</source>
+        <translation>⚠ %1 的密码不对：任何密码都能登录，但 ACL 中是另一个。</translation>
     </message>
 </context>
 <context>
@@ -5123,8 +5123,8 @@ The last two entries in the menu of Cut move them.</source>
 <context>
     <name>FindBar</name>
     <message>
-        <source>in &amp;data, too</source>
-        <translation>也搜索数据(&amp;D)</translation>
+        <source>&amp;in data, too</source>
+        <translation>也搜索数据(&amp;I)</translation>
     </message>
     <message>
         <source>Filter the children of %1</source>
@@ -5169,6 +5169,14 @@ The last two entries in the menu of Cut move them.</source>
     <message>
         <source>text in this value; Enter: next</source>
         <translation>此值中的文本；Enter：下一处</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>搜索</translation>
+    </message>
+    <message>
+        <source>Search %1 and all below it</source>
+        <translation>搜索 %1 及其下的全部内容</translation>
     </message>
 </context>
 <context>
@@ -5332,10 +5340,6 @@ The last two entries in the menu of Cut move them.</source>
         <translation>已创建</translation>
     </message>
     <message>
-        <source>data set, version %1</source>
-        <translation>已设置数据，版本 %1</translation>
-    </message>
-    <message>
         <source>ACL set, version %1</source>
         <translation>已设置 ACL，版本 %1</translation>
     </message>
@@ -5383,6 +5387,10 @@ The last two entries in the menu of Cut move them.</source>
         <source>By</source>
         <translation>发起者</translation>
     </message>
+    <message>
+        <source>version %1</source>
+        <translation>版本 %1</translation>
+    </message>
 </context>
 <context>
     <name>HistoryView</name>
@@ -5393,10 +5401,6 @@ The last two entries in the menu of Cut move them.</source>
     <message>
         <source>History of the znode</source>
         <translation>此 znode 的历史</translation>
-    </message>
-    <message>
-        <source>Select the record of the proposal that made this change (Enter)</source>
-        <translation>选中造成此更改的提议的记录（Enter）</translation>
     </message>
     <message>
         <source>Choose a znode to see its history.</source>
@@ -5431,16 +5435,24 @@ The last two entries in the menu of Cut move them.</source>
         <translation>比较…</translation>
     </message>
     <message>
-        <source>R&amp;estore…</source>
-        <translation>还原(&amp;E)…</translation>
-    </message>
-    <message>
-        <source>&amp;Proposal</source>
-        <translation>提议(&amp;P)</translation>
-    </message>
-    <message>
         <source>Show the data of this change beside the present data</source>
         <translation>把这次更改的数据与现在的数据并排显示</translation>
+    </message>
+    <message>
+        <source>To &amp;editor</source>
+        <translation>去编辑(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Sh&amp;ow write</source>
+        <translation>显示写入(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Show the moment at which this write was proposed (Enter)</source>
+        <translation>显示这次写入被提议的那一刻（Enter）</translation>
+    </message>
+    <message>
+        <source>Version %1 (zxid %2)</source>
+        <translation>版本 %1（zxid %2）</translation>
     </message>
 </context>
 <context>
@@ -7280,10 +7292,6 @@ token (czxid) %4</source>
         <translation>保存此文本(&amp;S)</translation>
     </message>
     <message>
-        <source>Take &amp;theirs</source>
-        <translation>采用对方的(&amp;T)</translation>
-    </message>
-    <message>
         <source>&amp;Overwrite theirs with mine</source>
         <translation>用我的覆盖对方的(&amp;O)</translation>
     </message>
@@ -7294,10 +7302,6 @@ token (czxid) %4</source>
     <message>
         <source>Theirs, version %1</source>
         <translation>对方的，版本 %1</translation>
-    </message>
-    <message>
-        <source>Base, version %1</source>
-        <translation>基准，版本 %1</translation>
     </message>
     <message>
         <source>Both changed this znode, in different places: the text on the left holds both changes. It is saved only if the znode still has version %1.</source>
@@ -7316,6 +7320,14 @@ token (czxid) %4</source>
     <message>
         <source>You have edited the merged text.</source>
         <translation>您修改过合并后的文本。</translation>
+    </message>
+    <message>
+        <source>&amp;Discard mine</source>
+        <translation>放弃我的(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Before both changes, version %1</source>
+        <translation>双方更改之前，版本 %1</translation>
     </message>
 </context>
 <context>
@@ -11687,6 +11699,20 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>RemoteFinder</name>
+    <message>
+        <source>Enter starts it. The server is asked for each znode.</source>
+        <translation>按 Enter 开始。每个 znode 都要询问服务器。</translation>
+    </message>
+</context>
+<context>
+    <name>RemoteSearch</name>
+    <message>
+        <source>Protected, and not looked into: %1.</source>
+        <translation>受保护而未能查看：%1 个。</translation>
+    </message>
+</context>
+<context>
     <name>RemoteTree</name>
     <message>
         <source>reading...</source>
@@ -11836,8 +11862,12 @@ token (czxid) %4</source>
         <translation>%1：%2，因此不知道是否已执行。</translation>
     </message>
     <message>
-        <source>Type a path. There is no search here, as it would read every znode. In the data, Ctrl+F finds text.</source>
-        <translation>请输入路径。这里不提供搜索，因为那要读取每个 znode。在数据中可按 Ctrl+F 查找文本。</translation>
+        <source>Search</source>
+        <translation>搜索</translation>
+    </message>
+    <message>
+        <source>Search names or data, from the chosen znode down (Ctrl+Shift+F)</source>
+        <translation>从选中的 znode 往下搜索名字或数据（Ctrl+Shift+F）</translation>
     </message>
 </context>
 <context>
@@ -13170,12 +13200,20 @@ token (czxid) %4</source>
         <translation>比较 %1</translation>
     </message>
     <message>
-        <source>After the chosen change</source>
-        <translation>所选更改之后</translation>
+        <source>▲ Previous</source>
+        <translation>▲ 上一处</translation>
     </message>
     <message>
-        <source>Now</source>
-        <translation>现在</translation>
+        <source>▼ Next</source>
+        <translation>▼ 下一处</translation>
+    </message>
+    <message>
+        <source>No difference in the text</source>
+        <translation>文本没有差异</translation>
+    </message>
+    <message>
+        <source>Difference %1 of %2</source>
+        <translation>第 %1 处差异，共 %2 处</translation>
     </message>
 </context>
 <context>
@@ -13537,21 +13575,10 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>SubtreeReader</name>
+    <name>SubtreeWalk</name>
     <message>
         <source>%1 cannot be read: %2.</source>
         <translation>无法读取 %1：%2。</translation>
-    </message>
-</context>
-<context>
-    <name>SubtreeSearch</name>
-    <message>
-        <source>Found</source>
-        <translation>找到</translation>
-    </message>
-    <message>
-        <source>Data</source>
-        <translation>数据</translation>
     </message>
 </context>
 <context>
@@ -14488,27 +14515,11 @@ token (czxid) %4</source>
         <source>Znodes</source>
         <translation>Znode</translation>
     </message>
-    <message>
-        <source>Znodes that were found</source>
-        <translation>找到的 znode</translation>
-    </message>
     <message numerus="yes">
         <source>%1 of %n child(ren)</source>
         <translation>
             <numerusform>共 %n 个子节点，显示 %1 个</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 found, %2 looked at…</source>
-        <translation>找到 %1 个，已查看 %2 个…</translation>
-    </message>
-    <message>
-        <source>The first %1; a longer text finds fewer.</source>
-        <translation>前 %1 个；文本越长找到的越少。</translation>
-    </message>
-    <message>
-        <source>%1 found, %2 looked at.</source>
-        <translation>找到 %1 个，已查看 %2 个。</translation>
     </message>
 </context>
 <context>
@@ -14896,6 +14907,10 @@ token (czxid) %4</source>
         <source>the parent %1 does not exist</source>
         <translation>父节点 %1 不存在</translation>
     </message>
+    <message>
+        <source>somebody else has changed it meanwhile</source>
+        <translation>别人已在此期间修改了它</translation>
+    </message>
 </context>
 <context>
     <name>Writer</name>
@@ -15200,10 +15215,6 @@ token (czxid) %4</source>
         <translation>保存</translation>
     </message>
     <message>
-        <source>Take theirs</source>
-        <translation>采用对方的</translation>
-    </message>
-    <message>
         <source>Data of the znode</source>
         <translation>znode 的数据</translation>
     </message>
@@ -15411,6 +15422,10 @@ token (czxid) %4</source>
         <source>the text is broken</source>
         <translation>文本有错误</translation>
     </message>
+    <message>
+        <source>Discard mine</source>
+        <translation>放弃我的</translation>
+    </message>
 </context>
 <context>
     <name>ZnodePanel</name>
@@ -15505,6 +15520,49 @@ token (czxid) %4</source>
     <message>
         <source>A write to a znode cannot be undone. History has its earlier values.</source>
         <translation>对 znode 的写入无法撤销。“历史”里有它以前的值。</translation>
+    </message>
+    <message>
+        <source>Now: version %1</source>
+        <translation>现在：版本 %1</translation>
+    </message>
+    <message>
+        <source>%1 is not saved: %2.</source>
+        <translation>%1 未保存：%2。</translation>
+    </message>
+    <message>
+        <source>%1 is perhaps not saved: %2.</source>
+        <translation>%1 可能未保存：%2。</translation>
+    </message>
+</context>
+<context>
+    <name>ZnodeSearch</name>
+    <message>
+        <source>The first %1; a longer text finds fewer.</source>
+        <translation>前 %1 个；文本越长找到的越少。</translation>
+    </message>
+    <message>
+        <source>%1 found, %2 looked at…</source>
+        <translation>找到 %1 个，已查看 %2 个…</translation>
+    </message>
+    <message>
+        <source>Stopped: %1 found, %2 looked at.</source>
+        <translation>已停止：找到 %1 个，已查看 %2 个。</translation>
+    </message>
+    <message>
+        <source>%1 found, %2 looked at.</source>
+        <translation>找到 %1 个，已查看 %2 个。</translation>
+    </message>
+    <message>
+        <source>Found</source>
+        <translation>找到</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>数据</translation>
+    </message>
+    <message>
+        <source>Znodes that were found</source>
+        <translation>找到的 znode</translation>
     </message>
 </context>
 <context>

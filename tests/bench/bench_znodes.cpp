@@ -14,6 +14,7 @@
 #include <QTreeView>
 #include <algorithm>
 
+#include "app/attach/remote_finder.h"
 #include "app/attach/remote_tree.h"
 #include "app/attach/remote_znodes.h"
 #include "app/znodes/merge_dialog.h"
@@ -21,6 +22,7 @@
 #include "app/znodes/tree_diff.h"
 #include "app/znodes/znode_editor.h"
 #include "app/znodes/znode_panel.h"
+#include "app/znodes/znode_search.h"
 #include "app/znodes/znode_tree_model.h"
 #include "tests/support/allocations.h"
 #include "tests/support/cpu_clock.h"
@@ -325,6 +327,14 @@ private slots:
         list("3 children are replaced", namesWithOthers(100'000), [] {});
         list("3,000 children are replaced", namesWithOthers(100), [] {});
         QVERIFY(chosen.isValid() && chosen == view->currentIndex());
+        auto* search = znodes.findChild<ZnodeSearch*>();
+        auto* words = znodes.findChild<RemoteFinder*>()->findChild<QLineEdit*>();
+        znodes.findChild<RemoteFinder*>()->setTop("/folder");
+        znodes.findChild<RemoteFinder*>()->open();
+        words->setText(u"订单"_s);
+        typist.act(
+            "searching", [words] { send(words, Key_Return); }, [search] { return !search->running(); });
+        QCOMPARE(search->rowCount(), ZnodeSearch::MostMatches);
         list("all but two are deleted", {"a", "订单"}, [] {});
         QVERIFY2(typist.takeMostBlocks() <= 40'000, "no step may cost what all children cost");
     }
@@ -408,8 +418,20 @@ private slots:
         });
         typist.pauseMs = 600;  // longer than the dialog waits with its marks
         typist.press("typing in the merge", merge->findChild<QWidget*>(u"mergeMine"_s), {'1', '2'});
+        const auto stepThrough = [&](const char* title, const QWidget& dialog) {
+            auto* next = dialog.findChild<QAction*>(u"nextDifference"_s);
+            QVERIFY(next->isEnabled());
+            for (int i = 0; i < 2; ++i)
+                typist.act(title, [next] { next->trigger(); });
+        };
+        stepThrough("to the next difference of the merge", *merge);
         merge.reset();
-        typist.act("comparing with an old value", [&] { compareValues(u"/值1"_s, sides.mine, theirs, &b.panel); });
+        for (std::size_t at = 0; (at = theirs.find("port", at + ValueBytes / 200)) != std::string::npos;)
+            theirs.replace(at, 4, "PORT");
+        typist.act("comparing with an old value", [&] {
+            compareValues(u"/值1"_s, {{}, value.toStdString()}, {{}, theirs}, &b.panel);
+        });
+        stepThrough("to the next of 200 differences", b.panel);
         QVERIFY2(typist.takeMostBlocks() <= 40'000, "no deed may cost something for each line of a value");
     }
 

@@ -6,6 +6,7 @@
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QThread>
+#include <atomic>
 
 #include "engine/codec/client_protocol.h"
 
@@ -37,6 +38,10 @@ public:
         QMetaObject::invokeMethod(m_server, change, Qt::BlockingQueuedConnection);
     }
 
+    std::atomic<int> closedSessions = 0;
+    std::atomic<int> childrenAsked = 0;       ///< number of requests for the stat or the data of a child
+    std::atomic<bool> holdsChildren = false;  ///< such requests get no answer, nor does any later one
+
 private:
     static void send(QTcpSocket& socket, const std::string& frame) { socket.write(QByteArray::fromStdString(frame)); }
 
@@ -46,9 +51,11 @@ private:
                          [this, socket, frames = codec::FrameReader(), hasSession = false]() mutable {
                              frames.feed(socket->readAll().toStdString());
                              while (const auto payload = frames.next()) {
-                                 send(*socket, std::exchange(hasSession, true)
-                                                   ? reply(*socket, codec::decodeRequest(*payload).value())
-                                                   : codec::encodeConnectResponse({30'000, SessionId{1}, {}}));
+                                 const std::string frame =
+                                     std::exchange(hasSession, true)
+                                         ? reply(*socket, codec::decodeRequest(*payload).value())
+                                         : codec::encodeConnectResponse({30'000, SessionId{1}, {}});
+                                 if (!holdsChildren || childrenAsked == 0) send(*socket, frame);
                              }
                              if (frames.broken()) socket->close();  // a four-letter word
                          });
@@ -56,6 +63,13 @@ private:
 
     std::string reply(QTcpSocket& socket, const codec::ClientFrame& frame) {
         codec::ReplyBody body;
+        if (std::holds_alternative<tree::CloseSessionRequest>(frame.request)) ++closedSessions;
+        const auto* exists = std::get_if<codec::ExistsRequest>(&frame.request);
+        const auto* get = std::get_if<codec::GetDataRequest>(&frame.request);
+        const std::string path = exists ? exists->path : get ? get->path : std::string();
+        if (path == "/" || path == "/folder")
+            body.stat.numChildren = path == "/" ? 1 : static_cast<int>(m_names.size());
+        if (path.starts_with("/folder/")) ++childrenAsked;
         if (const auto* list = std::get_if<codec::GetChildrenRequest>(&frame.request)) {
             if (list->path == "/") body.children = {"folder"};
             if (list->path == "/folder") {

@@ -1,6 +1,7 @@
 // Tests the window into an ensemble that others run, with the ports of a Lab in place of theirs.
 #include <QAction>
 #include <QApplication>
+#include <QCheckBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
@@ -8,10 +9,12 @@
 #include <QPushButton>
 #include <QTest>
 #include <QTimer>
+#include <QToolButton>
 #include <QTreeView>
 
 #include "app/attach/attach_window.h"
 #include "app/attach/connect_dialog.h"
+#include "app/attach/remote_finder.h"
 #include "app/attach/remote_tree.h"
 #include "app/attach/session_table.h"
 #include "app/attach/subtree_reader.h"
@@ -20,6 +23,7 @@
 #include "app/znodes/acl_dialog.h"
 #include "app/znodes/delete_dialog.h"
 #include "app/znodes/znode_editor.h"
+#include "app/znodes/znode_search.h"
 #include "tests/support/attach_driver.h"
 #include "tests/support/folder_server.h"
 #include "tests/support/own_settings.h"
@@ -157,10 +161,78 @@ private slots:
         QTest::keyClick(text, Qt::Key_S, Qt::ControlModifier);
         QTRY_VERIFY_WITH_TIMEOUT(editor().unsavedNow().empty(), PatienceMs);
         QTest::keyClick(text, Qt::Key_F, Qt::ControlModifier);
-        QVERIFY(part<QLineEdit>("znodeFind")->hasFocus());
+        QVERIFY(editor().findChild<QLineEdit*>(u"znodeFind"_s)->hasFocus());
         m_tree->setFocus();
         QTest::keyClick(m_tree, Qt::Key_F, Qt::ControlModifier);
-        QVERIFY(part<QLineEdit>("attachPath")->hasFocus());
+        QVERIFY(inSearch<QLineEdit>("znodeFind")->hasFocus());
+    }
+
+    void namesAndDataAreSearchedBelowTheChosenZnode() {
+        tell("client ada: create /twofold \"\"");
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"twofold"_s), PatienceMs);
+        auto* hits = part<QTreeView>("znodeResults");
+        search(u"TWO"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), PatienceMs);
+        QCOMPARE(test::textsOf(*hits->model()), QStringList{u"/twofold"_s});
+        inSearch<QCheckBox>("znodeFindData")->click();
+        inSearch<QToolButton>("znodeFindStart")->click();
+        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), PatienceMs);
+        QCOMPARE(test::textsOf(*hits->model()), (QStringList{u"/twofold"_s, u"/app/child"_s}));
+        QVERIFY(inSearch<QLabel>("znodeFindState")->text().contains(u"not looked into: 1"_s));  // /secret
+        hits->setCurrentIndex(hits->model()->index(1, 0));
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
+        QCOMPARE(part<QPlainTextEdit>("znodeData")->textCursor().selectedText(), u"two"_s);
+        QVERIFY(hits->isVisible());
+        QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Escape);
+        QTRY_VERIFY_WITH_TIMEOUT(m_tree->currentIndex().isValid(), PatienceMs);
+        QVERIFY(m_tree->isVisible() && m_tree->currentIndex() == rowOf("/app/child"));
+        choose("/app");
+        search(u"two"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), PatienceMs);
+        QCOMPARE(test::textsOf(*hits->model()), QStringList{u"/app/child"_s});
+    }
+
+    /// The request that ends the session comes after all others, so the count is final then.
+    void aSearchAsksOnDemandAndFewAtATime_data() {
+        QTest::addColumn<bool>("isAsked");
+        QTest::newRow("typed alone") << false;
+        QTest::newRow("a server that stalls") << true;
+    }
+    void aSearchAsksOnDemandAndFewAtATime() {
+        QFETCH(bool, isAsked);
+        test::FolderServer server;
+        server.holdsChildren = true;
+        openFolder(server);
+        part<QAction>("attachSearch")->trigger();
+        QTest::keyClicks(inSearch<QLineEdit>("znodeFind"), u"7"_s);
+        if (isAsked) QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Return);
+        QCOMPARE(isSearching(), isAsked);
+        if (isAsked) QTRY_VERIFY_WITH_TIMEOUT(server.childrenAsked > 0, PatienceMs);
+        delete std::exchange(m_window, nullptr);
+        QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, PatienceMs);
+        QCOMPARE(server.childrenAsked.load(), isAsked ? SubtreeWalk::MostAsked : 0);
+    }
+
+    void aStoppedSearchAsksNoMoreAndKeepsItsHits() {
+        test::FolderServer server;
+        openFolder(server);
+        search(u"1"_s);
+        connect(m_window->findChild<SubtreeWalk*>(), &SubtreeWalk::visited, this, [this](const std::string& path) {
+            if (path == "/folder/1099") inSearch<QToolButton>("znodeFindStop")->click();
+        });
+        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), PatienceMs);
+        QCOMPARE(inSearch<QLabel>("znodeFindState")->text(), u"Stopped: 100 found, 101 looked at."_s);
+        delete std::exchange(m_window, nullptr);
+        QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, PatienceMs);
+        QVERIFY(server.childrenAsked < 100 + SubtreeWalk::MostAsked);
+    }
+
+    void closingTheWindowEndsItsSession() {
+        test::FolderServer server;
+        openFolder(server);
+        std::exchange(m_window, nullptr)->close();
+        QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(qApp->findChildren<QThread*>().isEmpty(), PatienceMs);
     }
 
     /// The end of the program goes on only if the window closes at the first request.
@@ -315,6 +387,26 @@ private slots:
 
 private:
     void tell(const char* text) { m_lab->execute(command::parse(text).value(), trace::CommandSource::User); }
+    /// Replaces the window by one into `server`, whose folder gets the children 1000 to 1999.
+    void openFolder(test::FolderServer& server) {
+        std::vector<std::string> names;
+        for (int i = 1000; i < 2000; ++i)
+            names.push_back(std::to_string(i));
+        server.setNames(names);
+        delete m_window;
+        open(Connection{server.address()});
+        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), PatienceMs);
+    }
+    template <class Part>
+    Part* inSearch(const char* name) const {
+        return m_window->findChild<RemoteFinder*>()->findChild<Part*>(QLatin1String(name));
+    }
+    void search(const QString& words) {
+        part<QAction>("attachSearch")->trigger();
+        QTest::keyClicks(inSearch<QLineEdit>("znodeFind"), words);
+        QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Return);
+    }
+    bool isSearching() const { return m_window->findChild<ZnodeSearch*>()->running(); }
 
     test::OwnSettings m_settings;
     std::unique_ptr<EnsembleHandle> m_lab;
