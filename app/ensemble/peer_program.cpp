@@ -3,7 +3,6 @@
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
-#include <QRegularExpression>
 #include <algorithm>
 #include <filesystem>
 
@@ -59,57 +58,15 @@ qint64 processWith(qint64 id) {
     return fields.size() <= StartTime || fields[0] == "Z" ? 0 : fields[StartTime].toLongLong() << IdBits | id;
 }
 
-bool matches(const QString& word, const QString& pattern) {
-    return QRegularExpression(QRegularExpression::anchoredPattern(pattern)).match(word).hasMatch();
-}
-
-/// The file's name without its folder, its version and its ending: "billing" for "lib/billing-1.2.jar".
-QString stemOf(const QString& file) {
-    return file.section(u'/', -1, -1, QString::SectionSkipEmpty).remove(QRegularExpression(uR"((-\d+)?\..*)"_s));
-}
-
-/// The script or module that Python runs. Empty: it has none, or an unknown option leaves open which word that is.
-QString scriptOf(const QStringList& line) {
-    for (qsizetype i = 1; i < line.size(); ++i) {
-        if (!line[i].startsWith(u'-')) return stemOf(line[i]);
-        if (matches(line[i], u"-[bBdEiIOPqRsSuvx]*m"_s)) return line.value(i + 1).section(u'.', -1);
-        if (!matches(line[i], u"-[bBdEiIOPqRsSuvx]+|-[bBdEiIOPqRsSuvx]*[WX].*"_s)) break;
-        if (matches(line[i], u"-[bBdEiIOPqRsSuvx]*[WX]"_s)) ++i;
-    }
-    return {};
-}
-
-/// The main class or jar that Java runs. Empty: a file of options or an unknown option leaves open which word that is.
-QString mainOf(const QStringList& line) {
-    for (qsizetype i = 1; i < line.size() && !line[i].startsWith(u'@'); ++i) {
-        const QString& word = line[i];
-        if (word == u"-jar") return stemOf(line.value(i + 1));
-        if (word == u"-m" || word == u"--module") return line.value(i + 1).section(u'.', -1);
-        if (!word.startsWith(u'-')) return word.endsWith(u".java") ? stemOf(word) : word.section(u'.', -1);
-        if (matches(word, u"-cp|-classpath|-p|--(class-path|module-path|add-[a-z]+)"_s)) {
-            ++i;
-        } else if (matches(word, u"--[^=]*|--module=.*"_s)) {
-            break;
-        }
-    }
-    return {};
-}
-
-}  // namespace
-
-/// A runner of tests tells nothing of the program, and a scenario is to work under each of them.
-std::string programName(const QString& process, const QStringList& commandLine) {
-    const QString runner = commandLine.value(0).section(u'/', -1);
-    QString own;
-    if (matches(runner, uR"((python|pypy)[\d.]*)"_s)) own = scriptOf(commandLine);
-    if (runner == u"java") own = mainOf(commandLine);
-    const QString tests = u"pytest|unittest|JUnit.*|junit.*|ConsoleLauncher|TestNG|surefire.*|ForkedBooter|Gradle.*"_s;
-    const bool tells = matches(own, uR"([\w-]+)"_s) && !matches(own, tests);
-    std::string name = (tells ? own : process).toStdString();
+/// The name of the process, in the characters of a client's name.
+std::string nameOf(qint64 id) {
+    std::string name = fileOf(id, "comm").trimmed().toStdString();
     for (char& c : name)
         if (!command::isClientName({&c, 1})) c = '-';
     return name;
 }
+
+}  // namespace
 
 PeerProgram programBetween(quint16 from, quint16 to) {
     const QByteArray inode = inodeBetween(from, to);
@@ -120,8 +77,8 @@ PeerProgram programBetween(quint16 from, quint16 to) {
         const qint64 id = process.toLongLong();
         const QByteArray line = fileOf(id, "cmdline");
         const QByteArray folder = QFile::symLinkTarget(u"/proc/%1/cwd"_s.arg(id)).toUtf8();
-        return {programName(QString::fromUtf8(fileOf(id, "comm").trimmed()), QString::fromUtf8(line).split(u'\0')),
-                processWith(id), QCryptographicHash::hash(folder + '\0' + line, QCryptographicHash::Sha256)};
+        return {nameOf(id), processWith(id),
+                QCryptographicHash::hash(folder + '\0' + line, QCryptographicHash::Sha256)};
     }
     return {};
 }

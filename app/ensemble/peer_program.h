@@ -2,7 +2,6 @@
 #pragma once
 
 #include <QByteArray>
-#include <QStringList>
 #include <string>
 
 namespace qs::app {
@@ -11,7 +10,7 @@ namespace qs::app {
 inline constexpr std::size_t MostLookedUp = 16;
 
 struct PeerProgram {
-    std::string name;  ///< as programName() has it; empty: not known
+    std::string name;  ///< of its process, in the characters of a client's name; empty: not known
     /// Id and start time of its process in one number, because the system uses an id again; 0: not known.
     qint64 process = 0;
     /// Digest of its command line and its working folder. The command line itself may hold a password, and is not kept.
@@ -21,9 +20,6 @@ struct PeerProgram {
 /// The program whose socket connects from the local port `from` to the local port `to`. Not known: there is none, or it
 /// belongs to another user. Reads the descriptors of all processes, which takes some milliseconds.
 PeerProgram programBetween(quint16 from, quint16 to);
-/// The name of a program, in the characters of a client's name: the script or module of Python, the main class or jar
-/// of Java, else `process`, the name of its process. No other word of the command line gets into the name.
-std::string programName(const QString& process, const QStringList& commandLine);
 /// Whether the process of a PeerProgram exists and has not ended.
 bool processRuns(qint64 process);
 

@@ -22,7 +22,7 @@ public:
     explicit ProgramNames(Runs runs = processRuns) : m_runs(std::move(runs)) {}
 
     /// The name for a new session of the program: the newest one that its process has had, else that of an ended
-    /// process that was started in the same way, else a new one like "worker" or "worker-2". An older session loses its
+    /// process that was started in the same way, else a new one like "python3-2". An older session loses its
     /// name to the new one in two cases: its process has ended, or it is of the same process and cut off, so that a new
     /// session is no way around a cut.
     std::string choose(const PeerProgram& program, const UseOf& useOf);

@@ -71,7 +71,7 @@ class Examples(unittest.TestCase):
         self.assertIn("AssertionError: two have worked at once", said)
 
     def test_curator_and_junit(self):
-        self.files["again.scenario"] = self.files["again.scenario"].replace("client service", "client java")
+        self.files["again.scenario"] = self.files["again.scenario"].replace("python3", "java")
         junit = java(self.folder, "org.junit.runner.JUnitCore", "ServiceTest")
         build = javac(self.folder, "Service.java", "ServiceTest.java")
         for forgets in (False, True):

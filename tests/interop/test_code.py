@@ -69,7 +69,7 @@ class Code(unittest.TestCase):
             waiting.append(subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True))
             require(lambda: len(zk.get_children("/lock")) == 1 + len(waiting), "the next one stands in the queue")
         require(lambda: self.servers.watched("/lock") == len(waiting), "each watches the one before")
-        require(lambda: self.servers.answer("delay client Lock-2 1ms") == "ok delayed", "the last one has its name")
+        require(lambda: self.servers.answer("delay client java-2 1ms") == "ok delayed", "the last one has its name")
         zk.delete("/lock/" + next(name for name in zk.get_children("/lock") if name.startswith("_c_1-")))
         tokens = [int(re.search("token (0x[0-9a-f]+)", each.communicate(timeout=60)[0]).group(1), 16) for each in waiting]
         self.assertEqual(tokens, sorted(tokens))
@@ -78,10 +78,10 @@ class Code(unittest.TestCase):
         done = subprocess.run([LOCK_WORDS, self.trace, "/lock"], capture_output=True, text=True, timeout=60, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         queue = done.stdout.splitlines()
-        self.assertEqual(queue[0], 'test_code holds; data "ada"')
-        self.assertRegex(queue[1], "^Lock waits, watches test_code; data ")
-        self.assertEqual(queue[2], 'lock waits, watches Lock; data "me"')
-        self.assertRegex(queue[3], "^Lock-2 waits, watches lock; data ")
+        self.assertEqual(queue[0], 'python3 holds; data "ada"')
+        self.assertRegex(queue[1], "^java waits, watches python3; data ")
+        self.assertEqual(queue[2], 'lock waits, watches java; data "me"')
+        self.assertRegex(queue[3], "^java-2 waits, watches lock; data ")
 
 
 if __name__ == "__main__":

@@ -1,5 +1,5 @@
 """Tests that the lock of an unmodified kazoo program is seen as a lock: who holds it, who waits, who watches whom.
-Its sessions are named after its script, and the identifiers of its locks are data."""
+Its sessions are named after its process, and the identifiers of its locks are data."""
 
 import os
 import shutil
@@ -44,7 +44,7 @@ class Lock(unittest.TestCase):
                     "%s stands in the queue" % name)
         require(lambda: lab.watched("/jobs/lock") == len(kinds) - holders, "all that wait watch somebody")
         for number in range(1, len(kinds) + 1):  # with server processes, a program gets its name a moment later
-            name = "test_lock" + ("-%d" % number if number > 1 else "")
+            name = "python3" + ("-%d" % number if number > 1 else "")
             require(lambda: lab.answer("delay client %s 1ms" % name).startswith("ok"), "a client is called " + name)
         status = lab.quit()
         stop(*clients)
@@ -67,14 +67,14 @@ class Lock(unittest.TestCase):
         lab = Headless(arguments=["--trace", self.trace])
         lab.serving()
         self.assertEqual(self.queue(lab, [("ada", "Lock"), ("bob", "Lock"), ("cem", "Lock")]),
-                         ['test_lock holds; data "ada"', 'test_lock-2 waits, watches test_lock; data "bob"',
-                          'test_lock-3 waits, watches test_lock-2; data "cem"'])
+                         ['python3 holds; data "ada"', 'python3-2 waits, watches python3; data "bob"',
+                          'python3-3 waits, watches python3-2; data "cem"'])
 
     def test_a_kazoo_lock_over_server_processes(self):
         local = Headless(arguments=["--trace", self.trace, "--data-dir", self.folder + "/data"], world="local")
         local.serving()
         self.assertEqual(self.queue(local, [("ada", "Lock"), ("bob", "Lock")]),
-                         ['test_lock holds; data "ada"', 'test_lock-2 waits, watches test_lock; data "bob"'])
+                         ['python3 holds; data "ada"', 'python3-2 waits, watches python3; data "bob"'])
 
     def restart_in_another_order(self, ensemble):
         script = os.path.join(self.folder, "worker.py")
@@ -100,20 +100,21 @@ class Lock(unittest.TestCase):
             answers = (ensemble.answer("name conn %d %s" % (number, name)) for number in range(400, 0, -1))
             return next(answer for answer in answers if "connection" not in answer)
 
-        first = start("a", "worker")
+        require(lambda: ensemble.answer("delay client python3 ok").startswith("ok"), "this test has the first name")
+        first = start("a", "python3-2")
         self.assertRegex(rename_the_newest("ann"), "^ok")
-        for worker in first, start("b", "worker-2"):
+        for worker in first, start("b", "python3-3"):
             worker.kill()
         require(lambda: not queue(), "both sessions expire")
-        start("c", "worker-3")
+        start("c", "python3-4")
         self.assertEqual(rename_the_newest("ann"), "error there is another client ann already")
-        start("b", "worker-2")
+        start("b", "python3-3")
         start("a", "ann")
         require(lambda: ensemble.watched("/jobs/lock") == 2, "all that wait watch somebody")
         stop(zk)
         self.assertEqual(ensemble.quit(), 0)
-        self.assertEqual(self.picture(), ['worker-3 holds; data "c"', 'worker-2 waits, watches worker-3; data "b"',
-                                          'ann waits, watches worker-2; data "a"'])
+        self.assertEqual(self.picture(), ['python3-4 holds; data "c"', 'python3-3 waits, watches python3-4; data "b"',
+                                          'ann waits, watches python3-3; data "a"'])
         self.assertNotIn(PASSWORD, "".join(ensemble.log))
         self.assertEqual(subprocess.run(["grep", "-r", PASSWORD, self.folder], check=False).returncode, 1)
 
@@ -127,8 +128,8 @@ class Lock(unittest.TestCase):
         lab = Headless(arguments=["--trace", self.trace])
         lab.serving()
         self.assertEqual(self.queue(lab, [("ada", "ReadLock"), ("bob", "ReadLock"), ("cem", "WriteLock")], holders=2),
-                         ['test_lock holds; data "ada"', 'test_lock-2 holds; data "bob"',
-                          'test_lock-3 waits, watches test_lock-2; data "cem"'])
+                         ['python3 holds; data "ada"', 'python3-2 holds; data "bob"',
+                          'python3-3 waits, watches python3-2; data "cem"'])
 
 
 if __name__ == "__main__":

@@ -1,7 +1,6 @@
 """Tests faults between a program and its servers, in the Lab and with server processes: kazoo, unmodified, loses its
 connection or its session, waits for late answers, or is cut off."""
 
-import os
 import shutil
 import subprocess
 import sys
@@ -14,7 +13,7 @@ from kazoo_clients import client, found, stop
 
 from kazoo.client import KazooState
 
-NAME = "test_programs"  # a program is named after its script
+NAME = "python3"  # a program is named after its process
 
 OTHER = """import sys
 from kazoo.client import KazooClient
@@ -42,11 +41,7 @@ class Programs:
 
     def another_process(self):
         """Starts a second program of the same name, and waits for its session."""
-        script = os.path.join(tempfile.mkdtemp(prefix="programs-"), NAME + ".py")
-        self.addCleanup(shutil.rmtree, os.path.dirname(script), True)
-        with open(script, "w", encoding="ascii") as file:
-            file.write(OTHER)
-        other = subprocess.Popen([sys.executable, script, self.ensemble.servers], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        other = subprocess.Popen([sys.executable, "-c", OTHER, self.ensemble.servers], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self.addCleanup(other.communicate)
         other.stdout.readline()
 

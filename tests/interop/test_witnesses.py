@@ -104,14 +104,14 @@ class Witnesses:
 
 
 class Kazoo(Witnesses, unittest.TestCase):
-    NAME = "witness"
+    NAME = "python3"
 
     def command(self):
         return [sys.executable, "-B", os.path.join(HERE, "witness.py")]
 
 
 class Curator(Witnesses, unittest.TestCase):
-    NAME = "Witness"
+    NAME = "java"
 
     def command(self):
         subprocess.run(javac(self.folder, os.path.join(HERE, "Witness.java")), check=True)

@@ -134,33 +134,6 @@ private slots:
         QCOMPARE(b.come(SessionId{6}, 600, "a"), std::string("python3"));
     }
 
-    void aNameTellsOfTheProgramAndOfNoArgument_data() {
-        QTest::addColumn<QString>("name");
-        for (const auto& [line, name] : std::initializer_list<std::pair<const char*, const char*>>{
-                 {"/usr/bin/python3.11 -u -W ignore -Xdev app/worker.py secret", "worker"},
-                 {"python -um billing.service secret", "service"},
-                 {"python3 -c secret secret", "process"},
-                 {"python3 -ucsecret secret", "process"},
-                 {"python3 - secret", "process"},
-                 {"python3 -m pytest secret", "process"},
-                 {"python3 -m", "process"},
-                 {"java -Dkey=secret -cp secret --add-opens secret org.shop.Billing secret", "Billing"},
-                 {"java -jar lib/billing-api-1.2-SNAPSHOT.jar secret", "billing-api"},
-                 {"java -p secret -m shop/org.shop.Billing secret", "Billing"},
-                 {"java Lock.java secret", "Lock"},
-                 {"java @options secret", "process"},
-                 {"java --module=shop secret", "process"},
-                 {"java --unknown secret Main", "process"},
-                 {"java -jar /tmp/surefirebooter4711.jar secret", "process"},
-                 {"cli_mt secret", "process"}})
-            QTest::newRow(line) << QString::fromLatin1(name);
-    }
-    void aNameTellsOfTheProgramAndOfNoArgument() {
-        QFETCH(QString, name);
-        const QStringList line = QString::fromLatin1(QTest::currentDataTag()).split(u' ');
-        QCOMPARE(programName(QStringLiteral("process"), line), name.toStdString());
-    }
-
     void aNewSessionIsNoWayAroundACut() {
         Bench b;
         b.come(SessionId{1}, 100);
