@@ -1,14 +1,17 @@
 #include "app/clients/session_view.h"
 
 #include <QAction>
-#include <QEvent>
 #include <QHeaderView>
+#include <QKeyEvent>
 #include <QLabel>
+#include <QLineEdit>
 #include <QMenu>
 #include <QPainter>
 #include <QStyledItemDelegate>
+#include <QToolTip>
 #include <QTreeView>
 #include <QVBoxLayout>
+#include <QValidator>
 #include <algorithm>
 
 #include "app/models/client_deeds.h"
@@ -39,10 +42,30 @@ public:
     }
 };
 
+/// Lets only the characters of a client's name into a field, and shows the rule for any other.
+class NameValidator : public QValidator {
+public:
+    explicit NameValidator(QLineEdit* field) : QValidator(field) {
+        connect(field, &QLineEdit::inputRejected, this, [field] {
+            QToolTip::showText(field->mapToGlobal(field->rect().bottomLeft()),
+                               SessionView::tr("Commands take this name, so it has only a-z, A-Z, 0-9, _ and -."),
+                               field);
+        });
+    }
+    State validate(QString& text, int&) const override {
+        return text.isEmpty() ? Intermediate : command::isClientName(text.toStdString()) ? Acceptable : Invalid;
+    }
+};
+
 /// Keeps what is typed into a name. The rows change several times a second, and Qt would fill the field anew each time.
 class NameDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
+    QWidget* createEditor(QWidget* parent, const QStyleOptionViewItem&, const QModelIndex&) const override {
+        auto* field = new QLineEdit(parent);
+        field->setValidator(new NameValidator(field));
+        return field;
+    }
     void setEditorData(QWidget* editor, const QModelIndex& index) const override {
         constexpr const char* Filled = "filled";
         if (editor->property(Filled).toBool()) return;
@@ -125,6 +148,16 @@ void SessionView::fitColumns() {
 void SessionView::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::FontChange) fitColumns();
+}
+
+/// Takes F2 before the menu of the window does, which renames a znode with it.
+bool SessionView::event(QEvent* event) {
+    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    if (!isKey || static_cast<QKeyEvent*>(event)->keyCombination() != m_rename->shortcut()[0])
+        return QWidget::event(event);
+    if (event->type() == QEvent::KeyPress && m_view->hasFocus()) m_rename->trigger();
+    event->accept();
+    return true;
 }
 
 void SessionView::makeActions() {

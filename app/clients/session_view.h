@@ -33,6 +33,7 @@ signals:
     void znodeChosen(const std::string& path);
 
 protected:
+    bool event(QEvent* event) override;
     void changeEvent(QEvent* event) override;
 
 private:

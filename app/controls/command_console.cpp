@@ -135,6 +135,7 @@ void CommandConsole::makeLine() {
            "hold, release, deliver, drop, duplicate [KIND] A->B; hold timers NODES; fire TIMER NODES\n"
            "disk NODES full, failing, slow N, hold, sync, crash N, poweroff N, lying, wipe, rot, ok\n"
            "client NAME at NODES; client NAME: create PATH DATA\n"
+           "drop, expire, cut, heal client NAME; delay client NAME TIME\n"
            "NODES: a number, several with commas, leader, all\n"
            "Tab completes a word, Up and Down walk the history."));
     m_line->installEventFilter(this);

@@ -198,7 +198,7 @@ void CallReader::readEnd(const Call& call, const trace::ClientDisconnected& gone
     } else if (isAttempt && (why.phrase == Phrase::SessionCameBack || why.phrase == Phrase::ClientClosed)) {
         out.answer = CallTexts::tr("earlier try, given up");
     } else if (why.phrase == Phrase::ClientClosed) {
-        out.answer = CallTexts::tr("it hung up; that ends no session");
+        out.answer = CallTexts::tr("hung up; session lives on");
     } else {
         out.answer = inWindowLanguage(why);
     }

@@ -100,7 +100,7 @@ QWidget* DebugPage::makeSessions() {
     m_title->setContentsMargins(16, 0, 16, 0);
     dress();
     m_sessions->showWide(
-        tr("No program has connected yet: start yours with the address above. Each session then stands here, with the "
+        tr("No program has a session: start yours with the address above. Each session then stands here, with the "
            "znodes that it owns and watches."));
     auto* column = new QVBoxLayout(area);
     column->setContentsMargins(0, 0, 0, 0);

@@ -126,9 +126,12 @@ VirtualTime workEndOf(const Tenure& lost, const ClientFacts& clients) {
 std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {
     const VirtualTime now = index.now();
     const std::vector<Tenure>& tenures = clients.locks.tenures();
+    // The session of an ended program moves up in the queue, too, but nobody takes the lock for theirs.
+    const auto isKnown = [&clients](const Tenure& each) { return each.from <= clients.expiries.endOf(each.session); };
     std::vector<LostPlace> out;
     for (auto each = tenures.rbegin(); each != tenures.rend() && out.size() < MostLost; ++each) {
-        if (!each->isLost || each->until > now || now - each->until > ExpiryLedger::AwaitedFor) continue;
+        if (!each->isLost || each->until > now || now - each->until > ExpiryLedger::AwaitedFor || !isKnown(*each))
+            continue;
         if ((!path.empty() && each->path != path) || index.shown().recipes().clientOf(each->session)) continue;
         const VirtualTime workEnd = workEndOf(*each, clients);
         LostPlace lost{
@@ -136,7 +139,7 @@ std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& i
             each->until, clients.expiries.newsOf(each->session, now), workEnd <= now ? workEnd : VirtualTime::never()};
         lost.isLock = each->isLock;
         const auto next = std::find_if(each.base(), tenures.end(), [&](const Tenure& later) {
-            return later.path == lost.path && later.from >= lost.at && later.session != each->session;
+            return later.path == lost.path && later.from >= lost.at && later.session != each->session && isKnown(later);
         });
         if (next != tenures.end() && next->from <= now && (next->from == lost.at || next->from < workEnd)) {
             lost.next = holderOf(*next, clients.requests);

@@ -159,7 +159,9 @@ QList<StatLine> statInWords(const tree::Znode& znode, bool epochTimes, const QSt
                   ZnodeWords::tr("%1 by %2").arg(instantText(stat.mtimeMs, epochTimes), by(stat.mzxid))});
     const QString children = ZnodeWords::tr("%1, changed %n time(s), last by %2", nullptr, stat.cversion)
                                  .arg(number(stat.numChildren), by(stat.pzxid));
-    lines.append({ZnodeWords::tr("Children"), stat.cversion == 0 ? ZnodeWords::tr("none", "children") : children});
+    // The root has a child from the beginning, and its cversion begins at -1.
+    const QString unchanged = stat.numChildren == 0 ? ZnodeWords::tr("none", "children") : number(stat.numChildren);
+    lines.append({ZnodeWords::tr("Children"), stat.cversion > 0 ? children : unchanged});
     lines.append({ZnodeWords::tr("ACL"), ZnodeWords::tr("%1, version %2")
                                              .arg(QString::fromStdString(tree::formatAcl(*znode.acl)).toHtmlEscaped(),
                                                   number(stat.aversion))});

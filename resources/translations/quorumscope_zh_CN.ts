@@ -442,8 +442,8 @@
         <translation>较早的尝试，已放弃</translation>
     </message>
     <message>
-        <source>it hung up; that ends no session</source>
-        <translation>它挂断了；会话不会因此结束</translation>
+        <source>hung up; session lives on</source>
+        <translation>已挂断；会话仍在</translation>
     </message>
     <message>
         <source>its network is healed</source>
@@ -2688,6 +2688,7 @@ cut, heal A-&gt;B or A&lt;-&gt;B; heal all
 hold, release, deliver, drop, duplicate [KIND] A-&gt;B; hold timers NODES; fire TIMER NODES
 disk NODES full, failing, slow N, hold, sync, crash N, poweroff N, lying, wipe, rot, ok
 client NAME at NODES; client NAME: create PATH DATA
+drop, expire, cut, heal client NAME; delay client NAME TIME
 NODES: a number, several with commas, leader, all
 Tab completes a word, Up and Down walk the history.</source>
         <translation>kill、restart、freeze、thaw NODES
@@ -2695,6 +2696,7 @@ cut、heal A-&gt;B 或 A&lt;-&gt;B；heal all
 hold、release、deliver、drop、duplicate [KIND] A-&gt;B；hold timers NODES；fire TIMER NODES
 disk NODES full、failing、slow N、hold、sync、crash N、poweroff N、lying、wipe、rot、ok
 client NAME at NODES；client NAME: create PATH DATA
+drop、expire、cut、heal client NAME；delay client NAME TIME
 NODES：一个编号、以逗号分隔的多个编号、leader 或 all
 Tab 补全单词，上下方向键翻阅历史。</translation>
     </message>
@@ -4179,8 +4181,8 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>会话</translation>
     </message>
     <message>
-        <source>No program has connected yet: start yours with the address above. Each session then stands here, with the znodes that it owns and watches.</source>
-        <translation>还没有程序连接。用上面的地址启动你的程序，它的会话就会出现在这里，并列出它拥有和监听的 znode。</translation>
+        <source>No program has a session: start yours with the address above. Each session then stands here, with the znodes that it owns and watches.</source>
+        <translation>没有程序持有会话。用上面的地址启动你的程序，它的会话就会出现在这里，并列出它拥有和监听的 znode。</translation>
     </message>
 </context>
 <context>
@@ -13155,6 +13157,10 @@ token (czxid) %4</source>
     <message>
         <source>Only a program of yours that is connected can be renamed.</source>
         <translation>只有你的已连接的程序才能重命名。</translation>
+    </message>
+    <message>
+        <source>Commands take this name, so it has only a-z, A-Z, 0-9, _ and -.</source>
+        <translation>命令会用到这个名字，所以只能包含 a-z、A-Z、0-9、_ 和 -。</translation>
     </message>
 </context>
 <context>

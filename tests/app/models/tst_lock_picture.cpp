@@ -302,6 +302,23 @@ private slots:
         QVERIFY(lossInWords(lock.lost.at(1)).contains(u"probably ended"_s));
     }
 
+    void a_program_that_ended_while_it_waited_has_lost_no_lock() {
+        Bench b;
+        const SessionId holder = b.joinAsProgram("a", 0);
+        const SessionId waiter = b.joinAsProgram("b", 1);
+        b.ensemble.pass(1000);
+        b.leave(holder);
+        b.leave(waiter);
+        b.ensemble.pass(6000);
+        b.expire(holder);
+        b.ensemble.pass(500);
+        b.expire(waiter);
+        const LockPicture lock = b.look();
+        QCOMPARE(lock.lost.size(), std::size_t{1});
+        QCOMPARE(lock.lost[0].who, u"a"_s);
+        QVERIFY(lock.lost[0].next.isEmpty());
+    }
+
     /// A library closes a connection over which nothing comes.
     void a_closed_connection_is_no_end_under_a_fault_or_if_the_program_asks_again() {
         for (const bool isCut : {true, false}) {

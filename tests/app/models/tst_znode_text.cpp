@@ -77,6 +77,8 @@ private slots:
         QVERIFY2(all(false).contains(u"zxid:2:7"_s), qPrintable(all(false)));
         QVERIFY2(all(false).contains(u"2023-11-14"_s), qPrintable(all(false)));
         QVERIFY2(all(true).contains(u"1700000000000"_s), qPrintable(all(true)));
+        znode.childCount = 2;
+        QVERIFY2(all(true).contains(u"Children 2"_s), qPrintable(all(true)));
     }
 };
 

@@ -8,6 +8,7 @@
 #include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QToolTip>
 #include <map>
 #include <set>
 
@@ -21,6 +22,7 @@
 #include "app/shell/still_window.h"
 #include "app/timeline/time_band.h"
 #include "app/topology/scene_words.h"
+#include "app/znodes/znode_panel.h"
 #include "engine/codec/client_protocol.h"
 #include "tests/support/own_settings.h"
 
@@ -277,6 +279,28 @@ private slots:
             QCoreApplication::processEvents();
         }
         QCOMPARE(b.submitted, QStringList{u"name conn 1 ann"_s});
+    }
+
+    void f2RenamesTheClientThoughAZnodeIsChosenAndOnlyANameCanBeTyped() {
+        Bench b;
+        b.start(1, "worker-a");
+        const tree::CreateRequest create{"/a", tree::Data(""), {{tree::AllPerms, "world", "anyone"}}, 0};
+        b.outside(command::ConnectionSend{ConnectionId{1}, codec::encodeRequest(2, create)});
+        b.pass(200);
+        QAbstractItemView& view = b.sessions();
+        auto* znodes = b.window.findChild<ZnodePanel*>();
+        znodes->refreshNow();
+        znodes->expandTo("/a");
+        QVERIFY(b.window.findChild<QAction*>(u"znodeMove"_s)->isEnabled());
+        QVERIFY(QTest::qWaitForWindowActive(&b.window));
+        view.setCurrentIndex(view.model()->index(0, 0));
+        view.setFocus();
+        QTest::keyClick(&view, Qt::Key_F2);
+        auto* field = qobject_cast<QLineEdit*>(view.indexWidget(view.model()->index(0, 0)));
+        QVERIFY(field);
+        QTest::keyClicks(field, u"a b"_s);
+        QCOMPARE(field->text(), u"ab"_s);
+        QVERIFY(QToolTip::text().contains(u"a-z"_s));
     }
 };
 
