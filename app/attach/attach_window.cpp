@@ -41,6 +41,14 @@ QStringList namesOf(const client::ConnectString& ensemble) {
     return out;
 }
 
+/// The dialogs of the window that are on the screen, each before the one that it belongs to.
+QList<QPointer<QDialog>> openDialogsOf(const QWidget& window) {
+    QList<QPointer<QDialog>> out;
+    for (QDialog* each : window.findChildren<QDialog*>())
+        if (each->isVisible()) out.prepend(each);
+    return out;
+}
+
 }  // namespace
 
 AttachWindow::AttachWindow(const Connection& connection, const std::optional<Tls>& tls)
@@ -198,8 +206,11 @@ void AttachWindow::paintEvent(QPaintEvent* event) {
     if (m_connection.shade().isValid()) QPainter(this).fillRect(rect(), m_connection.shade());
 }
 
-/// Waits for the answer, because a refused event would also call off the end of the program.
+/// Waits for the answer about the editor's text, because a refused event would also call off the end of the program. A
+/// dialog with typed text asks by itself, and the window stays.
 void AttachWindow::closeEvent(QCloseEvent* event) {
+    for (const QPointer<QDialog>& dialog : openDialogsOf(*this))
+        if (dialog && !dialog->close()) return event->ignore();
     const QString unsaved = m_znodes->unsavedInWords();
     if (unsaved.isEmpty()) return QWidget::closeEvent(event);
     QMessageBox box(QMessageBox::Question, tr("Discard the text?"),

@@ -44,8 +44,9 @@ void FrameBody::setPicture(QWidget* picture) {
     m_picture->show();
 }
 
-void FrameBody::notePanels() {
+QStringList FrameBody::notePanels() {
     if (!m_rail->isHidden()) m_noted = m_column->openPanels();
+    return m_noted;
 }
 
 void FrameBody::setRailShown(bool shown) {

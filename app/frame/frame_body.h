@@ -25,8 +25,8 @@ public:
     void setPanels(const QList<Panel>& panels);
     /// Shows this picture, and hides the one before it.
     void setPicture(QWidget* picture);
-    /// Notes the open panels, if the rail is shown.
-    void notePanels();
+    /// Notes the open panels, if the rail is shown. Returns the noted ones.
+    QStringList notePanels();
     /// The panels close when the rail goes. The noted ones open when it comes back.
     void setRailShown(bool shown);
     /// Width of the panels, not scaled; it is kept within its limits.

@@ -2,6 +2,7 @@
 
 #include <QActionGroup>
 #include <QCloseEvent>
+#include <QScopedValueRollback>
 #include <QSettings>
 
 #include "app/attach/attach_window.h"
@@ -245,16 +246,16 @@ void MainWindow::saveLayout() {
     QSettings settings;
     settings.setValue(u"window/panelWidth"_s, m_frame->body().panelWidth());
     settings.setValue(u"window/lanesHeight"_s, m_frame->lanesHeight());
-    settings.setValue(u"window/panels"_s, m_frame->panels().openPanels());
+    settings.setValue(u"window/panels"_s, m_frame->body().notePanels());
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
-    // After closed(), the application closes its windows while it quits; that second event is accepted.
+    // During closed(), the application closes its windows while it quits; that second event is accepted.
     event->setAccepted(m_leaving);
     if (m_leaving) return;
     m_files->end([this] {
         if (!closeAttachWindows()) return;
-        m_leaving = true;
+        const QScopedValueRollback leaving(m_leaving, true);  // any other window can still call the end off
         emit closed();
     });
 }

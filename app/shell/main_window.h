@@ -135,7 +135,7 @@ private:
     QMenu* m_pictureMenu = nullptr;  ///< has the entries of picture()
     QMenu* m_znodeMenu = nullptr;    ///< null: there are no znodes
     QPointer<QWidget> m_settings;
-    bool m_leaving = false;  ///< closed() was emitted; the next close event is accepted
+    bool m_leaving = false;  ///< closed() is being emitted, so close events are accepted
 };
 
 }  // namespace qs::app

@@ -20,6 +20,7 @@
 #include "app/setup/new_ensemble_dialog.h"
 #include "app/shell/future_choice.h"
 #include "app/widgets/file_dialog.h"
+#include "app/widgets/second_click.h"
 
 namespace qs::app {
 
@@ -394,6 +395,7 @@ void RunFiles::leavePrograms(std::function<void()> then) {
     box->setDefaultButton(QMessageBox::Cancel);
     connect(box, &QDialog::finished, this, [this, box, let] {
         m_askingForPrograms.clear();
+        ignoreSecondClick();
         const auto agreed = std::exchange(m_afterPrograms, {});
         if (box->clickedButton() == let) agreed();
     });
@@ -415,6 +417,7 @@ void RunFiles::leaveText(std::function<void()> then) {
     box->setDefaultButton(QMessageBox::Cancel);
     connect(box, &QDialog::finished, this, [this, box, discard] {
         m_askingForText.clear();
+        ignoreSecondClick();
         const auto agreed = std::exchange(m_afterText, {});
         if (box->clickedButton() == discard) agreed();
     });
@@ -438,6 +441,7 @@ void RunFiles::ask(const QString& question) {
     box->setCheckBox(never);
     connect(box, &QDialog::finished, this, [this, box, save, let, never] {
         m_asking.clear();
+        ignoreSecondClick();
         const QAbstractButton* button = box->clickedButton();
         const bool goesOn = button == save || button == let;
         if (goesOn && never->isChecked()) m_preferences.setAskBeforeEnding(false);

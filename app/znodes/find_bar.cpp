@@ -1,4 +1,5 @@
 #include "app/znodes/find_bar.h"
+#include "app/widgets/second_click.h"
 
 #include <QCheckBox>
 #include <QGridLayout>
@@ -52,8 +53,11 @@ FindBar::FindBar(QWidget* parent)
         m_isChanged = false;
         emit startAsked();
     });
-    connect(m_stop, &QToolButton::clicked, this,
-            [this] { m_stop->property("stops").toBool() ? emit stopAsked() : close(); });
+    connect(m_stop, &QToolButton::clicked, this, [this] {
+        if (!m_stop->property("stops").toBool()) return close();
+        ignoreSecondClick();
+        emit stopAsked();
+    });
     setState({}, false);
     hide();
 }

@@ -225,7 +225,7 @@
     </message>
     <message>
         <source>Text that you typed is not saved: %1</source>
-        <translation>您输入的文本尚未保存：%1</translation>
+        <translation>你输入的文本尚未保存：%1</translation>
     </message>
     <message>
         <source>&amp;Znodes</source>
@@ -3830,7 +3830,7 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
     </message>
     <message>
         <source>Its address, as a client has it: host:port,host:port/path. Nothing is changed there unless you allow it.</source>
-        <translation>它的地址，与客户端所用的相同：host:port,host:port/path。未经您允许，不会作任何修改。</translation>
+        <translation>它的地址，与客户端所用的相同：host:port,host:port/path。未经你允许，不会作任何修改。</translation>
     </message>
     <message>
         <source>&amp;Connect</source>
@@ -4108,7 +4108,7 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
     </message>
     <message>
         <source>What you have typed is not kept.</source>
-        <translation>您输入的内容不会保留。</translation>
+        <translation>你输入的内容不会保留。</translation>
     </message>
 </context>
 <context>
@@ -5046,7 +5046,7 @@ The last two entries in the menu of Cut move them.</source>
     </message>
     <message>
         <source>Manual mode: every message and every timer waits for you</source>
-        <translation>手动模式：每条消息、每个定时器都等待您</translation>
+        <translation>手动模式：每条消息、每个定时器都等待你</translation>
     </message>
     <message>
         <source>Split %1</source>
@@ -6721,7 +6721,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>&lt;b&gt;Quorumscope %1&lt;/b&gt;&lt;p&gt;Runs a real ZAB ensemble in this process and lets you see it think.&lt;/p&gt;&lt;p&gt;The sources are under the Apache License 2.0. This program links Qt Charts and is as a whole under the GNU General Public License 3.0.&lt;/p&gt;</source>
-        <translation>&lt;b&gt;Quorumscope %1&lt;/b&gt;&lt;p&gt;在本进程内运行真实的 ZAB 集群，让您看见它如何思考。&lt;/p&gt;&lt;p&gt;源代码采用 Apache License 2.0 许可。本程序链接了 Qt Charts，整体采用 GNU General Public License 3.0 许可。&lt;/p&gt;</translation>
+        <translation>&lt;b&gt;Quorumscope %1&lt;/b&gt;&lt;p&gt;在本进程内运行真实的 ZAB 集群，让你看见它如何思考。&lt;/p&gt;&lt;p&gt;源代码采用 Apache License 2.0 许可。本程序链接了 Qt Charts，整体采用 GNU General Public License 3.0 许可。&lt;/p&gt;</translation>
     </message>
     <message>
         <source>Logs</source>
@@ -7181,7 +7181,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>You play now: the scenario has ended.</source>
-        <translation>现在由您操作：场景已经结束。</translation>
+        <translation>现在由你操作：场景已经结束。</translation>
     </message>
     <message>
         <source>In the menus</source>
@@ -7307,7 +7307,7 @@ token (czxid) %4</source>
     <message numerus="yes">
         <source>Both changed this znode, and %n place(s) differently: the text on the left has yours there. Compare before you save.</source>
         <translation>
-            <numerusform>双方都更改了此 znode，其中 %n 处互不相同：左侧文本在这些位置采用您的。请比较后再保存。</numerusform>
+            <numerusform>双方都更改了此 znode，其中 %n 处互不相同：左侧文本在这些位置采用你的。请比较后再保存。</numerusform>
         </translation>
     </message>
     <message>
@@ -7316,7 +7316,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>You have edited the merged text.</source>
-        <translation>您修改过合并后的文本。</translation>
+        <translation>你修改过合并后的文本。</translation>
     </message>
     <message>
         <source>&amp;Discard mine</source>
@@ -11840,7 +11840,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Waits for a server. If none answers for ten seconds, your text stays unsaved.</source>
-        <translation>正在等待服务器。如果十秒内没有服务器应答，您的文本将保持未保存状态。</translation>
+        <translation>正在等待服务器。如果十秒内没有服务器应答，你的文本将保持未保存状态。</translation>
     </message>
     <message>
         <source>the znode was deleted and created again meanwhile</source>
@@ -12153,7 +12153,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>An ensemble of processes on this machine, with data in a folder of your choice</source>
-        <translation>由本机进程组成的集群，数据存放在您选择的文件夹中</translation>
+        <translation>由本机进程组成的集群，数据存放在你选择的文件夹中</translation>
     </message>
     <message>
         <source>&amp;Profiles</source>
@@ -12275,7 +12275,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Text that you typed is not saved: %1</source>
-        <translation>您输入的文本尚未保存：%1</translation>
+        <translation>你输入的文本尚未保存：%1</translation>
     </message>
     <message numerus="yes">
         <source>%n program(s) still connected: %1.</source>
@@ -14413,7 +14413,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Record what you do (F9). Pressed again, it is saved as a scenario file that plays the same run.</source>
-        <translation>记录您的操作（F9）。再按一次即存为场景文件，它会播放同样的运行。</translation>
+        <translation>记录你的操作（F9）。再按一次即存为场景文件，它会播放同样的运行。</translation>
     </message>
     <message>
         <source>A &amp;leader establishes its epoch</source>
@@ -15321,7 +15321,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>This znode was deleted. Your text is kept.</source>
-        <translation>此 znode 已被删除。您的文本已保留。</translation>
+        <translation>此 znode 已被删除。你的文本已保留。</translation>
     </message>
     <message>
         <source>Saved as version %1.</source>
@@ -15329,7 +15329,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Your last changes are saved next.</source>
-        <translation>您最后的修改随后保存。</translation>
+        <translation>你最后的修改随后保存。</translation>
     </message>
     <message>
         <source>⚠ %1 bytes: this znode can hold %2, so the text cannot be saved.</source>
@@ -15381,7 +15381,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>This znode was deleted and created again meanwhile, with other data. Your text is kept.</source>
-        <translation>这个 znode 在此期间被删除并重新创建，数据已不同。您的文本已保留。</translation>
+        <translation>这个 znode 在此期间被删除并重新创建，数据已不同。你的文本已保留。</translation>
     </message>
     <message>
         <source>Perhaps not saved: %1</source>

@@ -48,6 +48,13 @@ private slots:
             QCOMPARE(session.window().height(), Height);
             QCOMPARE(tree()->currentIndex().data().toString(), u"zookeeper"_s);
         }
+        session.window().frame().open(u"start"_s);
+        const QPointer<MainWindow> before = &session.window();
+        language.choose(u"zh_CN"_s);
+        QTRY_VERIFY(!before);
+        session.window().frame().open(u"explore"_s);
+        QCOMPARE(session.window().frame().panels().openPanels(), QStringList{u"znodes"_s});
+        language.choose(u"en"_s);
     }
 
     /// One key shows the highlighted lesson to a class: the window that plays it goes on in presenter mode.

@@ -2,6 +2,7 @@
 #include <QAction>
 #include <QApplication>
 #include <QCheckBox>
+#include <QCloseEvent>
 #include <QComboBox>
 #include <QDir>
 #include <QFileDialog>
@@ -326,9 +327,13 @@ private slots:
     /// ensemble has failed.
     void whoLeavesIsAskedForWhatWasDone() {
         QSignalSpy left(m_window.get(), &MainWindow::closed);
+        QCloseEvent whileQuitting;
+        whileQuitting.ignore();
+        connect(m_window.get(), &MainWindow::closed, this,
+                [&] { QCoreApplication::sendEvent(m_window.get(), &whileQuitting); });
         QVERIFY(!m_window->close());  // only emits closed(); the application then quits and closes the window
         QCOMPARE(left.count(), 1);
-        QVERIFY(m_window->close());
+        QVERIFY(whileQuitting.isAccepted());
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"kill.scenario"_s);
         QVERIFY(!writeScenario(file, u"by user\nat 2s kill leader\nwait 1ms\n"_s));

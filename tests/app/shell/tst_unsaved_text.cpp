@@ -2,6 +2,7 @@
 // takes the place of the present one, whatever kind of ensemble runs.
 #include <QApplication>
 #include <QDialog>
+#include <QLineEdit>
 #include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -14,6 +15,7 @@
 #include "app/setup/new_ensemble_dialog.h"
 #include "app/shell/main_window.h"
 #include "app/shell/run_files.h"
+#include "app/znodes/create_znode_dialog.h"
 #include "app/znodes/znode_editor.h"
 #include "engine/sim/lab.h"
 #include "tests/support/own_settings.h"
@@ -116,6 +118,43 @@ private slots:
         QTRY_VERIFY(!other);
     }
 
+    void aNewZnodeInAWindowIntoAnotherEnsembleIsAskedAbout() {
+        const QPointer other = new AttachWindow(connectionTo(u"127.0.0.1:1"_s));
+        other->show();
+        auto* dialog = new CreateZnodeDialog("/", other);
+        dialog->open();
+        QTest::keyClicks(dialog->findChild<QLineEdit*>(), u"name"_s);
+        QSignalSpy closed(m_window.get(), &MainWindow::closed);
+        m_window->close();
+        discard();
+        QCOMPARE(closed.count(), 0);
+        QVERIFY(other->isVisible() && dialog->isVisible() && dialog->findChild<QMessageBox*>());
+        delete other;
+    }
+
+    void anEndThatDidNotComeAboutIsAskedAboutAgain() {
+        m_window->close();
+        discard();
+        QTRY_VERIFY(!question());
+        QVERIFY(!m_window->close());
+        QVERIFY(question());
+    }
+
+    void theSecondClickOfADoubleClickAnswersNoFurtherQuestion() {
+        QSignalSpy closed(m_window.get(), &MainWindow::closed);
+        m_window->close();
+        const QAbstractButton* button = discardButton();
+        QCursor::setPos(button->mapToGlobal(button->rect().center()));
+        QTest::keyClick(question(), Qt::Key_Escape);
+        QCoreApplication::sendPostedEvents(question(), QEvent::DeferredDelete);
+        m_window->close();
+        discard();
+        QCOMPARE(closed.count(), 0);
+        QCursor::setPos({});
+        QTest::qWait(QApplication::doubleClickInterval());
+        QTRY_VERIFY(closed.count() == 1 || (discard(), closed.count() == 1));
+    }
+
     void anotherEnsembleAsksFirst() {
         QSignalSpy opened(&m_window->files(), &RunFiles::openAsked);
         m_window->files().beginLab(3);
@@ -142,11 +181,14 @@ private:
         emit m_live.refreshAsked();
         QTRY_COMPARE(text()->toPlainText(), u"x"_s);
     }
+    QAbstractButton* discardButton() const {
+        for (QAbstractButton* each : question()->buttons())
+            if (each->text() == u"&Discard"_s) return each;
+        qFatal("no button to discard the text");
+    }
     void discard() {
         QVERIFY(question());
-        for (auto* each : question()->findChildren<QPushButton*>())
-            if (each->text() == u"&Discard"_s) return QTest::mouseClick(each, Qt::LeftButton);
-        QFAIL("no button to discard the text");
+        QTest::mouseClick(discardButton(), Qt::LeftButton);
     }
 
     test::OwnSettings m_settings;
