@@ -212,7 +212,7 @@ private slots:
         const auto places = [this] {
             QList<QRect> out;
             for (const QWidget* each : m_window->frame().findChildren<QWidget*>())
-                if (each->objectName() != u"noticeClose") out << each->geometry();
+                if (each->isVisible() && each->objectName() != u"noticeClose") out << each->geometry();
             return out;
         };
         QApplication::processEvents();
