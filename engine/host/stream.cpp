@@ -173,8 +173,9 @@ void Stream::cut(bool on) {
 }
 
 void Stream::flush() {
-    // A large buffer is given back after each flush. It would grow anew in steps, each of which copies it.
-    m_expected = m_gathered.size() > KeptBytes / 2 && m_gathered.size() < Piece / 2 ? m_gathered.size() * 5 / 4 : 0;
+    // A large buffer is given back after each flush. It would grow anew in steps, each of which copies it. The
+    // guess is modest, because one event may be written to thousands of connections at once.
+    m_expected = m_gathered.size() > KeptBytes / 2 ? std::min(m_gathered.size() * 5 / 4, 2 * KeptBytes) : 0;
     if (leavesLate()) {
         m_leaving->size += m_gathered.size();
         m_leaving->late.emplace_back(std::chrono::steady_clock::now() + m_leaving->by, std::exchange(m_gathered, {}));
