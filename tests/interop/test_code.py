@@ -24,13 +24,13 @@ if not os.path.exists("/usr/include/zookeeper/zookeeper.h") or shutil.which("gcc
 
 
 class Code(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        cls.folder = tempfile.mkdtemp(prefix="code-")
-        cls.addClassCleanup(shutil.rmtree, cls.folder, True)
-        cls.trace = os.path.join(cls.folder, "trace")
-        cls.servers = Headless(arguments=["--trace", cls.trace, "--data-dir", cls.folder + "/data"], world="local")
-        cls.servers.serving()
+    def setUp(self):
+        """Each test has servers of its own, since programs that have ended keep their names."""
+        self.folder = tempfile.mkdtemp(prefix="code-")
+        self.addCleanup(shutil.rmtree, self.folder, True)
+        self.trace = os.path.join(self.folder, "trace")
+        self.servers = Headless(arguments=["--trace", self.trace, "--data-dir", self.folder + "/data"], world="local")
+        self.servers.serving()
 
     def program(self, name):
         """Writes the program with the connect string of these servers, and returns its path."""
@@ -58,6 +58,7 @@ class Code(unittest.TestCase):
                 done = subprocess.run(command, capture_output=True, text=True, timeout=60, check=False)
                 self.assertEqual(done.returncode, 0, (command, done.stderr[-2000:]))
                 self.assertIn(says, done.stdout, (command, done.stderr[-2000:]))
+        self.assertEqual(self.servers.quit(), 0)
 
     def test_the_lock_of_curator_is_seen_as_a_lock(self):
         """The programs for Curator and for the C client wait behind a znode such as Curator makes, each one for the one

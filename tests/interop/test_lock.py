@@ -86,13 +86,16 @@ class Lock(unittest.TestCase):
         zk.ensure_path("/jobs/lock")
         queue = zk.Lock("/jobs/lock").contenders
 
+        def await_name(name):
+            require(lambda: ensemble.answer("delay client %s 1ms" % name).startswith("ok"), "a client is called " + name)
+            ensemble.ok("delay client %s ok" % name)
+
         def start(identifier, name):
             worker = subprocess.Popen([sys.executable, script, ensemble.servers, identifier, PASSWORD], stdin=subprocess.PIPE)
             self.addCleanup(worker.communicate)
             self.addCleanup(worker.kill)
             require(lambda: identifier in queue(), identifier + " stands in the queue")
-            require(lambda: ensemble.answer("delay client %s 1ms" % name).startswith("ok"), "a client is called " + name)
-            ensemble.ok("delay client %s ok" % name)
+            await_name(name)
             return worker
 
         def rename_the_newest(name):
@@ -100,7 +103,7 @@ class Lock(unittest.TestCase):
             answers = (ensemble.answer("name conn %d %s" % (number, name)) for number in range(400, 0, -1))
             return next(answer for answer in answers if "connection" not in answer)
 
-        require(lambda: ensemble.answer("delay client python3 ok").startswith("ok"), "this test has the first name")
+        await_name("python3")  # of this test
         first = start("a", "python3-2")
         self.assertRegex(rename_the_newest("ann"), "^ok")
         for worker in first, start("b", "python3-3"):
