@@ -1,8 +1,9 @@
 #include "app/attach/remote_tree.h"
 
 #include <QElapsedTimer>
-#include <QThreadPool>
 #include <algorithm>
+
+#include "app/znodes/aside.h"
 
 namespace qs::app {
 
@@ -79,8 +80,7 @@ void RemoteTree::ask(Item& item) {
 
 void RemoteTree::goOn(Item& folder) {
     if (mergePart(folder)) {
-        // Freeing the names of a long list takes longer than a key may take.
-        QThreadPool::globalInstance()->start([names = std::move(folder.pass->names)] {});
+        freeAside(std::move(folder.pass->names));
         return finish(folder, folder.pass->restMs);
     }
     m_passing.push_back(pathOf(folder));
@@ -230,7 +230,7 @@ QVariant RemoteTree::data(const QModelIndex& index, int role) const {
 
 QVariant RemoteTree::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return section == Name ? tr("Znode") : tr("Below it");
+    return section == Name ? tr("Znode") : tr("Children");
 }
 
 }  // namespace qs::app

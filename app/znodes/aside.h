@@ -20,4 +20,10 @@ auto runAside(Work work) {
     return promise->future();
 }
 
+/// Destroys a value that has very many parts.
+template <class Value>
+void freeAside(Value value) {
+    QThreadPool::globalInstance()->start([kept = std::make_shared<Value>(std::move(value))] {});
+}
+
 }  // namespace qs::app

@@ -114,7 +114,8 @@ void ReplicaBar::openComparison() {
     m_other->showPopup();
 }
 
-void ReplicaBar::setDifferences(int count, int current) {
+void ReplicaBar::setDifferences(std::optional<int> found, int current) {
+    const int count = found.value_or(0);
     const bool comparing = other() != NodeId{};
     if (comparing || !m_other->view()->isVisible()) m_other->setVisible(comparing);
     for (QWidget* widget :
@@ -123,13 +124,16 @@ void ReplicaBar::setDifferences(int count, int current) {
     }
     m_previous->setEnabled(count > 0);
     m_next->setEnabled(count > 0);
-    if (count == 0) {
+    if (!found) {
+        m_count->setText(tr("comparing…"));
+        m_count->setToolTip({});
+    } else if (count == 0) {
         m_count->setText(tr("= same"));
+        m_count->setToolTip(tr("The two nodes hold the same znodes"));
     } else {
         m_count->setText(current > 0 ? tr("\u2260 %1 of %2").arg(current).arg(count) : tr("\u2260 %1").arg(count));
+        m_count->setToolTip(tr("%n znode(s) differ between the two nodes", nullptr, count));
     }
-    m_count->setToolTip(count == 0 ? tr("The two nodes hold the same znodes")
-                                   : tr("%n znode(s) differ between the two nodes", nullptr, count));
 }
 
 }  // namespace qs::app

@@ -4,6 +4,7 @@
 
 #include <QHBoxLayout>
 #include <QWidget>
+#include <optional>
 
 #include "app/models/trace_index.h"
 
@@ -24,8 +25,9 @@ public:
     NodeId replica() const;
     /// The replica to compare with; none: nothing is compared.
     NodeId other() const;
-    /// `current`: number of the selected difference, from 1; 0: none is selected.
-    void setDifferences(int count, int current);
+    /// `found`: number of differences; none: not known yet. `current`: number of the selected difference, from 1; 0:
+    /// none is selected.
+    void setDifferences(std::optional<int> found, int current);
     QString nameOf(NodeId replica) const;
     /// Offers the replicas to compare with. The choice is hidden while nothing is compared.
     void openComparison();

@@ -19,21 +19,6 @@ DifferenceKind compare(const tree::Znode& a, const tree::Znode& b) {
     return same ? DifferenceKind::None : DifferenceKind::Stat;
 }
 
-using Children = std::vector<std::pair<std::string, const tree::Znode*>>;
-
-Children childrenOf(const tree::Tree& tree, std::string_view path) {
-    Children out;
-    tree.forEachChild(path, [&out](std::string_view name, const tree::Znode& znode) {
-        out.emplace_back(name, &znode);
-        return true;
-    });
-    return out;
-}
-
-std::string childPath(const std::string& parent, std::string_view name) {
-    return (parent == "/" ? parent : parent + "/") + std::string(name);
-}
-
 }  // namespace
 
 bool rowLess(std::string_view a, std::string_view b) {
@@ -44,63 +29,43 @@ bool rowLess(std::string_view a, std::string_view b) {
     });
 }
 
-void forEachChildOfBoth(const tree::Tree& left, const tree::Tree& right, std::string_view path,
-                        const std::function<void(std::string_view, const tree::Znode*, const tree::Znode*)>& f) {
-    const Children a = childrenOf(left, path);
-    const Children b = childrenOf(right, path);
-    std::size_t i = 0;
-    std::size_t j = 0;
-    while (i < a.size() || j < b.size()) {
-        const int order = i == a.size() ? 1 : j == b.size() ? -1 : a[i].first.compare(b[j].first);
-        const std::string& name = order <= 0 ? a[i].first : b[j].first;
-        f(name, order <= 0 ? a[i].second : nullptr, order >= 0 ? b[j].second : nullptr);
-        if (order <= 0) ++i;
-        if (order >= 0) ++j;
-    }
+bool looksSame(const tree::Tree& a, const tree::Tree& b) {
+    return a.lastZxid() == b.lastZxid() && a.digest() == b.digest() && a.size() == b.size();
 }
 
 TreeDiff::TreeDiff(const tree::Tree& left, const tree::Tree& right) {
-    if (left.lastZxid() == right.lastZxid() && left.digest() == right.digest() && left.size() == right.size()) return;
-    note("/", left.find("/"), right.find("/"));
-    walk(left, right, "/");
-}
-
-void TreeDiff::walk(const tree::Tree& left, const tree::Tree& right, const std::string& path) {
-    forEachChildOfBoth(left, right, path, [&](std::string_view name, const tree::Znode* a, const tree::Znode* b) {
-        const std::string child = childPath(path, name);
-        note(child, a, b);
-        if ((a && a->childCount > 0) || (b && b->childCount > 0)) walk(left, right, child);
+    if (looksSame(left, right)) return;
+    right.forEachDifference(left, [this](std::string_view path, const tree::Znode* here, const tree::Znode* there) {
+        const DifferenceKind kind = !there  ? DifferenceKind::OnlyHere
+                                    : !here ? DifferenceKind::OnlyThere
+                                            : compare(*here, *there);
+        if (kind != DifferenceKind::None) m_all.push_back({std::string(path), kind});
+        return true;
     });
+    std::ranges::sort(m_all, rowLess, &Difference::path);
 }
 
-void TreeDiff::note(const std::string& path, const tree::Znode* left, const tree::Znode* right) {
-    const DifferenceKind kind = !right  ? DifferenceKind::OnlyHere
-                                : !left ? DifferenceKind::OnlyThere
-                                        : compare(*left, *right);
-    if (kind == DifferenceKind::None) return;
-    m_all.push_back({path, kind});
-    m_kinds.emplace(path, kind);
-    for (std::string_view above = path; above != "/";) {
-        above = tree::parentPath(above);
-        ++m_below[std::string(above)];
-    }
+std::vector<Difference>::const_iterator TreeDiff::from(std::string_view path) const {
+    return std::ranges::lower_bound(m_all, path, rowLess, &Difference::path);
 }
 
 DifferenceKind TreeDiff::kindOf(std::string_view path) const {
-    const auto it = m_kinds.find(path);
-    return it == m_kinds.end() ? DifferenceKind::None : it->second;
+    const auto at = from(path);
+    return at != m_all.end() && at->path == path ? at->kind : DifferenceKind::None;
 }
 
+/// In row order the znodes below a path follow it at once.
 int TreeDiff::below(std::string_view path) const {
-    const auto it = m_below.find(path);
-    return it == m_below.end() ? 0 : it->second;
+    const std::string start = path == "/" ? "/" : std::string(path) + "/";
+    const auto first = from(path) + (kindOf(path) == DifferenceKind::None ? 0 : 1);
+    const auto isBelow = [&start](const Difference& each) { return each.path.starts_with(start); };
+    return static_cast<int>(std::partition_point(first, m_all.end(), isBelow) - first);
 }
 
 int TreeDiff::step(std::string_view path, bool forward) const {
     const int count = static_cast<int>(m_all.size());
     if (count == 0) return -1;
-    const auto less = [](const Difference& d, std::string_view p) { return rowLess(d.path, p); };
-    const auto at = std::lower_bound(m_all.begin(), m_all.end(), path, less);
+    const auto at = from(path);
     int index = static_cast<int>(at - m_all.begin());
     const bool onOne = at != m_all.end() && at->path == path;
     if (forward && onOne) ++index;

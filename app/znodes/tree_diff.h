@@ -2,7 +2,6 @@
 // difference in a child counts for the child alone.
 #pragma once
 
-#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -41,19 +40,15 @@ public:
     int previous(std::string_view path) const { return step(path, false); }
 
 private:
-    void walk(const tree::Tree& left, const tree::Tree& right, const std::string& path);
-    void note(const std::string& path, const tree::Znode* left, const tree::Znode* right);
+    /// The first difference that is not before `path`.
+    std::vector<Difference>::const_iterator from(std::string_view path) const;
     int step(std::string_view path, bool forward) const;
 
     std::vector<Difference> m_all;
-    std::map<std::string, DifferenceKind, std::less<>> m_kinds;
-    std::map<std::string, int, std::less<>> m_below;
 };
 
-/// Calls f(name, left, right) for each child that `path` has in either tree, in the order of their names. `left` or
-/// `right` is null if that tree lacks the child.
-void forEachChildOfBoth(const tree::Tree& left, const tree::Tree& right, std::string_view path,
-                        const std::function<void(std::string_view, const tree::Znode*, const tree::Znode*)>& f);
+/// Whether the trees have the same last transaction, digest and size. Takes no walk.
+bool looksSame(const tree::Tree& a, const tree::Tree& b);
 
 /// Order of paths as rows of a tree: a parent before its children, children by name.
 bool rowLess(std::string_view a, std::string_view b);

@@ -267,7 +267,7 @@ void TreePage::leaveFind() {
 }
 
 void TreePage::goToDifference(bool forward) {
-    const TreeDiff& diff = m_model->diff();
+    const TreeDiff& diff = m_model->comparison().diff();
     const int next = forward ? diff.next(path()) : diff.previous(path());
     if (next >= 0) goTo(diff.all().at(static_cast<std::size_t>(next)).path);
 }

@@ -195,6 +195,7 @@ void ZnodePanel::connectTree() {
     });
     connect(m_replicas, &ReplicaBar::nextAsked, this, [this] { m_tree->goToDifference(true); });
     connect(m_replicas, &ReplicaBar::previousAsked, this, [this] { m_tree->goToDifference(false); });
+    connect(&m_tree->model(), &ZnodeTreeModel::compared, this, &ZnodePanel::showDifferences);
     connect(m_tree, &TreePage::pathChanged, this, &ZnodePanel::showChosen);
     connect(m_path, &PathBar::entered, this, &ZnodePanel::goTo);
     connect(m_unsaved, &UnsavedLine::chosen, this, &ZnodePanel::goTo);
@@ -333,13 +334,14 @@ void ZnodePanel::showPosition() {
 }
 
 void ZnodePanel::showDifferences() {
-    const TreeDiff& diff = m_tree->model().diff();
+    const TreeComparison& comparison = m_tree->model().comparison();
+    const TreeDiff& diff = comparison.diff();
     const std::string path = m_tree->path();
     const bool onOne = diff.kindOf(path) != DifferenceKind::None;
     const int next = onOne ? diff.next(path) : 0;
     const auto count = static_cast<int>(diff.all().size());
     const int current = !onOne ? 0 : next == 0 ? count : next;
-    m_replicas->setDifferences(count, current);
+    m_replicas->setDifferences(comparison.isKnown() ? std::optional(count) : std::nullopt, current);
 }
 
 void ZnodePanel::followState() {

@@ -13,6 +13,12 @@ struct ZnodeTreeModel::Fresh {
     std::string name;
     Zxid mzxid;
     std::int32_t childCount = 0;
+
+    /// `a`, `b`: the znode in each of the two trees; null: that tree lacks it.
+    Fresh(std::string_view itsName, const tree::Znode* a, const tree::Znode* b)
+        : name(itsName),
+          mzxid(std::max(a ? a->mzxid : Zxid{}, b ? b->mzxid : Zxid{})),
+          childCount(std::max(a ? a->childCount : 0, b ? b->childCount : 0)) {}
 };
 
 struct ZnodeTreeModel::Listing {
@@ -20,15 +26,24 @@ struct ZnodeTreeModel::Listing {
     std::optional<std::string> next;  ///< name at which the next part begins; none: this is the last part
 };
 
+/// Neighbouring rows that are removed and inserted in one go, as those of a queue are.
+struct ZnodeTreeModel::Splice {
+    Item* folder = nullptr;  ///< null: there is nothing to do
+    std::size_t at = 0;
+    std::size_t gone = 0;  ///< number of rows to remove, from `at` on
+    std::vector<Fresh> added;
+    std::size_t runs = 0;  ///< cost of all changes so far, in the unit of MaxRuns
+};
+
 /// One row. Invariant: `children` are sorted by name. A leaf counts as loaded, so that its first child appears as an
 /// inserted row.
 struct ZnodeTreeModel::Item {
+    Items children;
+    std::int32_t childCount = 0;
+    bool loaded = false;
     Item* parent = nullptr;
     std::string name;
     Zxid mzxid;
-    std::int32_t childCount = 0;
-    bool loaded = false;
-    Items children;
 };
 
 namespace {
@@ -45,8 +60,23 @@ std::string childPath(const std::string& parent, const std::string& name) {
     return parent == "/" ? parent + name : parent + "/" + name;
 }
 
-bool sameTree(const tree::Tree& a, const tree::Tree& b) {
-    return a.lastZxid() == b.lastZxid() && a.digest() == b.digest() && a.size() == b.size();
+struct Child {
+    std::string_view name;
+    const tree::Znode* znode;
+};
+
+/// Up to `most` children of `path`, from the first name that is not before `from`. They point into `tree`.
+std::vector<Child> childrenFrom(const tree::Tree& tree, const std::string& path, const std::string& from,
+                                std::size_t most) {
+    std::vector<Child> out;
+    const std::string start = childPath(path, std::string());
+    tree.forEachFrom(start + from, [&](std::string_view child, const tree::Znode& znode) {
+        if (child == path) return true;  // the root sorts before its own children
+        if (!child.starts_with(start) || child.find('/', start.size()) != std::string_view::npos) return false;
+        out.push_back({child.substr(start.size()), &znode});
+        return out.size() < most;
+    });
+    return out;
 }
 
 }  // namespace
@@ -56,55 +86,70 @@ ZnodeTreeModel::ZnodeTreeModel(QObject* parent)
     m_top->loaded = true;
     m_nextPart.setSingleShot(true);
     connect(&m_nextPart, &QTimer::timeout, this, &ZnodeTreeModel::listOn);
+    connect(&m_comparison, &TreeComparison::changed, this, [this] {
+        repaint();
+        emit compared();
+    });
 }
 
 ZnodeTreeModel::~ZnodeTreeModel() = default;
 
 void ZnodeTreeModel::setTrees(const tree::Tree& tree, const std::optional<tree::Tree>& other) {
-    const bool compared = m_other.has_value() || other.has_value();
-    const bool same = !m_top->children.empty() && sameTree(m_tree, tree) && m_other.has_value() == other.has_value() &&
-                      (!other || sameTree(*m_other, *other));
-    if (same) return;
-    const bool simple = !compared && !m_top->children.empty();
-    const tree::Tree before = std::exchange(m_tree, tree);
-    m_other = other;
-    if (other) m_passes.clear();
-    m_diff = other ? TreeDiff(m_tree, *m_other) : TreeDiff();
-    if (!simple || !applyChanges(before)) merge(*m_top, "");
-    relayout();
-    if (compared) announceMarks(*m_top);
+    const bool goesOn = !m_top->children.empty() && m_other.has_value() == other.has_value();
+    if (!goesOn || !looksSame(m_tree, tree) || (other && !looksSame(*m_other, *other))) {
+        const tree::Tree before = std::exchange(m_tree, tree);
+        const std::optional<tree::Tree> otherBefore = std::exchange(m_other, other);
+        const bool isApplied = goesOn && applyChanges(before, tree) && (!other || applyChanges(*otherBefore, *other));
+        if (!isApplied) merge(*m_top, "");
+        relayout();
+    }
+    other ? m_comparison.compare(tree, *other) : m_comparison.clear();
 }
 
-bool ZnodeTreeModel::applyChanges(const tree::Tree& before) {
-    std::size_t changes = 0;
-    m_tree.forEachDifference(before, [&](std::string_view path, const tree::Znode* then, const tree::Znode* now) {
-        const bool same = then && now && then->mzxid == now->mzxid && then->childCount == now->childCount;
-        if (same) return true;
-        const Item* folder = then && now ? nullptr : loadedItem(tree::parentPath(path));
-        changes += 1 + (folder ? folder->children.size() / RowsPerRun : 0);
-        if (changes > MaxRuns) return false;
-        applyChange(path, now);
-        return true;
+bool ZnodeTreeModel::applyChanges(const tree::Tree& before, const tree::Tree& now) {
+    Splice splice;
+    std::size_t seen = 0;  // the trees of two replicas share nothing, so all their znodes are seen
+    bool isWhole = true;
+    now.forEachDifference(before, [&](std::string_view path, const tree::Znode* was, const tree::Znode* is) {
+        isWhole = ++seen <= Part && splice.runs <= MaxRuns;
+        const bool same = was && is && was->mzxid == is->mzxid && was->childCount == is->childCount;
+        if (isWhole && !same) applyChange(path, splice);
+        return isWhole;
     });
-    return changes <= MaxRuns;
+    carryOut(splice);
+    return isWhole;
 }
 
-void ZnodeTreeModel::applyChange(std::string_view path, const tree::Znode* now) {
-    if (path == "/") return update(*m_top->children.front(), {"/", now->mzxid, now->childCount});
-    const std::size_t slash = path.rfind('/');
-    const std::string_view above = slash == 0 ? "/" : path.substr(0, slash);
+void ZnodeTreeModel::applyChange(std::string_view path, Splice& splice) {
+    const tree::Znode* here = m_tree.find(path);
+    const tree::Znode* there = m_other ? m_other->find(path) : nullptr;
+    if (path == "/") return update(*m_top->children.front(), {"/", here, there});
+    const std::string_view above = tree::parentPath(path);
+    if (loadedItem(above) != splice.folder) carryOut(splice);
     Item* folder = loadedItem(above);
     if (!folder || !folder->loaded) return;
-    const Fresh fresh{std::string(path.substr(slash + 1)), now ? now->mzxid : Zxid{}, now ? now->childCount : 0};
-    const auto at = static_cast<std::size_t>(placeOf(*folder, fresh.name));
+    Fresh fresh(tree::baseName(path), here, there);
     Item* item = childOf(*folder, fresh.name);
-    if (item && now) {
-        update(*item, fresh);
-    } else if (item) {
-        removeRun(*folder, at, 1);
-    } else if (now && passesFilter(above, fresh.name)) {
-        insertRun(*folder, at, {fresh}, 0, 1);
+    const bool exists = here || there;
+    if (item && exists) {
+        ++splice.runs;
+        return update(*item, fresh);
     }
+    if (!item && !(exists && passesFilter(above, fresh.name))) return;
+    const auto place = [&] { return static_cast<std::size_t>(placeOf(*folder, fresh.name)); };
+    if (place() != splice.at + splice.gone) carryOut(splice);
+    if (!std::exchange(splice.folder, folder)) splice.at = place();
+    if (item) ++splice.gone;
+    if (!item) splice.added.push_back(std::move(fresh));
+}
+
+void ZnodeTreeModel::carryOut(Splice& splice) {
+    if (!splice.folder) return;
+    Item& folder = *std::exchange(splice.folder, nullptr);
+    splice.runs += 1 + folder.children.size() / RowsPerRun;
+    if (splice.gone > 0) removeRun(folder, splice.at, std::exchange(splice.gone, 0));
+    if (!splice.added.empty()) insertRun(folder, splice.at, splice.added, 0, splice.added.size());
+    splice.added.clear();
 }
 
 /// Makes the view paint all rows, and ask again whether collapsed rows have an arrow. The view remembers the answers
@@ -116,14 +161,9 @@ void ZnodeTreeModel::relayout() {
     emit layoutChanged();
 }
 
-void ZnodeTreeModel::announceMarks(Item& folder) {
-    if (folder.children.empty()) return;
-    const QModelIndex first = indexOf(*folder.children.front());
-    const QModelIndex last = indexOf(*folder.children.back());
-    emit dataChanged(first, last.siblingAtColumn(ColumnCount - 1));
-    for (const auto& child : folder.children) {
-        announceMarks(*child);
-    }
+void ZnodeTreeModel::repaint() {
+    m_needsLayout = true;
+    relayout();
 }
 
 void ZnodeTreeModel::clear() {
@@ -131,7 +171,7 @@ void ZnodeTreeModel::clear() {
     m_tree = tree::Tree();
     m_other.reset();
     m_passes.clear();
-    m_diff = TreeDiff();
+    m_comparison.clear();
 }
 
 const tree::Znode* ZnodeTreeModel::find(std::string_view path) const {
@@ -140,13 +180,14 @@ const tree::Znode* ZnodeTreeModel::find(std::string_view path) const {
 }
 
 void ZnodeTreeModel::setReplicas(const QString& here, const QString& there) {
+    if (here != m_here || there != m_there) m_comparison.clear();
     m_here = here;
     m_there = there;
 }
 
 void ZnodeTreeModel::setTheme(const Theme& theme) {
     m_theme = theme;
-    announceMarks(*m_top);
+    repaint();
 }
 
 void ZnodeTreeModel::setFilter(const std::string& folder, const QString& text) {
@@ -172,28 +213,19 @@ bool ZnodeTreeModel::passesFilter(std::string_view folder, std::string_view name
 }
 
 ZnodeTreeModel::Listing ZnodeTreeModel::listing(const std::string& path, const std::string& from) const {
+    if (path.empty()) return {{Fresh("/", m_tree.find("/"), m_other ? m_other->find("/") : nullptr)}, {}};
+    const std::vector<Child> here = childrenFrom(m_tree, path, from, Part + 1);
+    const std::vector<Child> there = m_other ? childrenFrom(*m_other, path, from, Part + 1) : std::vector<Child>();
     Listing out;
-    const auto add = [&](std::string_view name, Zxid mzxid, std::int32_t childCount) {
-        if (passesFilter(path, name)) out.rows.push_back({std::string(name), mzxid, childCount});
-    };
-    const auto addBoth = [&](std::string_view name, const tree::Znode* a, const tree::Znode* b) {
-        const std::int32_t count = std::max(a ? a->childCount : 0, b ? b->childCount : 0);
-        add(name, std::max(a ? a->mzxid : Zxid{}, b ? b->mzxid : Zxid{}), count);
-    };
-    if (path.empty()) {
-        addBoth("/", m_tree.find("/"), m_other ? m_other->find("/") : nullptr);
-    } else if (m_other) {
-        forEachChildOfBoth(m_tree, *m_other, path, addBoth);
-    } else {
-        const std::string start = childPath(path, std::string());
-        std::size_t seen = 0;
-        m_tree.forEachFrom(start + from, [&](std::string_view child, const tree::Znode& z) {
-            if (child == path) return true;  // the root sorts before its own children
-            if (!child.starts_with(start) || child.find('/', start.size()) != std::string_view::npos) return false;
-            if (++seen > Part) out.next = child.substr(start.size());
-            if (!out.next) add(child.substr(start.size()), z.mzxid, z.childCount);
-            return !out.next;
-        });
+    auto a = here.begin();
+    auto b = there.begin();
+    for (std::size_t seen = 0; a != here.end() || b != there.end(); ++seen) {
+        const int order = a == here.end() ? 1 : b == there.end() ? -1 : a->name.compare(b->name);
+        const std::string_view name = order <= 0 ? a->name : b->name;
+        if (seen == Part) return {std::move(out.rows), std::string(name)};
+        const tree::Znode* left = order <= 0 ? a++->znode : nullptr;
+        const tree::Znode* right = order >= 0 ? b++->znode : nullptr;
+        if (passesFilter(path, name)) out.rows.emplace_back(name, left, right);
     }
     return out;
 }
@@ -388,7 +420,11 @@ QModelIndex ZnodeTreeModel::indexOf(std::string_view path) {
         fetchMore(indexOf(*item));
         const std::size_t slash = std::min(path.find('/', start), path.size());
         const std::string_view name = path.substr(start, slash - start);
-        if (!childOf(*item, name) && isListing()) applyChange(path.substr(0, slash), find(path.substr(0, slash)));
+        if (!childOf(*item, name) && isListing()) {
+            Splice missing;
+            applyChange(path.substr(0, slash), missing);
+            carryOut(missing);
+        }
         item = childOf(*item, name);
         if (!item) return {};
         start = slash + 1;
@@ -400,6 +436,9 @@ QModelIndex ZnodeTreeModel::index(int row, int column, const QModelIndex& parent
     // A view asks for all rows at each layout, so this does without the virtual calls of hasIndex().
     const Items& rows = itemOf(parent)->children;
     if (row < 0 || row >= std::ssize(rows) || column < 0 || column >= ColumnCount || parent.column() > 0) return {};
+    // The layout goes on to ask each row for its arrow, and would spend half its time waiting for memory.
+    constexpr int Ahead = 16;
+    if (row + Ahead < std::ssize(rows)) __builtin_prefetch(rows[static_cast<std::size_t>(row + Ahead)].get());
     return createIndex(row, column, rows[static_cast<std::size_t>(row)].get());
 }
 
@@ -445,7 +484,7 @@ QVariant ZnodeTreeModel::nameData(const Item& item, int role) const {
 }
 
 QString ZnodeTreeModel::markWords(const std::string& path) const {
-    switch (m_diff.kindOf(path)) {
+    switch (m_comparison.diff().kindOf(path)) {
         case DifferenceKind::OnlyHere:
             return tr("+ only on %1").arg(m_here);
         case DifferenceKind::OnlyThere:
@@ -459,12 +498,12 @@ QString ZnodeTreeModel::markWords(const std::string& path) const {
         case DifferenceKind::None:
             break;
     }
-    const int below = m_diff.below(path);
+    const int below = m_comparison.diff().below(path);
     return below > 0 ? tr("\u2193 %n below", nullptr, below) : QString();
 }
 
 QColor ZnodeTreeModel::markColour(const std::string& path) const {
-    switch (m_diff.kindOf(path)) {
+    switch (m_comparison.diff().kindOf(path)) {
         case DifferenceKind::OnlyHere:
             return m_theme.good;
         case DifferenceKind::OnlyThere:
@@ -488,9 +527,9 @@ QVariant ZnodeTreeModel::contentData(const Item& item, int role) const {
     const std::string path = pathOf(item);
     const tree::Znode* znode = find(path);
     if (!znode) return {};
-    const bool both = m_other && m_diff.kindOf(path) == DifferenceKind::Data;
-    if (!both) return previewOf(znode->data);
-    return tr("%1 | %2").arg(previewOf(znode->data), previewOf(m_other->find(path)->data));
+    const tree::Znode* there = m_other ? m_other->find(path) : nullptr;
+    if (!there || m_comparison.diff().kindOf(path) != DifferenceKind::Data) return previewOf(znode->data);
+    return tr("%1 | %2").arg(previewOf(znode->data), previewOf(there->data));
 }
 
 QVariant ZnodeTreeModel::data(const QModelIndex& index, int role) const {

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "app/widgets/theme.h"
-#include "app/znodes/tree_diff.h"
+#include "app/znodes/tree_comparison.h"
 #include "engine/tree/tree.h"
 
 namespace qs::app {
@@ -24,7 +24,7 @@ public:
     /// Marked is empty unless two trees are compared.
     enum Column { Name, Marked, Content, ColumnCount };
     enum ExtraRole { PathRole = Qt::UserRole };
-    /// Number of children of one znode that are listed at once, unless two trees are compared.
+    /// Number of children of one znode that are listed at once.
     static constexpr std::size_t Part = 5'000;
 
     explicit ZnodeTreeModel(QObject* parent = nullptr);
@@ -33,17 +33,17 @@ public:
     /// Shows `tree`. The cost grows with the number of changes if `tree` is a later copy of the tree shown before, else
     /// with the number of children of expanded rows.
     void setTree(const tree::Tree& tree) { setTrees(tree, std::nullopt); }
-    /// Shows `tree` compared with `other`. Costs a walk over both trees if one of them changed.
+    /// Shows `tree` compared with `other`. The marks of large trees follow later, with compared().
     void setTrees(const tree::Tree& tree, const std::optional<tree::Tree>& other);
     /// Removes all rows.
     void clear();
     const tree::Tree& tree() const { return m_tree; }
     bool comparing() const { return m_other.has_value(); }
-    const TreeDiff& diff() const { return m_diff; }
+    const TreeComparison& comparison() const { return m_comparison; }
     /// The znode in the shown tree, else in the tree it is compared with; null: it is in neither.
     const tree::Znode* find(std::string_view path) const;
 
-    /// Names of the replicas, for znodes that only one of them has.
+    /// Names of the replicas, for znodes that only one of them has. Other names remove the marks until setTrees().
     void setReplicas(const QString& here, const QString& there);
     void setTheme(const Theme& theme);
 
@@ -73,11 +73,14 @@ public:
 signals:
     /// A further part of the large folders was listed.
     void listed();
+    /// The differences between the two trees have changed.
+    void compared();
 
 private:
     struct Item;
     struct Fresh;
     struct Listing;
+    struct Splice;
     /// A walk over the children of a large folder.
     struct Pass {
         std::string next;      ///< name at which the next part begins
@@ -96,13 +99,14 @@ private:
     static std::unique_ptr<Item> makeItem(Item& parent, const Fresh& fresh);
 
     bool passesFilter(std::string_view folder, std::string_view name) const;
-    /// One part of the children, from the first name that is not before `from`. Requires: `from` is empty if two trees
-    /// are compared.
+    /// One part of the children, from the first name that is not before `from`.
     Listing listing(const std::string& path, const std::string& from) const;
-    /// Updates the rows of znodes that changed since `before`. False: there are too many changes, and merge() must do
-    /// the rest.
-    bool applyChanges(const tree::Tree& before);
-    void applyChange(std::string_view path, const tree::Znode* now);
+    /// Updates the rows of znodes that differ between `before` and `now`, which is one of the two trees. False: there
+    /// are too many changes, and merge() must do the rest.
+    bool applyChanges(const tree::Tree& before, const tree::Tree& now);
+    /// A row to insert or remove goes into `splice`, which is carried out first if the row is not next to its rows.
+    void applyChange(std::string_view path, Splice& splice);
+    void carryOut(Splice& splice);
     void merge(Item& folder, const std::string& path);
     void mergePart(Item& folder, const std::string& path, const std::string& from);
     void mergeRows(Item& folder, const std::vector<Fresh>& fresh, std::size_t at, std::size_t behind);
@@ -114,7 +118,7 @@ private:
     void update(Item& item, const Fresh& fresh);
     void refresh(Item& item, const Fresh& fresh);
     void relayout();
-    void announceMarks(Item& folder);
+    void repaint();
     QVariant nameData(const Item& item, int role) const;
     QVariant markData(const Item& item, int role) const;
     QString markWords(const std::string& path) const;
@@ -123,7 +127,7 @@ private:
 
     tree::Tree m_tree;
     std::optional<tree::Tree> m_other;
-    TreeDiff m_diff;
+    TreeComparison m_comparison;
     QString m_here;
     QString m_there;
     Theme m_theme;
@@ -131,7 +135,7 @@ private:
     QString m_filterText;
     std::unique_ptr<Item> m_top;  ///< invisible root; its only child is the row of "/"
     bool m_needsLayout = false;
-    std::map<std::string, Pass> m_passes;  ///< by path of the folder. Invariant: empty while two trees are compared
+    std::map<std::string, Pass> m_passes;  ///< by path of the folder
     QTimer m_nextPart;
 };
 

@@ -19,7 +19,6 @@
 #include "app/attach/remote_znodes.h"
 #include "app/znodes/merge_dialog.h"
 #include "app/znodes/side_by_side.h"
-#include "app/znodes/tree_diff.h"
 #include "app/znodes/znode_editor.h"
 #include "app/znodes/znode_panel.h"
 #include "app/znodes/znode_search.h"
@@ -456,22 +455,31 @@ private slots:
         QVERIFY2(typist.takeMostBlocks() <= 40'000, "no deed may cost something for each line of a value");
     }
 
-    void comparingTwoReplicas() {
-        Bench b;
-        tree::Tree other = b.ensemble.tree();
-        tree::Txn txn;
-        txn.zxid = Zxid::of(Epoch{2}, 1);
-        txn.body = tree::SetDataTxn{"/folder/child-1050000", tree::Data("other"), 1};
-        other.apply(txn);
-        QElapsedTimer timer;
-        timer.start();
-        const auto before = test::allocated;
-        const TreeDiff diff(b.ensemble.tree(), other);
-        const auto comparing = test::allocated - before;
-        QCOMPARE(diff.all().size(), std::size_t{1});
-        qInfo("comparing two trees of %d znodes: %lld ms, %llu allocations", Children, timer.elapsed(),
-              static_cast<unsigned long long>(comparing.blocks));
-        QVERIFY2(comparing.blocks <= Children * 3 / 2, "a comparison may allocate once for each child");
+    void keysWhileTwoReplicasAreCompared() {
+        using enum Qt::Key;
+        Bench b(300'000, "订单-");
+        b.ensemble.followed = false;
+        Typist typist(b.panel, &b);
+        const auto* model = static_cast<const ZnodeTreeModel*>(b.view->model());
+        const auto choose = [&](const char* title, const QString& name, int node) {
+            auto* box = b.panel.findChild<QComboBox*>(name);
+            const auto deed = [box, node] {
+                box->setCurrentIndex(box->findData(node));
+                emit box->activated(box->currentIndex());
+            };
+            typist.act(title, deed, [model] { return !model->comparing() || model->comparison().isKnown(); });
+        };
+        typist.press("opening the folder", b.view, {Key_Right});
+        choose("comparing with a node that lags", u"znodeOther"_s, 2);
+        QCOMPARE(model->comparison().diff().kindOf("/folder/新-7919"), DifferenceKind::OnlyHere);
+        typist.press("from difference to difference", b.view, {Key_F8, Key_F8, Key_End, Key_F8});
+        choose("comparing with an empty node", u"znodeOther"_s, 3);
+        QVERIFY(model->comparison().diff().below("/folder") >= 300'000);
+        typist.press("from difference to difference", b.view, {Key_F8, Key_F8, Key_End, Key_F8});
+        choose("ending the comparison", u"znodeOther"_s, 0);
+        choose("showing another node", u"znodeReplica"_s, 2);
+        choose("showing the empty node", u"znodeReplica"_s, 3);
+        QVERIFY2(typist.takeMostBlocks() <= 40'000, "no step may cost what all children cost");
     }
 };
 

@@ -4,6 +4,7 @@
 #include <QPersistentModelIndex>
 #include <QSignalSpy>
 #include <QTest>
+#include <QThreadPool>
 
 #include "app/znodes/znode_tree_model.h"
 #include "engine/base/rng.h"
@@ -47,6 +48,29 @@ struct Tester {
     }
     QAbstractItemModelTester tester;
 };
+
+/// A few changes, or now and then hundreds, in a tree of three levels.
+void changeAtRandom(Grower& grower, Rng& rng) {
+    const auto below = [&rng](const std::string& path, unsigned names) {
+        return path + "/" + std::to_string(rng.below(names));
+    };
+    const auto changes = rng.chance(1, 10) ? 300 : rng.below(6);
+    for (std::uint64_t i = 0; i < changes; ++i) {
+        std::string path = below("", 3);
+        if (rng.chance(7, 8)) {
+            path = below(path, 4);
+            if (rng.chance(3, 4)) path = below(path, 40);
+        }
+        const auto* there = grower.tree().find(path);
+        if (there && there->childCount == 0 && rng.chance(1, 2)) {
+            grower.remove(path);
+        } else if (there) {
+            grower.set(path, std::to_string(rng.below(1000)), there->version + 1);
+        } else if (grower.tree().find(tree::parentPath(path))) {
+            grower.create(path);
+        }
+    }
+}
 
 QStringList names(const ZnodeTreeModel& model, const QModelIndex& parent) {
     QStringList out;
@@ -122,7 +146,7 @@ private slots:
         model.setTree(grower.tree());
         QCOMPARE(names(model, model.index(0, 0)),
                  (QStringList{u"b"_s, u"c"_s, u"d1"_s, u"d2"_s, u"e"_s, u"zookeeper"_s}));
-        QCOMPARE(inserted.size(), 3);
+        QCOMPARE(inserted.size(), 2);  // b; d1 and d2
         QCOMPARE(removed.size(), 1);
         QCOMPARE(reset.size(), 0);
         QVERIFY(inner.isValid());
@@ -185,35 +209,50 @@ private slots:
         QCOMPARE(changed.size(), 0);
     }
 
+    void rows_after_any_changes_are_those_of_a_new_model_data() {
+        QTest::addColumn<bool>("compares");
+        QTest::newRow("one tree") << false;
+        QTest::newRow("two trees") << true;
+    }
     void rows_after_any_changes_are_those_of_a_new_model() {
+        QFETCH(bool, compares);
         ZnodeTreeModel model;
         const Tester tester(model);
-        Grower grower;
+        Grower here;
+        Grower there;
         Rng rng(11);
-        const auto folder = [&] { return "/" + std::to_string(rng.below(3)); };
-        const auto deep = [&] { return folder() + "/" + std::to_string(rng.below(4)); };
-        const auto child = [&] { return deep() + "/" + std::to_string(rng.below(40)); };
         for (int round = 0; round < 100; ++round) {
-            const auto changes = rng.chance(1, 10) ? 300 : rng.below(6);
-            for (std::uint64_t i = 0; i < changes; ++i) {
-                const std::string path = rng.chance(1, 8) ? folder() : rng.chance(1, 4) ? deep() : child();
-                const auto* there = grower.tree().find(path);
-                const bool hasParent = grower.tree().find(path.rfind('/') == 0 ? "/" : path.substr(0, path.rfind('/')));
-                if (there && there->childCount == 0 && rng.chance(1, 2)) {
-                    grower.remove(path);
-                } else if (there) {
-                    grower.set(path, std::to_string(round), there->version + 1);
-                } else if (hasParent) {
-                    grower.create(path);
-                }
-            }
-            model.setTree(grower.tree());
+            changeAtRandom(here, rng);
+            if (compares) changeAtRandom(there, rng);
+            const auto other = compares ? std::optional(there.tree()) : std::nullopt;
+            model.setTrees(here.tree(), other);
             openSome(model, {}, rng);
             ZnodeTreeModel fresh;
-            fresh.setTree(grower.tree());
+            fresh.setTrees(here.tree(), other);
             sameRows(model, {}, fresh, {});
             if (QTest::currentTestFailed()) return;
         }
+    }
+
+    void a_queue_loses_one_run_of_rows_and_gains_one() {
+        Grower grower;
+        const auto path = [](int number) { return "/item-" + std::to_string(10'000 + number); };
+        for (int i = 0; i < 1000; ++i)
+            grower.create(path(i));
+        ZnodeTreeModel model;
+        const Tester tester(model);
+        model.setTree(grower.tree());
+        model.fetchMore(model.index(0, 0));
+        for (int i = 0; i < 50; ++i) {
+            grower.remove(path(i));
+            grower.create(path(1000 + i));
+        }
+        const QSignalSpy removed(&model, &QAbstractItemModel::rowsRemoved);
+        const QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
+        model.setTree(grower.tree());
+        QCOMPARE(removed.size(), 1);
+        QCOMPARE(inserted.size(), 1);
+        QCOMPARE(model.indexOf(path(1049)).row(), 999);
     }
 
     void another_history_with_many_differences_replaces_the_rows_once() {
@@ -259,6 +298,41 @@ private slots:
         model.setTree(here.tree());
         QVERIFY(!model.indexOf("/there").isValid());
         QCOMPARE(mark("/both"), QString());
+    }
+
+    void two_large_trees_are_listed_in_parts_and_compared_aside() {
+        constexpr int Count = TreeComparison::MostAtOnce;
+        const auto path = [](int number) { return "/" + std::to_string(100'000 + number); };
+        Grower here;
+        for (int i = 0; i < Count; i += 2)
+            here.create(path(i), "x");
+        Grower there = here;
+        for (int i = 1; i < Count; i += 2)
+            (i % 4 == 1 ? here : there).create(path(i));
+        there.set(path(0), "y", 1);
+        ZnodeTreeModel model;
+        model.setReplicas(u"1"_s, u"2"_s);
+        model.setTrees(here.tree(), there.tree());
+        model.fetchMore(model.index(0, 0));
+        QCOMPARE(model.rowCount(model.index(0, 0)), int{ZnodeTreeModel::Part});
+        QVERIFY(!model.comparison().isKnown());
+
+        there.remove(path(0));  // while the first pair is being compared
+        model.setTrees(here.tree(), there.tree());
+        const QPersistentModelIndex data = model.indexOf(path(0)).siblingAtColumn(ZnodeTreeModel::Content);
+        connect(&model, &ZnodeTreeModel::compared, &model, [data] { QCOMPARE(data.data().toString(), u"x"_s); });
+        QTRY_COMPARE(model.comparison().diff().kindOf(path(0)), DifferenceKind::OnlyHere);
+        QCOMPARE(model.comparison().diff().below("/"), Count / 2 + 1);
+        QTRY_VERIFY(!model.isListing());
+        QCOMPARE(model.rowCount(model.index(0, 0)), Count + 1);
+
+        model.setReplicas(u"2"_s, u"1"_s);
+        QVERIFY2(!model.comparison().isKnown(), "the marks of another pair of replicas would be wrong");
+        model.setTrees(there.tree(), here.tree());
+        model.setTrees(here.tree(), here.tree());
+        QThreadPool::globalInstance()->waitForDone();
+        QCoreApplication::processEvents();
+        QVERIFY2(model.comparison().diff().all().empty(), "a late result replaced a newer one");
     }
 
     void a_filter_shows_some_children_of_one_folder() {
