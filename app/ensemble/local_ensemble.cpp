@@ -105,7 +105,7 @@ void LocalEnsemble::start() {
         // Queued: the slot may end the ensemble and destroy the ServerProcess that emits the signal.
         connect(
             s.process.get(), &ServerProcess::endedByItself, this,
-            [this, server](const QString& why) { onEndedByItself(server, why); }, Qt::QueuedConnection);
+            [this, server](const Text& why) { onEndedByItself(server, why); }, Qt::QueuedConnection);
     }
     for (const auto& [server, s] : m_servers) {
         if (const Text problem = startServer(server); !problem.empty()) {
@@ -259,10 +259,9 @@ void LocalEnsemble::onStatus(NodeId server) {
 
 /// Logs the end of a server. If the ensemble has never served and has no quorum left, ends it instead: its
 /// configurations, disks or ports are probably at fault.
-void LocalEnsemble::onEndedByItself(NodeId server, const QString& why) {
+void LocalEnsemble::onEndedByItself(NodeId server, const Text& why) {
     if (m_ended) return;
-    const Text line =
-        qs::say<Phrase::ServerHasEnded>(server, why.toStdString(), m_entries.at(server).log.toStdString());
+    const Text line = qs::say<Phrase::ServerHasEnded>(server, why, m_entries.at(server).log.toStdString());
     NodeSet running;
     for (const auto& [id, s] : m_servers)
         if (s.process->alive() && m_membership.voters.contains(id)) running.insert(id);

@@ -90,7 +90,7 @@ private:
     void holdPorts(NodeId server);
     void onStatus(NodeId server);
     void onTold(NodeId server, const std::string& sections);
-    void onEndedByItself(NodeId server, const QString& why);
+    void onEndedByItself(NodeId server, const Text& why);
     void announceEndpoints();
     Answer run(const command::Command& command);
     void accept();

@@ -12,6 +12,8 @@
 #include <cerrno>
 #include <cstring>
 
+#include "engine/base/phrases.h"
+
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
@@ -201,7 +203,8 @@ void ServerProcess::onFinished(int exitCode, QProcess::ExitStatus how) {
     m_channel.reset();
     setStatus({});
     if (m_killing) return;
-    emit endedByItself(how == QProcess::CrashExit ? u"it was killed"_s : u"exit status %1"_s.arg(exitCode));
+    emit endedByItself(how == QProcess::CrashExit ? say<Phrase::ProcessWasKilled>()
+                                                  : say<Phrase::ExitStatus>(exitCode));
 }
 
 void ServerProcess::setStatus(const control::Status& status) {

@@ -7,6 +7,7 @@
 #include <QProcess>
 #include <memory>
 
+#include "engine/base/text.h"
 #include "engine/control/channel.h"
 #include "engine/control/order.h"
 #include "engine/trace/level.h"
@@ -56,7 +57,7 @@ signals:
     /// reports its death.
     void told(const std::string& sections);
     /// The child has ended, and not by kill() or askToEnd(). `why` says how.
-    void endedByItself(const QString& why);
+    void endedByItself(const qs::Text& why);
 
 private:
     class Channel;

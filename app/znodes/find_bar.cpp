@@ -16,7 +16,7 @@ FindBar::FindBar(QWidget* parent)
     : QWidget(parent),
       m_where(new QLabel(this)),
       m_edit(new QLineEdit(this)),
-      m_data(new QCheckBox(tr("&in data, too"), this)),
+      m_data(new QCheckBox(tr("Also &in data"), this)),
       m_state(new QLabel(this)),
       m_start(new QToolButton(this)),
       m_stop(new QToolButton(this)) {
@@ -41,6 +41,7 @@ FindBar::FindBar(QWidget* parent)
     grid->addWidget(m_stop, 1, 2);
     auto* last = new QHBoxLayout;
     last->addWidget(m_data);
+    last->addSpacing(8);
     last->addWidget(m_state, 1);
     grid->addLayout(last, 2, 0, 1, 3);
     connect(m_edit, &QLineEdit::textChanged, this, &FindBar::asked);

@@ -19,10 +19,14 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
     : QDialog(parent),
       m_sides(std::move(sides)),
       m_panes(new SideBySide({&m_sides.base, &m_sides.mine, &m_sides.theirs}, view, this)),
-      m_hint(new QLabel(this)) {
+      m_hint(new QLabel(this)),
+      m_newer(new QLabel(this)) {
     setWindowTitle(tr("Merge %1").arg(path));
     m_hint->setObjectName(u"mergeHint"_s);
     m_hint->setWordWrap(true);
+    m_newer->setObjectName(u"mergeNewer"_s);
+    m_newer->setWordWrap(true);
+    m_newer->hide();
     auto* buttons = new QDialogButtonBox(this);
     m_save = buttons->addButton(tr("&Save this text"), QDialogButtonBox::AcceptRole);
     auto* theirs = buttons->addButton(tr("&Discard mine"), QDialogButtonBox::AcceptRole);
@@ -39,6 +43,7 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
     auto* column = new QVBoxLayout(this);
     column->addWidget(m_hint);
     column->addWidget(m_panes, 1);
+    column->addWidget(m_newer);
     column->addLayout(row);
     connect(m_save, &QPushButton::clicked, this, [this] { finish(Choice::SaveMerged); });
     connect(theirs, &QPushButton::clicked, this, [this] { finish(Choice::TakeTheirs); });
@@ -79,6 +84,14 @@ void MergeDialog::merge() {
             : tr("Both changed this znode, and %n place(s) differently: the text on the left has yours there. "
                  "Compare before you save.",
                  nullptr, merged.conflicts));
+}
+
+void MergeDialog::sayNewer(std::int32_t version) {
+    m_newer->setText(tr("\u26a0 Version %1 has come since, so nothing is saved yet: your text goes back to the editor, "
+                        "where you can merge it with that version.")
+                         .arg(version));
+    m_newer->show();
+    m_save->setText(tr("&Keep this text"));
 }
 
 void MergeDialog::followMine() {

@@ -35,6 +35,8 @@ public:
     Choice choice() const { return m_choice; }
     /// The data to save. Requires: choice() is SaveMerged or Overwrite.
     std::string bytes() const;
+    /// Tells the user that "theirs" is out of date, as the znode has this version by now.
+    void sayNewer(std::int32_t version);
     /// Closes the dialog. Asks first if the user has edited the merged text.
     void reject() override;
 
@@ -55,6 +57,7 @@ private:
     LongLineEdit* m_theirs = nullptr;
     LongLineEdit* m_base = nullptr;
     QLabel* m_hint;
+    QLabel* m_newer;
     QPushButton* m_save = nullptr;
     QTimer m_pause;  ///< long text is compared in a pause of the typing
 };

@@ -428,7 +428,7 @@ void ZnodeEditor::save() {
 }
 
 void ZnodeEditor::warnOfMistake() {
-    say(tr("The text is broken, see below. Save again to save it all the same."));
+    say(tr("The text has a syntax error, see below. Save again to save it all the same."));
     m_mayBreak = true;
     m_warned.start();
 }
@@ -451,8 +451,9 @@ void ZnodeEditor::releaseSave() {
     if (!m_isBroken.result()) return emit saveRequested(held->path, held->bytes, held->base.version, held->base.czxid);
     const bool isShown = held->path == m_path && m_saving == held->bytes;
     if (isShown && m_next) return saveAgainst(*std::exchange(m_next, std::nullopt), held->base);
-    answered(held->path, held->bytes, tr("the text is broken"));
-    if (!isShown) return emit said(tr("%1 is not saved: its text is broken.").arg(QString::fromStdString(held->path)));
+    answered(held->path, held->bytes, tr("the text has a syntax error"));
+    if (!isShown)
+        return emit said(tr("%1 is not saved: its text has a syntax error.").arg(QString::fromStdString(held->path)));
     if (m_text->bytes() == held->bytes) warnOfMistake();
 }
 
@@ -505,10 +506,15 @@ void ZnodeEditor::openMerge() {
                        {bytesOf(*m_base), *mine, bytesOf(theirs), m_base->version, theirs.version}, m_text->view(),
                        this);
     const std::string path = m_path;
+    const auto hasNewer = [&] { return m_latest && m_latest->mzxid != theirs.mzxid; };
+    connect(this, &ZnodeEditor::stateChanged, &dialog, [&] {
+        if (hasNewer()) dialog.sayNewer(m_latest->version);
+    });
     if (dialog.exec() != QDialog::Accepted || path != m_path) return;
     if (dialog.choice() == MergeDialog::Choice::TakeTheirs) return takeTheirs();
     m_base = theirs;
     m_text->putBytes(dialog.bytes(), viewFor(dialog.bytes(), m_text->view().format));
+    if (hasNewer()) return sayChanged();
     if (m_latest) saveAgainst(dialog.bytes(), theirs);  // none: the znode is gone, and the text is kept
 }
 

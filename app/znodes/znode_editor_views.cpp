@@ -119,6 +119,8 @@ void ZnodeEditor::showPretty() {
     const bool isXml = !m_reading && m_text->view().format == DataFormat::Xml && m_pretty->isChecked();
     const bool pretty = isXml && !m_text->formatted().isEmpty();
     if (pretty && m_prettyText->text() != m_text->formatted()) m_prettyText->setText(m_text->formatted());
+    const bool isTable = m_reading == Reading::Characters;  // wrapped, its columns would fall apart
+    m_prettyText->setLineWrapMode(isTable ? LongLineEdit::NoWrap : LongLineEdit::WidgetWidth);
     m_stack->setCurrentWidget(pretty || m_reading || m_glanced ? m_prettyText : m_text);
 }
 

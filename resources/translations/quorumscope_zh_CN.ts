@@ -5128,10 +5128,6 @@ The last two entries in the menu of Cut move them.</source>
 <context>
     <name>FindBar</name>
     <message>
-        <source>&amp;in data, too</source>
-        <translation>也搜索数据(&amp;I)</translation>
-    </message>
-    <message>
         <source>Filter the children of %1</source>
         <translation>筛选 %1 的子节点</translation>
     </message>
@@ -5182,6 +5178,10 @@ The last two entries in the menu of Cut move them.</source>
     <message>
         <source>Search %1 and all below it</source>
         <translation>搜索 %1 及其下的全部内容</translation>
+    </message>
+    <message>
+        <source>Also &amp;in data</source>
+        <translation>也搜索数据(&amp;I)</translation>
     </message>
 </context>
 <context>
@@ -7325,6 +7325,14 @@ token (czxid) %4</source>
     <message>
         <source>Before both changes, version %1</source>
         <translation>双方更改之前，版本 %1</translation>
+    </message>
+    <message>
+        <source>⚠ Version %1 has come since, so nothing is saved yet: your text goes back to the editor, where you can merge it with that version.</source>
+        <translation>⚠ 此后又出现了版本 %1，因此暂不保存：你的文本会回到编辑器，可在那里与该版本合并。</translation>
+    </message>
+    <message>
+        <source>&amp;Keep this text</source>
+        <translation>保留此文本(&amp;K)</translation>
     </message>
 </context>
 <context>
@@ -10309,6 +10317,14 @@ token (czxid) %4</source>
         <source>the reads before a write of the client have become too long</source>
         <translation>该客户端一次写入之前的读取变得过长</translation>
     </message>
+    <message>
+        <source>it was killed</source>
+        <translation>它被杀死了</translation>
+    </message>
+    <message>
+        <source>exit status %1</source>
+        <translation>退出状态 %1</translation>
+    </message>
 </context>
 <context>
     <name>PlotView</name>
@@ -11724,7 +11740,7 @@ token (czxid) %4</source>
         <translation>znode</translation>
     </message>
     <message>
-        <source>Below it</source>
+        <source>Children</source>
         <translation>子节点数</translation>
     </message>
 </context>
@@ -11954,6 +11970,10 @@ token (czxid) %4</source>
     <message>
         <source>Node %1 (observing)</source>
         <translation>节点 %1（观察者）</translation>
+    </message>
+    <message>
+        <source>comparing…</source>
+        <translation>正在比较…</translation>
     </message>
 </context>
 <context>
@@ -15336,10 +15356,6 @@ token (czxid) %4</source>
         <translation>⚠ %1 字节：此 znode 最多容纳 %2 字节，因此无法保存。</translation>
     </message>
     <message>
-        <source>The text is broken, see below. Save again to save it all the same.</source>
-        <translation>文本格式有误，见下方。再次保存则仍按原样保存。</translation>
-    </message>
-    <message>
         <source>Show the data in this form; remembered for this znode</source>
         <translation>以这种形式显示数据；会为该 znode 记住</translation>
     </message>
@@ -15436,16 +15452,20 @@ token (czxid) %4</source>
         <translation>此值中没有。</translation>
     </message>
     <message>
-        <source>the text is broken</source>
-        <translation>文本有错误</translation>
-    </message>
-    <message>
-        <source>%1 is not saved: its text is broken.</source>
-        <translation>%1 未保存：文本有错误。</translation>
-    </message>
-    <message>
         <source>Discard mine</source>
         <translation>放弃我的</translation>
+    </message>
+    <message>
+        <source>The text has a syntax error, see below. Save again to save it all the same.</source>
+        <translation>文本有语法错误，见下方。再次保存则仍按原样保存。</translation>
+    </message>
+    <message>
+        <source>the text has a syntax error</source>
+        <translation>文本有语法错误</translation>
+    </message>
+    <message>
+        <source>%1 is not saved: its text has a syntax error.</source>
+        <translation>%1 未保存：文本有语法错误。</translation>
     </message>
 </context>
 <context>

@@ -136,6 +136,27 @@ private slots:
         QVERIFY(!b.editor.isDirty());
     }
 
+    void a_merge_tells_of_a_newer_version_and_saves_nothing_over_it() {
+        Bench b;
+        b.open("one\ntwo\nthree\nfour\nfive", 0);
+        QTest::keyClicks(b.text, u"my "_s);
+        b.open("one\ntwo\nTHREE\nfour\nfive", 1);
+        const auto save = [](QDialog& merge) {
+            QTest::mouseClick(merge.findChild<QPushButton*>(u"mergeSave"_s), Qt::LeftButton);
+        };
+        inMerge(b, [&](QDialog& merge) {
+            const auto* newer = merge.findChild<QLabel*>(u"mergeNewer"_s);
+            QVERIFY(!newer->isVisible());
+            b.open("one\ntwo\nTHREE\nfour\nFIVE", 2);
+            QVERIFY(newer->isVisible() && newer->text().contains(u"Version 2"_s));
+            save(merge);
+        });
+        QCOMPARE(b.saved.size(), 0);
+        inMerge(b, save);
+        QCOMPARE(b.savedBytes(), std::string("my one\ntwo\nTHREE\nfour\nFIVE"));
+        QCOMPARE(b.savedVersion(), 2);
+    }
+
     void a_merge_outlives_the_znode() {
         Bench b;
         b.open("old", 0);
@@ -289,7 +310,7 @@ private slots:
         QTest::keyClick(b.text, Qt::Key_Backspace);
         b.editor.save();
         QCOMPARE(b.saved.size(), 0);
-        QVERIFY(b.notice->text().contains(u"broken"_s));
+        QVERIFY(b.notice->text().contains(u"syntax error"_s));
         b.editor.save();  // by a double click, before anybody can have read that
         QCOMPARE(b.saved.size(), 0);
         QTest::qWait(QApplication::doubleClickInterval() + 1);
@@ -495,7 +516,7 @@ private slots:
         b.editor.save();
         QCOMPARE(b.saved.size(), 0);
         QTRY_VERIFY(b.problem->text().contains(u"Line 1, column 1"_s));
-        QVERIFY(b.notice->text().contains(u"broken"_s));
+        QVERIFY(b.notice->text().contains(u"syntax error"_s));
     }
 
     void long_xml_is_checked_aside_and_saved_as_it_was_at_the_press() {
@@ -526,7 +547,7 @@ private slots:
         const tree::Znode other = znode("", 0);
         b.editor.setZnode("/b", &other);
         QTRY_COMPARE(said.size(), 1);
-        QCOMPARE(said.last().at(0).toString(), u"/a is not saved: its text is broken."_s);
+        QCOMPARE(said.last().at(0).toString(), u"/a is not saved: its text has a syntax error."_s);
         QCOMPARE(b.saved.size(), 0);
         QCOMPARE(b.editor.unsaved(), std::vector<std::string>{"/a"});
     }
