@@ -25,7 +25,8 @@ SessionId sessionOf(const QModelIndex& fact) {
 SessionModel::SessionModel(const TraceIndex& index, const ClientFacts& facts, QObject* parent)
     : QAbstractItemModel(parent), m_index(index), m_facts(facts) {}
 
-SessionModel::Session SessionModel::sessionNow(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree) const {
+SessionModel::Session SessionModel::sessionNow(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree,
+                                               const Connections& connections) const {
     Session out;
     out.id = id;
     out.name = listedName(id, m_facts.requests);
@@ -33,10 +34,9 @@ SessionModel::Session SessionModel::sessionNow(SessionId id, std::int32_t timeou
     out.life = lifeOf(id, timeoutMs, m_index, m_facts);
     const std::string client = m_facts.requests.nameAt(m_facts.requests.nameOf(id), m_index.shown().seq());
     const VirtualTime now = m_index.now();
-    for (const auto& [connection, view] : m_index.clients()) {
-        if (view.session != id) continue;
-        out.facts.push_back({SessionFact::Kind::Connection, view.node, connection, {}, {}});
-        out.link = linkOf(m_index.shown(), client, view.node);
+    for (auto [each, end] = connections.equal_range(id); each != end; ++each) {
+        out.facts.push_back(each->second);
+        out.link = linkOf(m_index.shown(), client, each->second.node);
     }
     for (const std::string& path : tree.ephemeralsOf(id)) {
         out.facts.push_back({SessionFact::Kind::Ephemeral, {}, {}, path, {}});
@@ -87,7 +87,7 @@ void SessionModel::place(std::vector<Session>& sessions) const {
         const std::string program = programOf(requests.nameOf(each.id));
         each.first = program.empty() ? each.id : std::get<SessionId>(firsts.at(program));
     }
-    std::ranges::sort(sessions, {}, [](const Session& each) { return std::pair(each.first, each.id); });
+    std::ranges::sort(sessions, {}, &Session::order);
 }
 
 void SessionModel::refresh(NodeId replica) {
@@ -95,26 +95,30 @@ void SessionModel::refresh(NodeId replica) {
     const auto node = m_index.nodes().find(replica);
     if (node != m_index.nodes().end()) {
         const tree::Tree& tree = node->second.tree;
+        Connections connections;
+        for (const auto& [connection, view] : m_index.clients())
+            connections.emplace(view.session,
+                                SessionFact{SessionFact::Kind::Connection, view.node, connection, {}, {}});
         tree.sessions().forEach([&](SessionId id, const tree::SessionInfo& info) {
-            fresh.push_back(sessionNow(id, info.timeoutMs, tree));
+            fresh.push_back(sessionNow(id, info.timeoutMs, tree, connections));
         });
     }
     m_open = static_cast<int>(fresh.size());
     addCutOff(fresh);
     place(fresh);
-    const auto isSame = [](const Session& a, const Session& b) { return a.id == b.id && a.first == b.first; };
-    if (!std::equal(m_sessions.begin(), m_sessions.end(), fresh.begin(), fresh.end(), isSame)) {
+    if (!std::ranges::equal(m_sessions, fresh, {}, &Session::order, &Session::order)) {
         // Rows are removed and inserted one by one, so that the others stay expanded.
         for (std::size_t i = m_sessions.size(); i-- > 0;) {
-            const auto stays = [&](const Session& s) { return isSame(s, m_sessions[i]); };
-            if (std::any_of(fresh.begin(), fresh.end(), stays)) continue;
+            if (std::ranges::binary_search(fresh, m_sessions[i].order(), {}, &Session::order)) continue;
             beginRemoveRows({}, static_cast<int>(i), static_cast<int>(i));
+            m_firsts.erase(m_sessions[i].id);
             m_sessions.erase(m_sessions.begin() + static_cast<std::ptrdiff_t>(i));
             endRemoveRows();
         }
         for (std::size_t i = 0; i < fresh.size(); ++i) {
             if (i < m_sessions.size() && m_sessions[i].id == fresh[i].id) continue;
             beginInsertRows({}, static_cast<int>(i), static_cast<int>(i));
+            m_firsts[fresh[i].id] = fresh[i].first;
             m_sessions.insert(m_sessions.begin() + static_cast<std::ptrdiff_t>(i), fresh[i]);
             endInsertRows();
         }
@@ -172,7 +176,10 @@ const SessionFact* SessionModel::factAt(const QModelIndex& index) const {
 }
 
 std::size_t SessionModel::rowOf(SessionId session) const {
-    return static_cast<std::size_t>(std::ranges::find(m_sessions, session, &Session::id) - m_sessions.begin());
+    const auto first = m_firsts.find(session);
+    if (first == m_firsts.end()) return m_sessions.size();
+    const auto row = std::ranges::lower_bound(m_sessions, std::pair(first->second, session), {}, &Session::order);
+    return static_cast<std::size_t>(row - m_sessions.begin());
 }
 
 QModelIndex SessionModel::indexOf(SessionId session) const {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <QAbstractItemModel>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -75,9 +76,13 @@ private:
         ClientLink link = ClientLink::Good;  ///< the fault between the client and its node
         std::vector<SessionFact> facts;
         SessionId first = {};  ///< the first session of its client, which gives the row its place
-    };
 
-    Session sessionNow(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree) const;
+        std::pair<SessionId, SessionId> order() const { return {first, id}; }
+    };
+    using Connections = std::multimap<SessionId, SessionFact>;
+
+    Session sessionNow(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree,
+                       const Connections& connections) const;
     void addCutOff(std::vector<Session>& sessions) const;
     void place(std::vector<Session>& sessions) const;
     /// Row of the session; m_sessions.size() if there is none.
@@ -92,8 +97,9 @@ private:
 
     const TraceIndex& m_index;
     const ClientFacts& m_facts;
-    std::vector<Session> m_sessions;  ///< all sessions, in the order of Session::first
-    int m_open = 0;                   ///< see openSessions()
+    std::vector<Session> m_sessions;          ///< all sessions, sorted by order()
+    std::map<SessionId, SessionId> m_firsts;  ///< Session::first of each of m_sessions
+    int m_open = 0;                           ///< see openSessions()
 };
 
 }  // namespace qs::app

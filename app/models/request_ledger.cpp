@@ -140,7 +140,7 @@ std::vector<RequestAnswer> RequestLedger::observe(const trace::Batch& batch, con
         } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
             onExpired(expired->session, record.at);
         } else if (const auto* named = trace::as<trace::SessionNamed>(record)) {
-            m_names[named->session] = tables.text(named->client);
+            nameOwn(named->session, tables.text(named->client));
             m_guesses.erase(named->session);
         } else if (const auto* call = trace::as<trace::ClientCall>(record)) {
             onCall(record, *call, tables.text(call->path), out);
@@ -159,14 +159,20 @@ std::vector<RequestAnswer> RequestLedger::observe(const trace::Batch& batch, con
     return out;
 }
 
-bool RequestLedger::isConnected(const std::string& client) const {
-    return std::ranges::any_of(m_connections,
-                               [&](const auto& c) { return !c.second.isOver && clientOf(c.second.session) == client; });
+std::set<std::string_view> RequestLedger::connectedClients() const {
+    std::set<std::string_view> out;
+    for (const auto& [id, connection] : m_connections)
+        if (!connection.isOver) out.insert(clientOf(connection.session));
+    return out;
 }
 
 std::pair<bool, std::uint64_t> RequestLedger::rankOf(const std::string& client) const {
-    const bool hadSession = std::ranges::any_of(m_names, [&](const auto& named) { return named.second == client; });
-    return {hadSession, m_clients.at(client).command};
+    return {m_hadSession.contains(client), m_clients.at(client).command};
+}
+
+void RequestLedger::nameOwn(SessionId session, const std::string& client) {
+    m_names[session] = client;
+    m_hadSession.insert(client);
 }
 
 /// A session of an own client without a name gets that of the first client that can have opened it here.
@@ -186,9 +192,10 @@ void RequestLedger::onOpened(const trace::Record& record, const trace::SessionOp
         return;
     }
     std::optional<std::pair<bool, std::uint64_t>> first;
+    const std::set<std::string_view> connected = connectedClients();
     for (const auto& [name, client] : m_clients) {
         const bool elsewhere = client.home && client.home != record.node;
-        if (elsewhere || !client.to.isNever() || isConnected(name)) continue;
+        if (elsewhere || !client.to.isNever() || connected.contains(name)) continue;
         if (first && *first < rankOf(name)) continue;
         first = rankOf(name);
         m_guesses[opened.session] = name;
@@ -316,7 +323,7 @@ std::optional<std::string> RequestLedger::callerOf(const trace::Record& record, 
                !m_names.contains(other.session);
     });
     const std::size_t rank = std::min(static_cast<std::size_t>(earlier), callers.size() - 1);
-    m_names.emplace(call.session, callers[rank]);
+    nameOwn(call.session, callers[rank]);
     std::erase_if(m_guesses, [&](const auto& guess) { return guess.second == callers[rank]; });
     return callers[rank];
 }

@@ -7,7 +7,9 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -77,7 +79,9 @@ private:
     void renameOutside(SessionId session, const std::string& name);
     void onOpened(const trace::Record& record, const trace::SessionOpened& opened);
     void onExpired(SessionId session, VirtualTime at);
-    bool isConnected(const std::string& client) const;
+    void nameOwn(SessionId session, const std::string& client);
+    /// Names of the clients of this program that have a connection; they point into this ledger.
+    std::set<std::string_view> connectedClients() const;
     /// Place of a client among those that can have opened a session: one that never had a session comes before one that
     /// can return to an earlier one, and else the one that started earlier.
     std::pair<bool, std::uint64_t> rankOf(const std::string& client) const;
@@ -117,6 +121,7 @@ private:
     std::vector<Renaming> m_renamings;           ///< in order
     std::map<SessionId, std::string> m_names;    ///< names that a call has shown
     std::map<SessionId, std::string> m_guesses;  ///< names of sessions without a call
+    std::set<std::string> m_hadSession;          ///< all names that have been in m_names
     std::map<SessionId, std::string> m_outsideNames;
     std::map<std::string, int> m_earlier;      ///< number of sessions that had the name before
     std::map<std::string, SessionId> m_named;  ///< sessions that have not ended, by the names that commands gave them

@@ -257,6 +257,25 @@ private slots:
         QVERIFY(children() > before);
     }
 
+    void keysBesideAThousandSessions_data() { addPlacesOfZnodes({"clients"}); }
+    void keysBesideAThousandSessions() {
+        constexpr int Sessions = 1000;
+        std::string steps = "client ada: create /folder \"\"\nwait 1s\n";
+        for (int i = 0; i < Sessions; ++i) {
+            const std::string client = "client c" + std::to_string(i);
+            steps += client + " at all\n" + client + ": create -e -s /folder/e- \"v\"\nwait 1ms\n";
+        }
+        for (int i = 0; i < 6000; ++i)
+            steps += "client ada: set /folder \"v\"\nwait 10ms\n";
+        LiveSession session(labOf(steps), m_screen, m_theme, m_language, {});
+        QTRY_VERIFY_WITH_TIMEOUT(atLeader(session, "/folder") && atLeader(session, "/folder")->childCount == Sessions,
+                                 300'000);
+        auto* view = showZnode(session, "/folder").findChild<QTreeView*>(u"znodeTree"_s);
+        QTest::qWait(1000);
+        const Turns turns = turnsOf([view] { QTest::keyClick(view, Qt::Key_Right); }, after(3000));
+        qInfo("longest turn %.1f ms of CPU", turns.longestMs);
+    }
+
 private:
     test::OwnSettings m_settings;
     ThemeChoice m_theme;
