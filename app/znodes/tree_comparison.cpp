@@ -32,12 +32,12 @@ void TreeComparison::begin() {
     if (std::exchange(m_isWorking, true)) return;
     m_isDue = false;
     m_isWanted = true;
-    m_work.setFuture(runAside([trees = *m_latest] { return TreeDiff(trees.first, trees.second); }));
+    m_work.setFuture(runAside([trees = *m_latest] { return std::make_shared<TreeDiff>(trees.first, trees.second); }));
 }
 
 void TreeComparison::finish() {
     m_isWorking = false;
-    TreeDiff found = m_work.future().takeResult();
+    TreeDiff found = std::move(*m_work.result());
     const bool isWanted = m_isWanted;
     if (m_isDue) begin();
     isWanted ? replace(std::move(found)) : freeAside(std::move(found));

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QFutureWatcher>
+#include <memory>
 #include <optional>
 #include <utility>
 
@@ -39,7 +40,9 @@ private:
 
     std::optional<Trees> m_latest;
     std::optional<TreeDiff> m_diff;
-    QFutureWatcher<TreeDiff> m_work;
+    /// The result is moved out through the pointer. QFuture::takeResult() would reset the future, which its promise
+    /// then finishes a second time.
+    QFutureWatcher<std::shared_ptr<TreeDiff>> m_work;
     bool m_isWorking = false;
     bool m_isWanted = false;  ///< the result of m_work is newer than m_diff, and no clear() came after its beginning
     bool m_isDue = false;     ///< m_latest waits for the end of m_work

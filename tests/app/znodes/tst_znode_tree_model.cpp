@@ -335,6 +335,25 @@ private slots:
         QVERIFY2(model.comparison().diff().all().empty(), "a late result replaced a newer one");
     }
 
+    /// The thread that compares holds the last copies of the trees here, and is still freeing them when its result is
+    /// taken.
+    void each_comparison_ends_once() {
+        TreeComparison comparison;
+        const QSignalSpy changed(&comparison, &TreeComparison::changed);
+        for (int round = 1; round <= 3; ++round) {
+            std::optional<Grower> large(std::in_place);
+            for (int i = 0; i < 100'000; ++i)
+                large->create("/" + std::to_string(i));
+            comparison.compare(large->tree(), tree::Tree());
+            large.reset();
+            comparison.clear();
+            while (QThreadPool::globalInstance()->activeThreadCount() > 0)
+                QCoreApplication::processEvents();
+            QCoreApplication::processEvents();
+        }
+        QCOMPARE(changed.size(), 0);
+    }
+
     void a_filter_shows_some_children_of_one_folder() {
         ZnodeTreeModel model;
         const Tester tester(model);
