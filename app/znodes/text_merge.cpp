@@ -3,6 +3,7 @@
 #include <QStringTokenizer>
 #include <algorithm>
 #include <span>
+#include <utility>
 
 namespace qs::app {
 
@@ -51,6 +52,74 @@ void matchBetween(std::span<const QStringView> a, std::span<const QStringView> b
     for (std::size_t i = on(last); i != 0; i = snakes[i].before)
         for (int x = snakes[i].begin; x < snakes[i].end; ++x)
             out[static_cast<std::size_t>(x)] = offset + x - snakes[i].k;
+}
+
+using Lines = std::span<const QStringView>;
+
+Lines partOf(const TextLines& lines, LineRun run) {
+    return {lines.data() + run.begin, lines.data() + run.end};
+}
+
+/// Lines of the base, and those that one side has in their place.
+struct Change {
+    LineRun was;
+    Lines is;
+    bool isMine = false;
+
+    bool addsLines() const { return std::ssize(is) > was.end - was.begin; }
+};
+
+/// A run of lines that is replaced by as many counts as one change for each line.
+void addChanges(std::vector<Change>& out, const TextLines& base, const TextLines& side, bool isMine) {
+    for (const TextDifference& place : differencesOf({originsOf(base, base), originsOf(side, base)})) {
+        const Lines is = partOf(side, place[1]);
+        if (std::ssize(is) != place[0].end - place[0].begin) {
+            out.push_back({place[0], is, isMine});
+            continue;
+        }
+        for (int line = place[0].begin; const QStringView& now : is) {
+            if (now != base[line]) out.push_back({{line, line + 1}, {&now, 1}, isMine});
+            ++line;
+        }
+    }
+}
+
+/// Changes that can only be taken from one side, and the lines of the base that they cover.
+struct Clash {
+    std::span<const Change> changes;
+    LineRun was;
+};
+
+/// The first change with those that clash with it. Requires: `changes` are sorted by place, and not empty.
+Clash firstClashOf(std::span<const Change> changes) {
+    LineRun was = changes.front().was;
+    bool addsAtEnd = changes.front().addsLines();
+    std::size_t count = 1;
+    for (; count < changes.size(); ++count) {
+        const Change& next = changes[count];
+        if (next.was.begin > was.end || (next.was.begin == was.end && !(addsAtEnd && next.addsLines()))) break;
+        if (next.was.end > was.end) addsAtEnd = false;
+        was.end = std::max(was.end, next.was.end);
+        addsAtEnd = addsAtEnd || (next.was.end == was.end && next.addsLines());
+    }
+    return {changes.first(count), was};
+}
+
+void append(QString& text, Lines lines) {
+    for (const QStringView line : lines)
+        text.append(line).append(u'\n');
+}
+
+/// Appends the lines that one side has at the place of the clash.
+void appendSide(QString& text, const TextLines& base, const Clash& clash, bool isMine) {
+    int done = clash.was.begin;
+    for (const Change& change : clash.changes) {
+        if (change.isMine != isMine) continue;
+        append(text, partOf(base, {done, change.was.begin}));
+        append(text, change.is);
+        done = change.was.end;
+    }
+    append(text, partOf(base, {done, clash.was.end}));
 }
 
 }  // namespace
@@ -113,31 +182,33 @@ MergeResult mergeLines(const QString& base, const QString& mine, const QString& 
     const TextLines b = linesOf(base);
     const TextLines m = linesOf(mine);
     const TextLines t = linesOf(theirs);
+    std::vector<Change> changes;
+    addChanges(changes, b, m, true);
+    addChanges(changes, b, t, false);
+    std::ranges::sort(changes, {}, [](const Change& c) { return std::pair(c.was.begin, c.was.end); });
     MergeResult result;
-    result.text.reserve(mine.size() + 1);
-    const auto part = [](const TextLines& lines, LineRun run) {
-        return std::span(lines.data() + run.begin, lines.data() + run.end);
-    };
-    const auto add = [&result](std::span<const QStringView> lines) {
-        for (const QStringView line : lines)
-            result.text.append(line).append(u'\n');
-    };
-    int done = 0;  // lines of the base
-    for (const TextDifference& place : differencesOf({originsOf(b, b), originsOf(m, b), originsOf(t, b)})) {
-        add(part(b, {done, place[0].begin}));
-        done = place[0].end;
-        const auto was = part(b, place[0]);
-        const auto ours = part(m, place[1]);
-        const auto others = part(t, place[2]);
-        if (std::ranges::equal(ours, was)) {
-            add(others);
-        } else {
-            if (!std::ranges::equal(others, was) && !std::ranges::equal(others, ours)) ++result.conflicts;
-            add(ours);
-        }
+    QString& text = result.text;
+    text.reserve(mine.size() + 1);
+    QString others;
+    int done = 0;           // lines of the base
+    int lastConflict = -1;  // line of the base at which it ends
+    for (std::span<const Change> rest = changes; !rest.empty();) {
+        const Clash clash = firstClashOf(rest);
+        rest = rest.subspan(clash.changes.size());
+        append(text, partOf(b, {std::exchange(done, clash.was.end), clash.was.begin}));
+        const bool isBoth = clash.changes.size() > 1;
+        const qsizetype begin = text.size();
+        appendSide(text, b, clash, isBoth || clash.changes.front().isMine);
+        if (!isBoth) continue;
+        others.resize(0);
+        appendSide(others, b, clash, false);
+        if (others == QStringView(text).sliced(begin)) continue;
+        if (result.conflicts == 0)
+            result.firstConflict = 1 + static_cast<int>(QStringView(text).first(begin).count(u'\n'));
+        if (std::exchange(lastConflict, clash.was.end) != clash.was.begin) ++result.conflicts;
     }
-    add(part(b, {done, static_cast<int>(b.size())}));
-    result.text.chop(1);
+    append(text, partOf(b, {done, static_cast<int>(b.size())}));
+    text.chop(1);
     return result;
 }
 

@@ -1,5 +1,6 @@
-// Three-way merge by lines, as diff3 does it. A change of one side is taken, and the same change of both sides is taken
-// once. Different changes at the same place are a conflict.
+// Three-way merge by lines. A change of one side is taken, and the same change of both sides is taken once. Different
+// changes of the same lines, and different lines added at the same place, are a conflict. Departs from diff3, for which
+// changes of neighbouring lines are one, too: the neighbours in a configuration are separate settings.
 #pragma once
 
 #include <QList>
@@ -14,8 +15,9 @@ using TextLines = QList<QStringView>;
 TextLines linesOf(const QString& text);
 
 struct MergeResult {
-    QString text;       ///< the merged text; `mine` wins in a conflict
-    int conflicts = 0;  ///< number of places that both sides changed differently
+    QString text;           ///< the merged text; `mine` wins in a conflict
+    int conflicts = 0;      ///< number of places that both sides changed differently
+    int firstConflict = 0;  ///< line of `text` at which the first conflict begins, from 1; 0: there is none
 };
 MergeResult mergeLines(const QString& base, const QString& mine, const QString& theirs);
 

@@ -28,6 +28,16 @@ private slots:
         QTest::newRow("one line") << u"a"_s << u"m"_s << u"t"_s << u"m"_s << 1;
         QTest::newRow("theirs deleted, mine added elsewhere")
             << u"a\nb\nc"_s << u"0\na\nb\nc"_s << u"a\nc"_s << u"0\na\nc"_s << 0;
+        QTest::newRow("neighbours") << u"a\nb\nc"_s << u"a\nM\nc"_s << u"T\nb\nC"_s << u"T\nM\nC"_s << 0;
+        QTest::newRow("added behind a change") << u"a\nb"_s << u"a\nM\nb"_s << u"A\nB"_s << u"A\nM\nB"_s << 0;
+        QTest::newRow("deleted beside a change") << u"a\nb\nc"_s << u"a\nc"_s << u"a\nb\nC"_s << u"a\nC"_s << 0;
+        QTest::newRow("a conflict beside a change")
+            << u"a\nb\nc"_s << u"a\nM\nc"_s << u"a\nT\nC"_s << u"a\nM\nC"_s << 1;
+        QTest::newRow("two lines of one conflict") << u"a\nb"_s << u"M\nN"_s << u"T\nU"_s << u"M\nN"_s << 1;
+        QTest::newRow("both add at one place") << u"a\nb"_s << u"a\nM\nb"_s << u"a\nT\nb"_s << u"a\nM\nb"_s << 1;
+        QTest::newRow("both add the same") << u"a\nb"_s << u"a\nX\nb"_s << u"a\nX\nb"_s << u"a\nX\nb"_s << 0;
+        QTest::newRow("one adds it with a change") << u"a\nb"_s << u"A\nX\nb"_s << u"a\nX\nb"_s << u"A\nX\nb"_s << 1;
+        QTest::newRow("changed and deleted") << u"a\nb\nc"_s << u"a\nM\nc"_s << u"a\nc"_s << u"a\nM\nc"_s << 1;
         QTest::newRow("empty base") << QString() << u"m"_s << QString() << u"m"_s << 0;
     }
     void merges() {
@@ -39,6 +49,10 @@ private slots:
         const MergeResult result = mergeLines(base, mine, theirs);
         QCOMPARE(result.text, merged);
         QCOMPARE(result.conflicts, conflicts);
+    }
+
+    void the_first_conflict_is_counted_in_the_merged_text() {
+        QCOMPARE(mergeLines(u"a\nb\nc"_s, u"a\nb\nM"_s, u"0\na\nb\nT"_s).firstConflict, 4);
     }
 
     void changes_far_apart_in_a_long_text_are_told_apart() {
