@@ -21,6 +21,7 @@
 #include "app/attach/sign_in_dialog.h"
 #include "app/widgets/elided_label.h"
 #include "app/widgets/screen_room.h"
+#include "app/widgets/second_click.h"
 #include "app/znodes/acl_dialog.h"
 
 namespace qs::app {
@@ -107,6 +108,7 @@ void AttachWindow::makeActions() {
     m_who->setObjectName(u"attachWho"_s);
     m_who->setToolTip(tr("Adds a user and a password to the session, for znodes with an ACL."));
     connect(m_allow, &QAction::toggled, this, &AttachWindow::setAllowed);
+    connect(m_allow, &QAction::triggered, this, &ignoreSecondClick);
     connect(m_who, &QAction::triggered, this, &AttachWindow::askWho);
 }
 
@@ -213,8 +215,10 @@ void AttachWindow::closeEvent(QCloseEvent* event) {
         if (dialog && !dialog->close()) return event->ignore();
     const QString unsaved = m_znodes->unsavedInWords();
     if (unsaved.isEmpty()) return QWidget::closeEvent(event);
-    QMessageBox box(QMessageBox::Question, tr("Discard the text?"),
-                    tr("Text that you typed is not saved: %1").arg(unsaved), QMessageBox::Cancel, this);
+    QMessageBox box(
+        QMessageBox::Question, tr("Discard the text?"),
+        tr("Close the window into %1? Text that you typed there is not saved: %2").arg(m_connection.title(), unsaved),
+        QMessageBox::Cancel, this);
     const QPushButton* discard = box.addButton(tr("&Discard"), QMessageBox::DestructiveRole);
     box.setDefaultButton(QMessageBox::Cancel);
     box.exec();

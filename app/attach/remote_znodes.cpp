@@ -27,6 +27,7 @@
 #include "app/znodes/delete_dialog.h"
 #include "app/znodes/run_strip.h"
 #include "app/znodes/stat_view.h"
+#include "app/znodes/steady_rows.h"
 #include "app/znodes/unsaved_line.h"
 #include "app/znodes/znode_editor.h"
 #include "engine/client/commanded.h"
@@ -35,6 +36,19 @@
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Stat and ACL from the answer to a getACL; none: it was refused.
+std::optional<tree::Znode> znodeWithAcl(const client::Answer& answer) {
+    auto entries = tree::parseAcl(answer.data);
+    if (!problemOf(answer).isEmpty() || !entries) return std::nullopt;
+    tree::Znode out = znodeOf(answer.stat);
+    out.acl = tree::makeAcl(std::move(*entries));
+    return out;
+}
+
+}  // namespace
 
 RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWidget* parent)
     : QWidget(parent),
@@ -67,7 +81,11 @@ RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWid
     column->addWidget(parts, 1);
     column->addWidget(m_unsaved);
     column->addWidget(new RunStrip(m_run, this));
-    connect(m_unsaved, &UnsavedLine::chosen, this, &RemoteZnodes::goTo);
+    connect(m_unsaved, &UnsavedLine::chosen, this, [this](const std::string& path) {
+        if (!m_dialogs.reopen(path)) goTo(path);
+    });
+    connect(&m_dialogs, &KeptDialogs::asked, this, &RemoteZnodes::change);
+    connect(&m_dialogs, &KeptDialogs::changed, this, &RemoteZnodes::showUnsaved);
     connect(m_editor, &ZnodeEditor::stateChanged, this, &RemoteZnodes::showUnsaved);
     connect(&m_client, &RemoteClient::stateChanged, m_editor, [this] { m_editor->setWait(whyNotSent()); });
     connect(&m_client, &RemoteClient::renewed, this, &RemoteZnodes::readShown);
@@ -124,7 +142,7 @@ QWidget* RemoteZnodes::makeTree() {
     m_view->setObjectName(u"attachTree"_s);
     m_view->setAccessibleName(tr("Znodes"));
     connect(m_tree, &QAbstractItemModel::rowsAboutToBeRemoved, this, &RemoteZnodes::stay);  // before the view hears it
-    m_view->setModel(m_tree);
+    setModelWithSteadyRows(*m_view, *m_tree);
     m_view->setUniformRowHeights(true);
     m_view->header()->setStretchLastSection(false);
     m_view->header()->setSectionResizeMode(RemoteTree::Name, QHeaderView::Stretch);
@@ -266,13 +284,7 @@ void RemoteZnodes::takeData(const client::Answer& answer) {
 
 void RemoteZnodes::takeAcl(const client::Answer& answer) {
     const QString problem = problemOf(answer);
-    m_withAcl.reset();
-    if (problem.isEmpty()) {
-        if (auto entries = tree::parseAcl(answer.data)) {
-            m_withAcl = znodeOf(answer.stat);
-            m_withAcl->acl = tree::makeAcl(std::move(*entries));
-        }
-    }
+    m_withAcl = znodeWithAcl(answer);
     m_acl->setWords(problem.isEmpty() ? QString::fromStdString(answer.data).replace(u',', u'\n') : problem);
     refresh();
 }
@@ -283,17 +295,28 @@ void RemoteZnodes::goToServerPath(const QString& path) {
 
 /// Chooses the znode. The names on the way to it are read first, one level after the other.
 void RemoteZnodes::goTo(const std::string& path) {
-    if (std::ranges::find(m_creating, path) != m_creating.end())
-        return emit said(tr("%1 is not created yet. No server has answered.").arg(spelt(path)));
     if (const char* problem = tree::shapeProblem(path))
         return emit said(tr("%1 is no path: %2.").arg(QString::fromStdString(path), QString::fromUtf8(problem)));
     m_wanted = path;
+    m_input.begin();
     goOn();
+}
+
+void RemoteZnodes::goToNew(const std::string& path) {
+    m_wanted = path;
+    const std::string above(tree::parentPath(path));
+    const QModelIndex at = m_tree->indexOf(above);
+    if (!at.isValid() || m_tree->canFetchMore(at)) return goOn();
+    m_tree->readAgain(above);
 }
 
 /// If there is no such znode, the user stays where he is, with the path that he has typed.
 void RemoteZnodes::goOn() {
     if (m_wanted.empty()) return;
+    if (!m_input.isQuiet()) {
+        if (!m_typed->hasFocus()) m_typed->setText(QString::fromStdString(m_path));
+        return m_wanted.clear();
+    }
     std::string near = m_wanted;
     while (!m_tree->indexOf(near).isValid())
         near = tree::parentPath(near);
@@ -330,9 +353,7 @@ void RemoteZnodes::refresh() {
 }
 
 QString RemoteZnodes::unsavedInWords() const {
-    std::vector<std::string> all = m_editor->unsavedNow();
-    all.insert(all.end(), m_creating.begin(), m_creating.end());
-    return pathsInWords(all);
+    return pathsInWords(joined(m_editor->unsavedNow(), m_dialogs.paths()));
 }
 
 /// Whether text of that znode is not saved.
@@ -351,8 +372,7 @@ void RemoteZnodes::chooseWithoutRow(const std::string& path) {
 void RemoteZnodes::showUnsaved() {
     std::vector<std::string> elsewhere = m_editor->unsaved();
     if (m_editor->path() == m_path) std::erase(elsewhere, m_path);
-    elsewhere.insert(elsewhere.end(), m_creating.begin(), m_creating.end());
-    m_unsaved->setPaths(elsewhere);
+    m_unsaved->setPaths(joined(std::move(elsewhere), m_dialogs.paths()));
 }
 
 QString RemoteZnodes::whyNotSent() const {
@@ -393,19 +413,7 @@ void RemoteZnodes::finishSave(const std::string& path, const std::string& bytes,
 
 void RemoteZnodes::askToCreate() {
     auto* dialog = new CreateZnodeDialog(m_path.empty() ? "/" : m_path, this);
-    connect(dialog, &QDialog::rejected, dialog, &QObject::deleteLater);
-    // The dialog comes back, with all that was typed, if the servers refuse it.
-    connect(dialog, &QDialog::accepted, this, [this, dialog] {
-        const std::string path = dialog->path();
-        m_creating.push_back(path);
-        change(dialog->request(), [this, dialog, path](const QString& problem, bool isKnown) {
-            m_creating.erase(std::ranges::find(m_creating, path));
-            showUnsaved();
-            if (problem.isEmpty()) return dialog->deleteLater();
-            dialog->openRefused(problem, isKnown);
-        });
-        showUnsaved();
-    });
+    m_dialogs.keep(dialog);
     dialog->open();
 }
 
@@ -450,7 +458,6 @@ void RemoteZnodes::step(const command::ClientRequest& request) {
 
 void RemoteZnodes::askForAcl() {
     auto* dialog = new AclDialog(m_path, *m_withAcl, m_client.identities(), this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &AclDialog::identityGiven, this, [this](const std::string& who) {
         const QString both = QString::fromStdString(who);
         m_client.signIn(both.section(u':', 0, 0), both.section(u':', 1), this, [this](const QString& problem) {
@@ -458,37 +465,43 @@ void RemoteZnodes::askForAcl() {
         });
     });
     connect(dialog, &AclDialog::signOutAsked, this, [this] { m_client.signOut(); });
-    connect(dialog, &QDialog::accepted, this,
-            [this, dialog, path = m_path] { change(setAclRequest(path, dialog->acl(), dialog->aversion())); });
+    m_dialogs.keep(dialog);
     dialog->open();
 }
 
-void RemoteZnodes::change(const command::ClientRequest& request,
-                          const std::function<void(const QString&, bool)>& then) {
-    if (!m_isAllowed) {
-        const QString problem = tr("changes are not allowed any more");
-        if (then) then(problem, true);
-        return emit said(tr("%1: %2.").arg(spelt(request.path), problem));
-    }
-    m_client.ask(client::requestOf(request), this, [this, request, then](const client::Answer& answer) {
+void RemoteZnodes::change(const RequestDialog& dialog) {
+    const command::ClientRequest request = dialog.request();
+    if (!m_isAllowed) return refuse(request, tr("changes are not allowed any more"), true);
+    emit said({});
+    m_input.begin();
+    m_client.ask(client::requestOf(request), this, [this, request](const client::Answer& answer) {
+        if (request.path == m_path) readShown();
         const QString problem = problemOf(answer, request);
-        if (then) then(problem, !answer.connectionLoss);
-        if (!problem.isEmpty()) {
-            if (request.path == m_path) readShown();
-            const QString words =
-                answer.connectionLoss ? tr("%1: %2, so whether it happened is unknown.") : tr("%1: %2.");
-            return emit said(words.arg(spelt(request.path), problem));
-        }
-        if (request.verb != command::ClientVerb::Create) {
-            if (request.path == m_path) readShown();
+        if (answer.error == tree::ErrorCode::BadVersion) return refuseWithAcl(request, problem);
+        if (!problem.isEmpty()) return refuse(request, problem, !answer.connectionLoss);
+        m_dialogs.answered(request, {});
+        if (request.verb != command::ClientVerb::Create)
             return emit said(tr("The ACL of %1 is saved.").arg(spelt(request.path)));
-        }
         emit said(tr("Created: %1").arg(spelt(answer.path)));
-        m_wanted = answer.path;
-        const std::string above(tree::parentPath(answer.path));
-        const QModelIndex at = m_tree->indexOf(above);
-        if (!at.isValid() || m_tree->canFetchMore(at)) return goOn();
-        m_tree->readAgain(above);
+        if (m_wanted.empty()) goToNew(answer.path);
+    });
+}
+
+void RemoteZnodes::refuse(const command::ClientRequest& request, const QString& problem, bool isKnown,
+                          const tree::Znode* present) {
+    m_dialogs.answered(request, problem, isKnown, present);
+    const QString words = isKnown ? tr("%1: %2.") : tr("%1: %2, so whether it happened is unknown.");
+    emit said(words.arg(spelt(request.path), problem));
+}
+
+/// Reads first the ACL that somebody else has set, for the dialog to name it.
+void RemoteZnodes::refuseWithAcl(const command::ClientRequest& request, const QString& problem) {
+    client::Request look;
+    look.verb = client::Verb::GetAcl;
+    look.path = request.path;
+    m_client.ask(look, this, [this, request, problem](const client::Answer& answer) {
+        const std::optional<tree::Znode> present = znodeWithAcl(answer);
+        refuse(request, problem, true, present ? &*present : nullptr);
     });
 }
 

@@ -3,10 +3,10 @@
 #pragma once
 
 #include <QWidget>
-#include <functional>
 #include <optional>
 
 #include "app/attach/remote_client.h"
+#include "app/znodes/kept_dialogs.h"
 #include "app/znodes/write_run.h"
 #include "engine/command/command.h"
 #include "engine/tree/tree.h"
@@ -61,6 +61,7 @@ private:
     void takeAcl(const client::Answer& answer);
     void goTo(const std::string& path);
     void goOn();
+    void goToNew(const std::string& path);
     void stay(const QModelIndex& parent, int first, int last);
     void refresh();
 
@@ -75,11 +76,11 @@ private:
     void askToDelete();
     void askToDelete(const std::string& path, SubtreeReader& reader);
     void askForAcl();
-    /// Sends a request that changes something, and says what became of it.
-    /// `then`: called with the reason of a refusal, or if not `isKnown`, that the outcome is unknown; empty: it was
-    /// done.
-    void change(const command::ClientRequest& request,
-                const std::function<void(const QString& problem, bool isKnown)>& then = {});
+    /// Sends the request of a dialog, and says what became of it.
+    void change(const RequestDialog& dialog);
+    void refuse(const command::ClientRequest& request, const QString& problem, bool isKnown,
+                const tree::Znode* present = nullptr);
+    void refuseWithAcl(const command::ClientRequest& request, const QString& problem);
     void step(const command::ClientRequest& request);
     QString spelt(const std::string& path) const;
 
@@ -90,8 +91,9 @@ private:
     QLineEdit* m_typed;
     QTreeView* m_view;
     RemoteFinder* m_finder;
-    UnsavedLine* m_unsaved;                 ///< names what is not saved and not in sight
-    std::vector<std::string> m_creating{};  ///< new znodes for which there is no answer yet
+    UnsavedLine* m_unsaved;  ///< names what is not saved and not in sight
+    KeptDialogs m_dialogs{*this};
+    InputWatch m_input{*this};  ///< since m_wanted was set, or the request for a new znode was made
     QTabWidget* m_details = nullptr;
     QStackedWidget* m_data;  ///< the editor, or the reason that there is nothing to edit
     QLabel* m_unread;

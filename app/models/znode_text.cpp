@@ -186,7 +186,7 @@ QString reasonInWords(tree::ErrorCode error) {
         case tree::ErrorCode::NoAuth:
             return ZnodeWords::tr("the ACL does not permit it to this client");
         case tree::ErrorCode::InvalidAcl:
-            return ZnodeWords::tr("the ACL names a scheme or an identity that cannot be");
+            return ZnodeWords::tr("the ACL has an unknown scheme or an invalid identity");
         case tree::ErrorCode::NoWatcher:
             return ZnodeWords::tr("this client has no watch there");
         default:

@@ -57,6 +57,10 @@ QList<Panel> MainWindow::makePanels() {
         const auto followPace = [this, panel] { panel->setPaused(m_live.pace().paused && !m_live.isRealTime()); };
         connect(&m_live, &LiveFacts::timeChanged, panel, followPace);
         followPace();
+        connect(panel, &ZnodePanel::wanted, this, [this, &column] {
+            if (!m_frame->workspaces().at(m_frame->current()).hasRail) m_frame->open(u"explore"_s);
+            column.open(u"znodes"_s);
+        });
         connect(panel, &ZnodePanel::sessionAsked, this, [this, &column](SessionId session) {
             m_run.state.selectClient(m_run.clients.requests.nameOf(session));
             if (!m_frame->workspaces().at(m_frame->current()).hasRail) return;  // its picture shows the sessions

@@ -1,5 +1,6 @@
 #include "app/znodes/acl_dialog.h"
 
+#include <QCheckBox>
 #include <QDialogButtonBox>
 #include <QHeaderView>
 #include <QKeyEvent>
@@ -65,7 +66,7 @@ void addIdentity(QStringList& identities, const std::string& userAndPassword) {
 }
 
 AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringList identities, QWidget* parent)
-    : QDialog(parent),
+    : RequestDialog(parent),
       m_path(path),
       m_before(tree::formatAcl(*znode.acl)),
       m_aversion(znode.aversion),
@@ -76,11 +77,20 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
       m_who(new QLabel(this)),
       m_signOut(new QPushButton(tr("Sign ou&t"), this)),
       m_hint(new QLabel(this)),
+      m_refusal(new QLabel(this)),
+      m_below(new QCheckBox(tr("Replace the ACLs of all znodes &below it, too"), this)),
       m_save(nullptr) {
     setWindowTitle(tr("ACL of %1").arg(QString::fromStdString(path)));
     m_hint->setObjectName(u"aclHint"_s);
-    m_hint->setTextFormat(Qt::PlainText);
-    m_hint->setWordWrap(true);
+    m_refusal->setObjectName(u"aclRefusal"_s);
+    for (QLabel* label : {m_hint, m_refusal}) {
+        label->setTextFormat(Qt::PlainText);
+        label->setWordWrap(true);
+    }
+    m_refusal->hide();
+    m_below->setObjectName(u"aclBelow"_s);
+    m_below->hide();
+    connect(m_below, &QCheckBox::toggled, this, &AclDialog::validate);
     auto* note =
         new QLabel(tr("An ACL counts for this znode alone, not for those below it. The permission to delete is the "
                       "parent's: whoever may delete there may delete this one."),
@@ -91,10 +101,12 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
     m_save = buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole);
     m_save->setObjectName(u"aclSave"_s);
     auto* column = new QVBoxLayout(this);
+    column->addWidget(m_refusal);
     column->addWidget(makeTable(), 1);
     column->addWidget(makePresets());
     column->addWidget(m_hint);
     column->addWidget(note);
+    column->addWidget(m_below);
     column->addWidget(makeIdentity());
     column->addWidget(makeUsers());
     column->addWidget(buttons);
@@ -375,7 +387,7 @@ void AclDialog::accept() {
     auto* box =
         new QMessageBox(QMessageBox::Question, tr("Lock this window out?"),
                         tr("Only those whom the ACL names will get at this znode, and this window is not signed "
-                           "in as one of them. A mistyped password cannot be mended afterwards."),
+                           "in as one of them. A mistyped password cannot be corrected afterwards."),
                         QMessageBox::Save | QMessageBox::Cancel, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setDefaultButton(QMessageBox::Cancel);
@@ -387,11 +399,38 @@ void AclDialog::accept() {
 
 void AclDialog::reject() {
     if (acl() == m_before && m_password->text().isEmpty()) return QDialog::reject();
-    askToDiscard(*this, tr("Discard the changes?"), tr("The ACL stays as it is."), [this] { QDialog::reject(); });
+    askToDiscard(*this, tr("Discard your changes to the ACL?"), tr("The ACL stays as it is."),
+                 [this] { QDialog::reject(); });
 }
 
 std::string AclDialog::acl() const {
     return tree::formatAcl(entries());
+}
+
+command::ClientRequest AclDialog::request() const {
+    return setAclRequest(m_path, acl(), m_aversion);
+}
+
+void AclDialog::sayRefused(const QString& why, bool isKnown, const tree::Znode* present) {
+    QString words = (isKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 Perhaps not saved: %1.")).arg(why);
+    if (present && present->aversion != m_aversion) {
+        m_aversion = present->aversion;
+        m_before = tree::formatAcl(*present->acl);
+        words =
+            tr("%1 Save now replaces this ACL: %2").arg(words, QString::fromStdString(m_before).replace(u',', u", "_s));
+    }
+    m_refusal->setText(words);
+    m_refusal->show();
+    m_table->setFocus();
+    validate();
+}
+
+void AclDialog::offerAllBelow() {
+    m_below->show();
+}
+
+bool AclDialog::isForAllBelow() const {
+    return m_below->isChecked();
 }
 
 void AclDialog::removeSelected() {
@@ -406,8 +445,8 @@ void AclDialog::validate() {
     const std::vector<tree::Acl> all = entries();
     const bool good = !all.empty() && parsed && *parsed == all;
     const bool isComplete = std::ranges::all_of(all, isWhole) && m_password->text().isEmpty();
-    m_save->setEnabled(good && isComplete && text != m_before);
-    m_save->setToolTip(good && isComplete ? WindowClient::text(setAclRequest(m_path, text, m_aversion)) : QString());
+    m_save->setEnabled(good && isComplete && (text != m_before || isForAllBelow()));
+    m_save->setToolTip(good && isComplete ? WindowClient::text(request()) : QString());
     if (m_table->rowCount() == 0) {
         m_hint->setText(tr("An ACL needs an entry at least."));
     } else if (!good) {

@@ -3,12 +3,12 @@
 // can also authenticate the window's client with it.
 #pragma once
 
-#include <QDialog>
 #include <QStringList>
 #include <string>
 
-#include "engine/tree/tree.h"
+#include "app/znodes/kept_dialogs.h"
 
+class QCheckBox;
 class QLabel;
 class QLineEdit;
 class QPushButton;
@@ -21,7 +21,7 @@ QStringList usersOf(const QStringList& identities);
 /// Puts the identity of "user:password" at the end of the list, where it then stands once.
 void addIdentity(QStringList& identities, const std::string& userAndPassword);
 
-class AclDialog : public QDialog {
+class AclDialog : public RequestDialog {
     Q_OBJECT
 public:
     /// `identities`: those that the session of the window has, as addIdentity() lists them.
@@ -29,7 +29,12 @@ public:
 
     /// Canonical text of the edited ACL (tree/acl_text.h).
     std::string acl() const;
-    std::int32_t aversion() const { return m_aversion; }
+    command::ClientRequest request() const override;
+    /// The next request is made against the present ACL, which the dialog names.
+    void sayRefused(const QString& why, bool isKnown, const tree::Znode* present) override;
+    /// Lets the user ask for the same ACL for all znodes below this one.
+    void offerAllBelow();
+    bool isForAllBelow() const;
 
 signals:
     /// The user asks to authenticate the window's client with these credentials, in the form "user:password".
@@ -75,6 +80,8 @@ private:
     QLabel* m_who;
     QPushButton* m_signOut;
     QLabel* m_hint;
+    QLabel* m_refusal;
+    QCheckBox* m_below;
     QPushButton* m_save;
 };
 

@@ -21,7 +21,7 @@ namespace qs::app {
 using namespace Qt::StringLiterals;
 
 CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* parent)
-    : QDialog(parent),
+    : RequestDialog(parent),
       m_parentPath(parentPath),
       m_name(new QLineEdit(this)),
       m_mode(new QComboBox(this)),
@@ -30,7 +30,8 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
       m_hex(new QCheckBox(tr("The data above is &hex"), this)),
       m_acl(new QLineEdit(this)),
       m_hint(new QLabel(this)),
-      m_create(nullptr) {
+      m_create(nullptr),
+      m_later(new QPushButton(tr("Late&r"), this)) {
     setWindowTitle(tr("New znode under %1").arg(QString::fromStdString(parentPath)));
     m_name->setObjectName(u"newZnodeName"_s);
     m_name->setPlaceholderText(tr("name, or a/b"));
@@ -54,6 +55,11 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_create = buttons->addButton(tr("&Create"), QDialogButtonBox::AcceptRole);
     m_create->setDefault(true);
+    m_later->setObjectName(u"newZnodeLater"_s);
+    m_later->setToolTip(tr("Closes this dialog; a click on the path behind \"Not saved\" brings it back"));
+    buttons->addButton(m_later, QDialogButtonBox::ActionRole);
+    m_later->hide();
+    connect(m_later, &QPushButton::clicked, this, &QWidget::hide);
 
     auto* form = new QFormLayout(this);
     form->addRow(tr("&Name"), m_name);
@@ -125,15 +131,16 @@ QString CreateZnodeDialog::problem() const {
     return {};
 }
 
-void CreateZnodeDialog::openRefused(const QString& why, bool isKnown) {
-    open();
+void CreateZnodeDialog::sayRefused(const QString& why, bool isKnown, const tree::Znode*) {
+    m_later->show();
+    m_name->setFocus();
     m_hint->setText((isKnown ? tr("\u26a0 Not created: %1.") : tr("\u26a0 Perhaps not created: %1.")).arg(why));
 }
 
 void CreateZnodeDialog::reject() {
     const bool isTyped = !m_name->text().isEmpty() || !m_data->text().isEmpty() || !m_acl->text().isEmpty();
     if (!isTyped) return QDialog::reject();
-    askToDiscard(*this, tr("Discard the new znode?"), tr("What you have typed is not kept."),
+    askToDiscard(*this, tr("Discard the new znode?"), tr("What you have typed for it will be lost."),
                  [this] { QDialog::reject(); });
 }
 

@@ -2,11 +2,11 @@
 // before anything is sent.
 #pragma once
 
-#include <QDialog>
 #include <optional>
 #include <string>
 
 #include "app/models/window_client.h"
+#include "app/znodes/kept_dialogs.h"
 
 class QCheckBox;
 class QComboBox;
@@ -19,7 +19,7 @@ namespace qs::app {
 
 class LongLineEdit;
 
-class CreateZnodeDialog : public QDialog {
+class CreateZnodeDialog : public RequestDialog {
     Q_OBJECT
 public:
     explicit CreateZnodeDialog(const std::string& parentPath, QWidget* parent = nullptr);
@@ -27,11 +27,8 @@ public:
     /// Full path as typed; a sequential znode gets its number appended by the leader.
     std::string path() const;
     bool sequential() const;
-    /// Requires: the dialog was accepted.
-    command::ClientRequest request() const;
-    /// Opens the dialog again, with all that was typed, after the ensemble has refused the request, or if not
-    /// `isKnown`, after its answer was lost.
-    void openRefused(const QString& why, bool isKnown = true);
+    command::ClientRequest request() const override;
+    void sayRefused(const QString& why, bool isKnown, const tree::Znode* present) override;
     void reject() override;
 
 private:
@@ -52,6 +49,7 @@ private:
     QLineEdit* m_acl;
     QLabel* m_hint;
     QPushButton* m_create;
+    QPushButton* m_later;  ///< closes a dialog that has come back, and keeps it
 };
 
 }  // namespace qs::app

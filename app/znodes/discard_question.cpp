@@ -1,5 +1,7 @@
 #include "app/znodes/discard_question.h"
 
+#include <QAbstractButton>
+#include <QCoreApplication>
 #include <QMessageBox>
 
 namespace qs::app {
@@ -7,7 +9,10 @@ namespace qs::app {
 void askToDiscard(QWidget& dialog, const QString& question, const QString& words,
                   const std::function<void()>& discard) {
     auto* box =
-        new QMessageBox(QMessageBox::Question, question, words, QMessageBox::Discard | QMessageBox::Cancel, &dialog);
+        new QMessageBox(QMessageBox::Question, question, question, QMessageBox::Discard | QMessageBox::Cancel, &dialog);
+    box->setInformativeText(words);
+    box->button(QMessageBox::Discard)->setText(QCoreApplication::translate("DiscardQuestion", "&Discard"));
+    box->button(QMessageBox::Cancel)->setText(QCoreApplication::translate("DiscardQuestion", "&Keep editing"));
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setDefaultButton(QMessageBox::Cancel);
     QObject::connect(box, &QDialog::finished, &dialog, [discard](int button) {

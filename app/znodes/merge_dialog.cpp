@@ -1,6 +1,7 @@
 #include "app/znodes/merge_dialog.h"
 
 #include <QDialogButtonBox>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -28,15 +29,15 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
     m_newer->setWordWrap(true);
     m_newer->hide();
     auto* buttons = new QDialogButtonBox(this);
-    m_save = buttons->addButton(tr("&Save this text"), QDialogButtonBox::AcceptRole);
-    auto* theirs = buttons->addButton(tr("&Discard mine"), QDialogButtonBox::AcceptRole);
+    m_save = buttons->addButton(tr("&Save this text"), QDialogButtonBox::ActionRole);
+    auto* theirs = buttons->addButton(tr("&Discard mine…"), QDialogButtonBox::ActionRole);
     auto* cancel = buttons->addButton(QDialogButtonBox::Cancel);
     auto* overwrite = new QPushButton(tr("&Overwrite theirs with mine"), this);
     m_save->setObjectName(u"mergeSave"_s);
     theirs->setObjectName(u"mergeTheirs"_s);
     overwrite->setObjectName(u"mergeOverwrite"_s);
-    overwrite->setAutoDefault(false);
-    m_save->setDefault(true);
+    for (QPushButton* button : {m_save, theirs, cancel, overwrite})
+        button->setAutoDefault(false);
     auto* row = new QHBoxLayout;
     row->addWidget(buttons, 1);
     row->addWidget(overwrite);
@@ -46,7 +47,10 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
     column->addWidget(m_newer);
     column->addLayout(row);
     connect(m_save, &QPushButton::clicked, this, [this] { finish(Choice::SaveMerged); });
-    connect(theirs, &QPushButton::clicked, this, [this] { finish(Choice::TakeTheirs); });
+    connect(theirs, &QPushButton::clicked, this, [this] {
+        askToDiscard(*this, tr("Discard your text?"), tr("Their version takes its place."),
+                     [this] { finish(Choice::TakeTheirs); });
+    });
     connect(overwrite, &QPushButton::clicked, this, [this] { finish(Choice::Overwrite); });
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     m_pause.setSingleShot(true);
@@ -56,7 +60,7 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
 }
 
 void MergeDialog::fillPanes() {
-    m_mine = m_panes->addPane(tr("To save: mine with theirs merged in"), u"mergeMine"_s);
+    m_mine = m_panes->addPane(tr("To save"), u"mergeMine"_s);
     m_theirs = m_panes->addPane(tr("Theirs, version %1").arg(m_sides.theirVersion), u"mergeTheirText"_s);
     m_base = m_panes->addPane(tr("Before both changes, version %1").arg(m_sides.baseVersion), u"mergeBaseText"_s);
     m_panes->then([this] { m_base->setText(m_baseText = shownText(m_sides.base, m_panes->view())); });
@@ -81,15 +85,14 @@ void MergeDialog::merge() {
             ? tr("Both changed this znode, in different places: the text on the left holds both changes. It is "
                  "saved only if the znode still has version %1.")
                   .arg(m_sides.theirVersion)
-            : tr("Both changed this znode, and %n place(s) differently: the text on the left has yours there. "
-                 "Compare before you save.",
-                 nullptr, merged.conflicts));
+            : tr("\u26a0 %n conflict(s), from line %1 on: you both changed the same lines. The text on the left has "
+                 "yours there, so saving it undoes their change of those lines.",
+                 nullptr, merged.conflicts)
+                  .arg(merged.firstConflict));
 }
 
-void MergeDialog::sayNewer(std::int32_t version) {
-    m_newer->setText(tr("\u26a0 Version %1 has come since, so nothing is saved yet: your text goes back to the editor, "
-                        "where you can merge it with that version.")
-                         .arg(version));
+void MergeDialog::sayOutdated(const QString& why) {
+    m_newer->setText(tr("\u26a0 %1 So nothing is saved yet: your text goes back to the editor.").arg(why));
     m_newer->show();
     m_save->setText(tr("&Keep this text"));
 }
@@ -106,6 +109,12 @@ bool MergeDialog::canSave() const {
 std::string MergeDialog::bytes() const {
     if (m_choice == Choice::Overwrite) return m_sides.mine;
     return bytesOfText(m_mine->text(), m_panes->view(), m_sides.mine).value_or(m_sides.mine);
+}
+
+/// No button is the default one: Enter must not save over a change that nobody has looked at.
+void MergeDialog::keyPressEvent(QKeyEvent* event) {
+    if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter) return QDialog::keyPressEvent(event);
+    if (auto* button = qobject_cast<QAbstractButton*>(focusWidget())) button->click();
 }
 
 void MergeDialog::reject() {

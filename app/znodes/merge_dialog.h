@@ -35,10 +35,13 @@ public:
     Choice choice() const { return m_choice; }
     /// The data to save. Requires: choice() is SaveMerged or Overwrite.
     std::string bytes() const;
-    /// Tells the user that "theirs" is out of date, as the znode has this version by now.
-    void sayNewer(std::int32_t version);
+    /// Tells the user that "theirs" is out of date, so that nothing is saved. `why`: a sentence.
+    void sayOutdated(const QString& why);
     /// Closes the dialog. Asks first if the user has edited the merged text.
     void reject() override;
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
 
 private:
     void fillPanes();

@@ -157,6 +157,16 @@ WritePlan deletePlan(const tree::Tree& tree, const std::vector<std::string>& pat
     return plan;
 }
 
+std::vector<ClientRequest> aclRequestsBelow(const tree::Tree& tree, const std::string& path, const std::string& acl) {
+    std::vector<ClientRequest> out;
+    const std::vector<SubtreeZnode> znodes = subtreeOf(tree, path);
+    for (auto znode = znodes.rbegin(); znode != znodes.rend() && !znode->path.empty(); ++znode) {
+        const std::string below = under(path, znode->path);
+        if (tree::formatAcl(*znode->acl) != acl) out.push_back(setAclRequest(below, acl, tree.find(below)->aversion));
+    }
+    return out;
+}
+
 WritePlan movePlan(const tree::Tree& tree, const std::string& path, const std::string& target) {
     const std::vector<SubtreeZnode> znodes = subtreeOf(tree, path);
     const auto movable = [](const SubtreeZnode& z) { return isOpen(z) && z.kind == tree::ZnodeKind::Persistent; };

@@ -44,6 +44,9 @@ WritePlan createPlan(const std::vector<SubtreeZnode>& znodes, const std::string&
 /// Plan that deletes the znodes and everything below them, children first. A znode is deleted only if its version is
 /// still the one in `tree`.
 WritePlan deletePlan(const tree::Tree& tree, const std::vector<std::string>& paths);
+/// Requests that give all znodes below `path` this ACL, children first, each if its ACL is still the one in `tree`.
+std::vector<command::ClientRequest> aclRequestsBelow(const tree::Tree& tree, const std::string& path,
+                                                     const std::string& acl);
 /// Plan that creates the subtree of `path` at `target` and deletes the old one, in one multi. The plan has no request
 /// if the subtree is too large for one multi, or has a znode that is not persistent or has another ACL than the open
 /// one.

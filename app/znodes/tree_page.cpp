@@ -10,6 +10,7 @@
 
 #include "app/widgets/type.h"
 #include "app/znodes/find_bar.h"
+#include "app/znodes/steady_rows.h"
 
 namespace qs::app {
 
@@ -17,10 +18,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Width of the column Name in pixels, for one tree and for two trees that are compared. A panel of 300 pixels then
-/// shows something of every column.
-constexpr int NameWidth = 175;
-constexpr int ComparedNameWidth = 132;
+constexpr int NameWidth = 175;      ///< in pixels, if the data stand beside the names
+constexpr int MarkWidth = 96;       ///< in pixels
 constexpr int WidthWithData = 320;  ///< least width of the page, to be scaled, in which names leave room for data
 constexpr int LeastWidth = 220;     ///< in pixels: room for names at the fourth level
 constexpr int LeastRows = 3;        ///< the header among them
@@ -74,18 +73,18 @@ void TreePage::makeView() {
                 if (at.isValid() && parent.isValid() && at.row() >= first && at.row() <= last)
                     m_view->setCurrentIndex(parent);
             });
-    m_view->setModel(m_model);
+    setModelWithSteadyRows(*m_view, *m_model);
     m_view->setUniformRowHeights(true);
     m_view->setTextElideMode(Qt::ElideMiddle);
     m_view->setMinimumHeight(fontMetrics().height() * LeastRows);
     m_view->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_view->header()->setStretchLastSection(true);
     m_view->header()->resizeSection(ZnodeTreeModel::Name, NameWidth);
-    m_view->header()->resizeSection(ZnodeTreeModel::Marked, ComparedNameWidth * 2 / 3);
     m_view->setColumnHidden(ZnodeTreeModel::Marked, true);
     m_view->setSelectionMode(QAbstractItemView::ExtendedSelection);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &TreePage::pathChanged);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TreePage::pathChanged);
+    connect(m_view, &QTreeView::activated, this, &TreePage::activated);
 }
 
 void TreePage::makeResults() {
@@ -99,10 +98,25 @@ void TreePage::makeResults() {
     });
 }
 
-/// The data of the chosen znode stand below the tree in any case.
 void TreePage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    m_view->setColumnHidden(ZnodeTreeModel::Content, width() < scaled(WidthWithData));
+    fitColumns();
+}
+
+/// Names come first where room is short: the data of the chosen znode stand below the tree in any case.
+void TreePage::fitColumns() {
+    const bool comparing = m_model->comparing();
+    const bool hasData = width() >= scaled(WidthWithData) * (comparing ? 2 : 1);
+    QHeaderView& header = *m_view->header();
+    if (hasData && header.isSectionHidden(ZnodeTreeModel::Content))
+        header.resizeSection(ZnodeTreeModel::Name, NameWidth);
+    m_view->setColumnHidden(ZnodeTreeModel::Marked, !comparing);
+    m_view->setColumnHidden(ZnodeTreeModel::Content, !hasData);
+    if (!comparing) return;
+    header.resizeSection(ZnodeTreeModel::Marked, scaled(MarkWidth));
+    const int room = width() - m_view->verticalScrollBar()->sizeHint().width() - 2 * m_view->frameWidth();
+    header.resizeSection(ZnodeTreeModel::Name,
+                         (hasData ? room / 2 : room) - contentsMargins().right() - scaled(MarkWidth));
 }
 
 void TreePage::addActions(const QList<QAction*>& actions) {
@@ -113,11 +127,7 @@ void TreePage::addActions(const QList<QAction*>& actions) {
 void TreePage::setTrees(const tree::Tree& tree, const std::optional<tree::Tree>& other) {
     const bool first = m_model->rowCount() == 0;
     m_model->setTrees(tree, other);
-    const bool comparing = other.has_value();
-    if (comparing == m_view->isColumnHidden(ZnodeTreeModel::Marked)) {
-        m_view->setColumnHidden(ZnodeTreeModel::Marked, !comparing);
-        m_view->header()->resizeSection(ZnodeTreeModel::Name, comparing ? ComparedNameWidth : NameWidth);
-    }
+    if (other.has_value() == m_view->isColumnHidden(ZnodeTreeModel::Marked)) fitColumns();
     if (first) m_view->expand(m_model->index(0, 0));
     if (m_stack->currentWidget() == m_empty) m_stack->setCurrentWidget(m_view);
     if (m_find->isVisible() && m_find->mode() == FindBar::Mode::Filter) showFound();

@@ -51,6 +51,8 @@ public:
 
 signals:
     void pathChanged();
+    /// The user has pressed Enter in the tree, or double-clicked a row.
+    void activated();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -58,6 +60,7 @@ protected:
 private:
     void makeView();
     void makeResults();
+    void fitColumns();
     void find();
     void filter(const QString& text);
     void search(const QString& text);

@@ -7,6 +7,12 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
+std::vector<std::string> joined(std::vector<std::string> first, const std::vector<std::string>& more) {
+    for (const std::string& path : more)
+        if (std::ranges::find(first, path) == first.end()) first.push_back(path);
+    return first;
+}
+
 QString pathsInWords(const std::vector<std::string>& paths) {
     constexpr std::size_t Most = 5;
     constexpr qsizetype LongestPath = 100;

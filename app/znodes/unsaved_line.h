@@ -7,6 +7,8 @@
 
 namespace qs::app {
 
+/// The paths of `first`, then those of `more` that are not among them.
+std::vector<std::string> joined(std::vector<std::string> first, const std::vector<std::string>& more);
 /// "/a, /b": the first five of the paths, and the number of the others.
 QString pathsInWords(const std::vector<std::string>& paths);
 

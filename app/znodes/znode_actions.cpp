@@ -6,7 +6,6 @@
 #include <QMessageBox>
 #include <QMimeData>
 #include <QSaveFile>
-#include <QTimer>
 #include <algorithm>
 
 #include "app/models/znode_text.h"
@@ -33,8 +32,16 @@ const QString SubtreeMime = u"application/x-quorumscope-znodes"_s;
 
 ZnodeActions::ZnodeActions(WindowClient& client, const RequestLedger& requests, WriteRun& run,
                            std::function<const tree::Tree&()> tree, QWidget* window)
-    : QObject(window), m_client(client), m_requests(requests), m_run(run), m_tree(std::move(tree)), m_window(window) {
+    : QObject(window),
+      m_client(client),
+      m_requests(requests),
+      m_run(run),
+      m_tree(std::move(tree)),
+      m_window(window),
+      m_dialogs(*window) {
     makeActions();
+    connect(&m_dialogs, &KeptDialogs::asked, this, &ZnodeActions::send);
+    connect(&m_dialogs, &KeptDialogs::carriedOut, this, &ZnodeActions::spreadAcl);
     connect(&m_run, &WriteRun::changed, this, &ZnodeActions::refresh);
     refresh();
 }
@@ -81,6 +88,11 @@ void ZnodeActions::makeActions() {
     m_delete = add(tr("&Delete…"), u"znodeDelete"_s, QKeySequence::Delete, [this] { deleteChosen(); });
     m_delete->setIconText(tr("Delete"));
     m_delete->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+    addSeparator();
+    add(tr("&Go to a path"), u"znodeGoTo"_s, Qt::CTRL | Qt::Key_L, [this] { emit pathAsked(); });
+    add(tr("Sea&rch all znodes"), u"znodeSearchAll"_s, Qt::CTRL | Qt::SHIFT | Qt::Key_F,
+        [this] { emit searchAsked(); });
+    add(tr("Compare with an&other node"), u"znodeCompare"_s, {}, [this] { emit comparisonAsked(); });
 }
 
 void ZnodeActions::makeWatchMenu() {
@@ -166,22 +178,14 @@ void ZnodeActions::refresh() {
 
 void ZnodeActions::createChild() {
     auto* dialog = new CreateZnodeDialog(m_path, m_window);
-    connect(dialog, &QDialog::rejected, dialog, &QObject::deleteLater);
-    connect(dialog, &QDialog::accepted, this, [this, dialog] {
-        if (m_creating && m_creating != dialog) m_creating->deleteLater();
-        m_creating = dialog;
-        if (!dialog->sequential()) emit awaited(dialog->path());
-        m_client.ask(dialog->request());
-    });
+    m_dialogs.keep(dialog);
     dialog->exec();
 }
 
-void ZnodeActions::created(const std::string& path, const QString& why, bool isKnown) {
-    if (!m_creating || m_creating->isVisible() || m_creating->path() != path) return;
-    if (why.isEmpty()) return m_creating->deleteLater();
-    // The answer can come before the dialog has closed.
-    QTimer::singleShot(0, m_creating,
-                       [dialog = m_creating.data(), why, isKnown] { dialog->openRefused(why, isKnown); });
+void ZnodeActions::send(const RequestDialog& dialog) {
+    const command::ClientRequest request = dialog.request();
+    if (request.verb == command::ClientVerb::Create && !request.sequential) emit awaited(request.path);
+    m_client.ask(request);
 }
 
 QStringList ZnodeActions::highlighted() const {
@@ -224,16 +228,25 @@ QStringList ZnodeActions::identities() const {
     return m_signedIn == windowClient(m_requests) ? m_identities : QStringList();
 }
 
-void ZnodeActions::takeUsersOf(const ZnodeActions& before) {
+void ZnodeActions::takeOver(ZnodeActions& before) {
     m_identities = before.m_identities;
     m_signedIn = before.m_signedIn;
+    m_dialogs.takeFrom(before.m_dialogs);
+    for (const AclDialog* dialog : m_window->findChildren<AclDialog*>())
+        connectUsers(*dialog);
 }
 
 void ZnodeActions::editAcl() {
     const tree::Znode* node = znode();
     if (!node) return;
-    const std::string path = m_path;
-    AclDialog dialog(path, *node, identities(), m_window);
+    auto* dialog = new AclDialog(m_path, *node, identities(), m_window);
+    if (node->childCount > 0 && !ownedByServer(m_path)) dialog->offerAllBelow();
+    connectUsers(*dialog);
+    m_dialogs.keep(dialog);
+    dialog->exec();
+}
+
+void ZnodeActions::connectUsers(const AclDialog& dialog) {
     connect(&dialog, &AclDialog::identityGiven, this, [this](const std::string& who) {
         m_identities = identities();
         m_signedIn = windowClient(m_requests);
@@ -244,8 +257,16 @@ void ZnodeActions::editAcl() {
         m_identities.clear();
         m_client.ask(closeRequest({}));
     });
-    if (dialog.exec() != QDialog::Accepted) return;
-    m_client.ask(setAclRequest(path, dialog.acl(), dialog.aversion()));
+}
+
+/// Gives the znodes below the ACL that the servers have just taken, if the user has asked for that.
+void ZnodeActions::spreadAcl(const RequestDialog& dialog) {
+    const auto* access = qobject_cast<const AclDialog*>(&dialog);
+    if (!access || !access->isForAllBelow()) return;
+    const std::string path = access->request().path;
+    const QString title = tr("Setting the ACLs below %1").arg(QString::fromStdString(path));
+    if (m_run.running()) return emit said(tr("%1: not begun, because this is under way: %2").arg(title, m_run.title()));
+    m_run.start(title, aclRequestsBelow(m_tree(), path, access->acl()));
 }
 
 /// Copies the data as text, or as hex if it is binary. The clipboard also gets the raw bytes.

@@ -6,19 +6,19 @@
 #include <QList>
 #include <QMenu>
 #include <QObject>
-#include <QPointer>
 #include <functional>
 #include <string>
 #include <vector>
 
 #include "app/models/window_client.h"
+#include "app/znodes/kept_dialogs.h"
 #include "app/znodes/subtree_file.h"
 #include "app/znodes/write_run.h"
 #include "engine/tree/tree.h"
 
 namespace qs::app {
 
-class CreateZnodeDialog;
+class AclDialog;
 
 class ZnodeActions : public QObject {
     Q_OBJECT
@@ -31,11 +31,10 @@ public:
     /// together.
     void setPaths(const std::string& path, std::vector<std::string> all);
     void setSavable(bool savable);
-    /// Takes the answer to a request to create a znode. `why`: reason of its refusal, or if not `isKnown`, that its
-    /// outcome is unknown; empty: it was carried out.
-    void created(const std::string& path, const QString& why, bool isKnown = true);
-    /// Takes over the users who have signed in through actions that are about to be deleted.
-    void takeUsersOf(const ZnodeActions& before);
+    /// The dialogs for a new znode or an ACL that wait for an answer, or for the user.
+    KeptDialogs& dialogs() { return m_dialogs; }
+    /// Takes over the dialogs, and the users who have signed in, of actions that are about to be deleted.
+    void takeOver(ZnodeActions& before);
     /// `why`: reason that nothing can be written, as a sentence; empty: writing is possible.
     void setReadOnly(const QString& why);
 
@@ -53,6 +52,9 @@ signals:
     void watchAsked(tree::WatchKind kind);
     void unwatchAsked();
     void historyAsked();
+    void pathAsked();
+    void searchAsked();
+    void comparisonAsked();
     /// A request that creates `path` is about to be sent; the znode should be selected as soon as it appears.
     void awaited(const std::string& path);
     /// The znode `from`, with all below it, now stands at `to`.
@@ -80,6 +82,9 @@ private:
     void duplicate();
     void move();
     void editAcl();
+    void connectUsers(const AclDialog& dialog);
+    void send(const RequestDialog& dialog);
+    void spreadAcl(const RequestDialog& dialog);
     void copyData();
     void writeDataFile();
     void readDataFile();
@@ -96,9 +101,9 @@ private:
     WriteRun& m_run;
     std::function<const tree::Tree&()> m_tree;
     QWidget* m_window;
-    QPointer<CreateZnodeDialog> m_creating;  ///< waits, hidden, for the answer to its request
-    QStringList m_identities;                ///< those of the client m_signedIn, as addIdentity() lists them
-    std::string m_signedIn;                  ///< a client of the window; its users go with its session
+    KeptDialogs m_dialogs;
+    QStringList m_identities;  ///< those of the client m_signedIn, as addIdentity() lists them
+    std::string m_signedIn;    ///< a client of the window; its users go with its session
     std::string m_path;
     std::vector<std::string> m_paths;
     bool m_savable = false;

@@ -40,7 +40,7 @@ ZnodeEditor::ZnodeEditor(QWidget* parent)
       m_noticeBar(new QWidget(this)),
       m_notice(new QLabel(m_noticeBar)),
       m_merge(new QPushButton(tr("Merge…"), m_noticeBar)),
-      m_theirs(new QPushButton(tr("Discard mine"), m_noticeBar)),
+      m_theirs(new QPushButton(tr("Discard mine…"), m_noticeBar)),
       m_create(new QPushButton(tr("Create it again"), m_noticeBar)),
       m_discard(new QPushButton(tr("Discard…"), m_noticeBar)),
       m_stack(new QStackedWidget(this)),
@@ -133,7 +133,8 @@ void ZnodeEditor::connectAll() {
     connect(&m_unpacking, &QFutureWatcherBase::finished, this, &ZnodeEditor::showUnpacked);
     connect(&m_isBroken, &QFutureWatcherBase::finished, this, &ZnodeEditor::releaseSave);
     connect(m_merge, &QPushButton::clicked, this, &ZnodeEditor::openMerge);
-    connect(m_theirs, &QPushButton::clicked, this, &ZnodeEditor::takeTheirs);
+    connect(m_theirs, &QPushButton::clicked, this,
+            [this] { askToDiscardText(tr("Their version takes its place."), [this] { showAgain(); }); });
     connect(m_create, &QPushButton::clicked, this, &ZnodeEditor::createAgain);
     connect(m_discard, &QPushButton::clicked, this,
             [this] { askToDiscardText(tr("The znode stays as it is."), [this] { showAgain(); }); });
@@ -506,24 +507,29 @@ void ZnodeEditor::openMerge() {
                        {bytesOf(*m_base), *mine, bytesOf(theirs), m_base->version, theirs.version}, m_text->view(),
                        this);
     const std::string path = m_path;
-    const auto hasNewer = [&] { return m_latest && m_latest->mzxid != theirs.mzxid; };
     connect(this, &ZnodeEditor::stateChanged, &dialog, [&] {
-        if (hasNewer()) dialog.sayNewer(m_latest->version);
+        if (const QString why = whyOutdated(theirs); !why.isEmpty()) dialog.sayOutdated(why);
     });
     if (dialog.exec() != QDialog::Accepted || path != m_path) return;
-    if (dialog.choice() == MergeDialog::Choice::TakeTheirs) return takeTheirs();
+    if (dialog.choice() == MergeDialog::Choice::TakeTheirs) return showAgain();
     m_base = theirs;
-    m_text->putBytes(dialog.bytes(), viewFor(dialog.bytes(), m_text->view().format));
-    if (hasNewer()) return sayChanged();
-    if (m_latest) saveAgainst(dialog.bytes(), theirs);  // none: the znode is gone, and the text is kept
+    m_saving.reset();
+    // No undo leads back to the text before the merge, which would now be saved over theirs without a question.
+    m_text->showBytes(dialog.bytes(), viewFor(dialog.bytes(), m_text->view().format));
+    if (!m_latest) return showGone();
+    if (whyOutdated(theirs).isEmpty()) {
+        say({});
+        return save();
+    }
+    sayChanged();
+    refreshState();
 }
 
-void ZnodeEditor::takeTheirs() {
-    if (!m_latest) return;
-    m_base = m_latest;
-    m_saving.reset();
-    putBytes(bytesOf(*m_latest));
-    say(tr("Ctrl+Z brings your text back while you stay at this znode."));
+QString ZnodeEditor::whyOutdated(const tree::Znode& theirs) const {
+    if (!m_latest) return tr("The znode has been deleted since.");
+    if (m_latest->czxid != theirs.czxid) return tr("The znode has been deleted and created again since.");
+    return m_latest->mzxid == theirs.mzxid ? QString()
+                                           : tr("Somebody has saved version %1 since.").arg(m_latest->version);
 }
 
 void ZnodeEditor::refreshState() {

@@ -142,7 +142,8 @@ private:
     void createAgain();
     std::size_t length() const;
     bool isTooLong() const;
-    void takeTheirs();
+    /// What has happened to the znode since it was `theirs`, as a sentence; empty: nothing.
+    QString whyOutdated(const tree::Znode& theirs) const;
     void warnOfMistake();
     void holdSave(const std::string& bytes);
     void releaseSave();

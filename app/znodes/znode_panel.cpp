@@ -84,6 +84,7 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientFa
         part->setContentsMargins(0, 0, BarRoom, 0);
     connectTree();
     connectDetails();
+    connectWays();
     connect(&clients, &ClientFacts::answered, this, [this](const RequestAnswer& answer) {
         if (isWindowClient(answer.client)) takeAnswer(answer);
     });
@@ -164,9 +165,6 @@ QHBoxLayout* ZnodePanel::makeTools() {
     auto* menu = new QMenu(more);
     menu->setToolTipsVisible(true);
     menu->addActions(m_actions->all());
-    menu->addSeparator();
-    QAction* compare = menu->addAction(tr("Compare with an&other node"), m_replicas, &ReplicaBar::openComparison);
-    compare->setObjectName(u"znodeCompare"_s);
     more->setMenu(menu);
     auto* line = new QHBoxLayout;
     line->setSpacing(8);
@@ -197,8 +195,11 @@ void ZnodePanel::connectTree() {
     connect(m_replicas, &ReplicaBar::previousAsked, this, [this] { m_tree->goToDifference(false); });
     connect(&m_tree->model(), &ZnodeTreeModel::compared, this, &ZnodePanel::showDifferences);
     connect(m_tree, &TreePage::pathChanged, this, &ZnodePanel::showChosen);
+    connect(m_tree, &TreePage::activated, this, &ZnodePanel::compareData);
     connect(m_path, &PathBar::entered, this, &ZnodePanel::goTo);
-    connect(m_unsaved, &UnsavedLine::chosen, this, &ZnodePanel::goTo);
+    connect(m_unsaved, &UnsavedLine::chosen, this, [this](const std::string& path) {
+        if (!m_actions->dialogs().reopen(path)) goTo(path);
+    });
     connect(m_path, &PathBar::left, m_tree, &TreePage::focusTree);
 }
 
@@ -219,8 +220,11 @@ void ZnodePanel::connectDetails() {
     });
     connect(m_actions, &ZnodeActions::watchAsked, m_watches, &WatchView::arm);
     connect(m_actions, &ZnodeActions::unwatchAsked, m_watches, &WatchView::disarm);
-    connect(m_actions, &ZnodeActions::historyAsked, this, &ZnodePanel::showHistory);
-    connect(m_actions, &ZnodeActions::awaited, this, [this](const std::string& path) { m_awaited = path; });
+    connect(m_actions, &ZnodeActions::awaited, this, [this](const std::string& path) {
+        m_awaited = path;
+        m_input.begin();
+    });
+    connect(&m_actions->dialogs(), &KeptDialogs::changed, this, &ZnodePanel::showUnsaved);
     connect(m_actions, &ZnodeActions::said, this, &ZnodePanel::said);
     connect(m_editor, &ZnodeEditor::said, this, &ZnodePanel::said);
     connect(m_actions, &ZnodeActions::moved, m_editor, &ZnodeEditor::moveTexts);
@@ -243,6 +247,18 @@ void ZnodePanel::connectDetails() {
     });
 }
 
+/// The entries of the menu that lead into the panel, wherever the keyboard is.
+void ZnodePanel::connectWays() {
+    for (const auto way : {&ZnodeActions::historyAsked, &ZnodeActions::pathAsked, &ZnodeActions::searchAsked,
+                           &ZnodeActions::comparisonAsked}) {
+        connect(m_actions, way, this, [this] { isVisible() ? activateWindow() : emit wanted(); });
+    }
+    connect(m_actions, &ZnodeActions::historyAsked, this, &ZnodePanel::showHistory);
+    connect(m_actions, &ZnodeActions::pathAsked, this, &ZnodePanel::typePath);
+    connect(m_actions, &ZnodeActions::searchAsked, m_tree, &TreePage::openSearch);
+    connect(m_actions, &ZnodeActions::comparisonAsked, m_replicas, &ReplicaBar::openComparison);
+}
+
 QList<QAction*> ZnodePanel::znodeActions() const {
     return m_actions->all();
 }
@@ -253,11 +269,11 @@ void ZnodePanel::setTheme(const Theme& theme) {
 
 void ZnodePanel::takeTextsOf(ZnodePanel& before) {
     m_editor->takeDraftsOf(*before.m_editor);
-    m_actions->takeUsersOf(*before.m_actions);
+    m_actions->takeOver(*before.m_actions);
 }
 
 QString ZnodePanel::unsavedTexts() const {
-    return pathsInWords(m_editor->unsavedNow());
+    return pathsInWords(joined(m_editor->unsavedNow(), m_actions->dialogs().paths()));
 }
 
 void ZnodePanel::setReadOnly(const QString& why) {
@@ -287,6 +303,7 @@ void ZnodePanel::refreshNow() {
     showPosition();
     followState();
     showChosen();
+    if (!m_input.isQuiet()) m_awaited.clear();
     if (!m_awaited.empty() && m_tree->model().tree().find(m_awaited)) expandTo(std::exchange(m_awaited, {}));
     const auto rest = static_cast<int>(cost.elapsed()) * RestFactor;
     if (rest > RefreshMs) m_timer.start(rest);
@@ -364,7 +381,20 @@ void ZnodePanel::showKeptText(const std::string& path) {
 void ZnodePanel::showUnsaved() {
     std::vector<std::string> elsewhere = m_editor->unsaved();
     std::erase(elsewhere, m_editor->path());
-    m_unsaved->setPaths(elsewhere);
+    m_unsaved->setPaths(joined(std::move(elsewhere), m_actions->dialogs().paths()));
+}
+
+/// Shows the data of the chosen znode on both replicas side by side, if they differ.
+void ZnodePanel::compareData() {
+    const std::string path = m_tree->path();
+    const NodeId other = m_replicas->other();
+    const tree::Znode* here = m_tree->model().tree().find(path);
+    const tree::Znode* there = other ? m_index.node(other).tree.find(path) : nullptr;
+    if (!here || !there || *here->data == *there->data) return;
+    const auto titled = [](NodeId node, const tree::Znode& znode) {
+        return TitledValue{tr("Node %1: version %2").arg(words(node)).arg(znode.version), std::string(*znode.data)};
+    };
+    compareValues(QString::fromStdString(path), titled(other, *there), titled(m_shown, *here), this);
 }
 
 void ZnodePanel::goTo(const std::string& path) {
@@ -419,7 +449,7 @@ void ZnodePanel::takeVerdict(const QString& command, bool ok, const QString& tex
     if (!request || !isWindowClient(request->client)) return;
     m_run.refused(*request, text);
     m_editor->answered(request->path, request->data, text);
-    m_actions->created(request->path, text);
+    m_actions->dialogs().answered(*request, text);
 }
 
 void ZnodePanel::takeAnswer(const RequestAnswer& answer) {
@@ -434,7 +464,9 @@ void ZnodePanel::takeAnswer(const RequestAnswer& answer) {
     const std::string& path = answer.request.path;
     if (isSave || answer.request.verb == command::ClientVerb::Create)
         m_editor->answered(path, answer.request.data, why, answer.known);
-    if (answer.request.verb == command::ClientVerb::Create) m_actions->created(path, why, answer.known);
+    const NodeId leader = m_index.leader();
+    m_actions->dialogs().answered(answer.request, why, answer.known,
+                                  leader ? m_index.node(leader).tree.find(path) : nullptr);
     if (why.isEmpty()) return;
     if (path == m_awaited) m_awaited.clear();
     if (inRun) return;                 // the run reports its own end

@@ -10,6 +10,7 @@
 #include "app/models/view_state.h"
 #include "app/models/window_client.h"
 #include "app/widgets/theme.h"
+#include "app/znodes/input_watch.h"
 #include "app/znodes/write_run.h"
 
 class QAction;
@@ -56,6 +57,8 @@ public:
 signals:
     /// The user wants to see the session that owns a znode.
     void sessionAsked(SessionId session);
+    /// An entry of the menu needs the panel on the screen, and it is not.
+    void wanted();
     /// One sentence for the status line: the outcome of an action in this panel, or a watch of the window's client that
     /// fired.
     void said(const QString& sentence);
@@ -76,6 +79,9 @@ private:
     QHBoxLayout* makeTools();
     void connectTree();
     void connectDetails();
+    void connectWays();
+    void typePath();
+    void compareData();
 
     /// Handles the panel's own keys; false: the key is none of them.
     bool takeKey(const QKeyEvent& event);
@@ -113,8 +119,9 @@ private:
     ZnodeActions* m_actions;
     QTimer m_timer;
     QString m_readOnly;
-    NodeId m_shown;         ///< replica whose tree is on the screen
-    std::string m_awaited;  ///< path of a znode to select as soon as it appears
+    NodeId m_shown;             ///< replica whose tree is on the screen
+    std::string m_awaited;      ///< path of a znode to select as soon as it appears
+    InputWatch m_input{*this};  ///< since m_awaited was set
 };
 
 }  // namespace qs::app

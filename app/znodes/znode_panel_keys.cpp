@@ -47,17 +47,17 @@ bool ZnodePanel::takeKey(const QKeyEvent& event) {
         refreshNow();
     } else if (event.key() == Qt::Key_F8) {
         m_tree->goToDifference(!shift);
+    } else if (event.key() == Qt::Key_L) {
+        typePath();
     } else {
-        if (event.key() == Qt::Key_L) {
-            m_path->selectAll();
-            m_path->setFocus(Qt::ShortcutFocusReason);
-        } else if (shift) {
-            m_tree->openSearch();
-        } else {
-            m_tree->openFilter();
-        }
+        shift ? m_tree->openSearch() : m_tree->openFilter();
     }
     return true;
+}
+
+void ZnodePanel::typePath() {
+    m_path->selectAll();
+    m_path->setFocus(Qt::ShortcutFocusReason);
 }
 
 /// Claims the panel's own keys, which would otherwise trigger shortcuts of the window.

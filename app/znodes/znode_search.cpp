@@ -56,12 +56,14 @@ void ZnodeSearch::clear() {
 }
 
 bool ZnodeSearch::matches(const QString& path, std::string_view bytes) const {
-    const QStringView name = QStringView(path).sliced(path.lastIndexOf(u'/') + 1);
+    const qsizetype nameSize = path.size() - path.lastIndexOf(u'/') - 1;
     const std::optional<std::string> unpacked = m_inData ? unpackedData(bytes) : std::nullopt;
     const std::string_view data = unpacked ? std::string_view(*unpacked) : bytes;
     bool isHere = false;  // not just a znode above this one
     for (const Word& word : m_words) {
-        const bool matches = name.contains(word.text, Qt::CaseInsensitive) || (m_inData && holds(data, word.bytes));
+        // A word that is found in this end of the path reaches into the name, or ends with the slash before it.
+        const QStringView end = QStringView(path).right(nameSize + word.text.size());
+        const bool matches = end.contains(word.text, Qt::CaseInsensitive) || (m_inData && holds(data, word.bytes));
         isHere |= matches;
         if (!matches && !path.contains(word.text, Qt::CaseInsensitive)) return false;
     }

@@ -461,10 +461,10 @@
 <context>
     <name>MergeDialog</name>
     <message numerus="yes">
-        <source>Both changed this znode, and %n place(s) differently: the text on the left has yours there. Compare before you save.</source>
+        <source>⚠ %n conflict(s), from line %1 on: you both changed the same lines. The text on the left has yours there, so saving it undoes their change of those lines.</source>
         <translation>
-            <numerusform>Both changed this znode, and %n place differently: the text on the left has yours there. Compare before you save.</numerusform>
-            <numerusform>Both changed this znode, and %n places differently: the text on the left has yours there. Compare before you save.</numerusform>
+            <numerusform>⚠ %n conflict, from line %1 on: you both changed the same lines. The text on the left has yours there, so saving it undoes their change of those lines.</numerusform>
+            <numerusform>⚠ %n conflicts, from line %1 on: you both changed the same lines. The text on the left has yours there, so saving it undoes their change of those lines.</numerusform>
         </translation>
     </message>
 </context>

@@ -132,10 +132,6 @@
         <translation>保存之前，请先把该用户加入 ACL，或者登录。</translation>
     </message>
     <message>
-        <source>Discard the changes?</source>
-        <translation>放弃更改？</translation>
-    </message>
-    <message>
         <source>The ACL stays as it is.</source>
         <translation>ACL 保持不变。</translation>
     </message>
@@ -164,12 +160,32 @@
         <translation>让本窗口无法访问？</translation>
     </message>
     <message>
-        <source>Only those whom the ACL names will get at this znode, and this window is not signed in as one of them. A mistyped password cannot be mended afterwards.</source>
+        <source>⚠ Wrong password for %1: signing in works with any, but the ACL has another one.</source>
+        <translation>⚠ %1 的密码不对：任何密码都能登录，但 ACL 中是另一个。</translation>
+    </message>
+    <message>
+        <source>Replace the ACLs of all znodes &amp;below it, too</source>
+        <translation>同时替换其下所有 znode 的 ACL(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Only those whom the ACL names will get at this znode, and this window is not signed in as one of them. A mistyped password cannot be corrected afterwards.</source>
         <translation>只有 ACL 写明的用户才能访问这个 znode，而本窗口没有以其中任何一个登录。密码如果输错，事后无法更正。</translation>
     </message>
     <message>
-        <source>⚠ Wrong password for %1: signing in works with any, but the ACL has another one.</source>
-        <translation>⚠ %1 的密码不对：任何密码都能登录，但 ACL 中是另一个。</translation>
+        <source>Discard your changes to the ACL?</source>
+        <translation>放弃你对 ACL 的更改？</translation>
+    </message>
+    <message>
+        <source>⚠ Not saved: %1.</source>
+        <translation>⚠ 未保存：%1。</translation>
+    </message>
+    <message>
+        <source>⚠ Perhaps not saved: %1.</source>
+        <translation>⚠ 可能未保存：%1。</translation>
+    </message>
+    <message>
+        <source>%1 Save now replaces this ACL: %2</source>
+        <translation>%1现在保存会替换这个 ACL：%2</translation>
     </message>
 </context>
 <context>
@@ -224,10 +240,6 @@
         <translation>为会话添加用户名和密码，用于设有 ACL 的 znode。</translation>
     </message>
     <message>
-        <source>Text that you typed is not saved: %1</source>
-        <translation>你输入的文本尚未保存：%1</translation>
-    </message>
-    <message>
         <source>&amp;Znodes</source>
         <translation>&amp;Znode</translation>
     </message>
@@ -258,6 +270,10 @@
     <message>
         <source>&amp;Discard</source>
         <translation>放弃(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Close the window into %1? Text that you typed there is not saved: %2</source>
+        <translation>关闭查看 %1 的窗口？你在其中输入的文本尚未保存：%2</translation>
     </message>
 </context>
 <context>
@@ -4107,8 +4123,16 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>放弃这个新的 znode？</translation>
     </message>
     <message>
-        <source>What you have typed is not kept.</source>
-        <translation>你输入的内容不会保留。</translation>
+        <source>Late&amp;r</source>
+        <translation>稍后(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Closes this dialog; a click on the path behind &quot;Not saved&quot; brings it back</source>
+        <translation>关闭此对话框；点击“未保存”后面的路径可再次打开</translation>
+    </message>
+    <message>
+        <source>What you have typed for it will be lost.</source>
+        <translation>你为它输入的内容将会丢失。</translation>
     </message>
 </context>
 <context>
@@ -4232,6 +4256,17 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>
             <numerusform>数量过多，无法一次删除：需要 %n 个事务，先删子节点。遇到第一次拒绝即停止，此前已删除的不会恢复。</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>DiscardQuestion</name>
+    <message>
+        <source>&amp;Discard</source>
+        <translation>放弃(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep editing</source>
+        <translation>继续编辑(&amp;K)</translation>
     </message>
 </context>
 <context>
@@ -5869,6 +5904,13 @@ The last two entries in the menu of Cut move them.</source>
     </message>
 </context>
 <context>
+    <name>KeptDialogs</name>
+    <message>
+        <source>no answer has come yet</source>
+        <translation>还没有收到应答</translation>
+    </message>
+</context>
+<context>
     <name>KeySheet</name>
     <message>
         <source>Keys</source>
@@ -7293,22 +7335,12 @@ token (czxid) %4</source>
         <translation>用我的覆盖对方的(&amp;O)</translation>
     </message>
     <message>
-        <source>To save: mine with theirs merged in</source>
-        <translation>待保存：我的，已并入对方的更改</translation>
-    </message>
-    <message>
         <source>Theirs, version %1</source>
         <translation>对方的，版本 %1</translation>
     </message>
     <message>
         <source>Both changed this znode, in different places: the text on the left holds both changes. It is saved only if the znode still has version %1.</source>
         <translation>双方在不同位置更改了此 znode：左侧文本包含两者的更改。仅当该 znode 的版本仍为 %1 时才会保存。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Both changed this znode, and %n place(s) differently: the text on the left has yours there. Compare before you save.</source>
-        <translation>
-            <numerusform>双方都更改了此 znode，其中 %n 处互不相同：左侧文本在这些位置采用你的。请比较后再保存。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Discard the merge?</source>
@@ -7319,20 +7351,38 @@ token (czxid) %4</source>
         <translation>你修改过合并后的文本。</translation>
     </message>
     <message>
-        <source>&amp;Discard mine</source>
-        <translation>放弃我的(&amp;D)</translation>
-    </message>
-    <message>
         <source>Before both changes, version %1</source>
         <translation>双方更改之前，版本 %1</translation>
     </message>
     <message>
-        <source>⚠ Version %1 has come since, so nothing is saved yet: your text goes back to the editor, where you can merge it with that version.</source>
-        <translation>⚠ 此后又出现了版本 %1，因此暂不保存：你的文本会回到编辑器，可在那里与该版本合并。</translation>
-    </message>
-    <message>
         <source>&amp;Keep this text</source>
         <translation>保留此文本(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Discard mine…</source>
+        <translation>放弃我的(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Discard your text?</source>
+        <translation>放弃你的文本？</translation>
+    </message>
+    <message>
+        <source>Their version takes its place.</source>
+        <translation>将改用对方的版本。</translation>
+    </message>
+    <message>
+        <source>To save</source>
+        <translation>待保存</translation>
+    </message>
+    <message numerus="yes">
+        <source>⚠ %n conflict(s), from line %1 on: you both changed the same lines. The text on the left has yours there, so saving it undoes their change of those lines.</source>
+        <translation>
+            <numerusform>⚠ %n 处冲突，从第 %1 行起：双方更改了相同的行。左侧文本在这些位置采用你的，保存它会撤销对方对这些行的更改。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>⚠ %1 So nothing is saved yet: your text goes back to the editor.</source>
+        <translation>⚠ %1因此暂不保存：你的文本会回到编辑器。</translation>
     </message>
 </context>
 <context>
@@ -11851,10 +11901,6 @@ token (czxid) %4</source>
         <translation>已新建：%1</translation>
     </message>
     <message>
-        <source>%1 is not created yet. No server has answered.</source>
-        <translation>%1 尚未创建。还没有服务器应答。</translation>
-    </message>
-    <message>
         <source>Waits for a server. If none answers for ten seconds, your text stays unsaved.</source>
         <translation>正在等待服务器。如果十秒内没有服务器应答，你的文本将保持未保存状态。</translation>
     </message>
@@ -15244,6 +15290,26 @@ token (czxid) %4</source>
         <source>Choose a znode, here or in the window of another ensemble, and &quot;Copy with all below&quot;. Then paste it here.</source>
         <translation>请在此处或另一个集群的窗口中选择一个 znode，再选“连同下级一起复制”，然后粘贴到这里。</translation>
     </message>
+    <message>
+        <source>&amp;Go to a path</source>
+        <translation>转到路径(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Sea&amp;rch all znodes</source>
+        <translation>搜索所有 znode(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Compare with an&amp;other node</source>
+        <translation>与另一节点比较(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Setting the ACLs below %1</source>
+        <translation>设置 %1 之下的 ACL</translation>
+    </message>
+    <message>
+        <source>%1: not begun, because this is under way: %2</source>
+        <translation>%1：未开始，因为正在进行：%2</translation>
+    </message>
 </context>
 <context>
     <name>ZnodeEditor</name>
@@ -15432,10 +15498,6 @@ token (czxid) %4</source>
         <translation>你为 %1 输入的文本尚未保存。%2</translation>
     </message>
     <message>
-        <source>Ctrl+Z brings your text back while you stay at this znode.</source>
-        <translation>离开这个 znode 之前，可按 Ctrl+Z 找回你的文本。</translation>
-    </message>
-    <message>
         <source>Start of %1 bytes: click for all.</source>
         <translation>这是 %1 字节的开头。单击即显示全部。</translation>
     </message>
@@ -15452,10 +15514,6 @@ token (czxid) %4</source>
         <translation>此值中没有。</translation>
     </message>
     <message>
-        <source>Discard mine</source>
-        <translation>放弃我的</translation>
-    </message>
-    <message>
         <source>The text has a syntax error, see below. Save again to save it all the same.</source>
         <translation>文本有语法错误，见下方。再次保存则仍按原样保存。</translation>
     </message>
@@ -15466,6 +15524,26 @@ token (czxid) %4</source>
     <message>
         <source>%1 is not saved: its text has a syntax error.</source>
         <translation>%1 未保存：文本有语法错误。</translation>
+    </message>
+    <message>
+        <source>Discard mine…</source>
+        <translation>放弃我的…</translation>
+    </message>
+    <message>
+        <source>Their version takes its place.</source>
+        <translation>将改用对方的版本。</translation>
+    </message>
+    <message>
+        <source>The znode has been deleted since.</source>
+        <translation>此后该 znode 已被删除。</translation>
+    </message>
+    <message>
+        <source>The znode has been deleted and created again since.</source>
+        <translation>此后该 znode 已被删除并重新创建。</translation>
+    </message>
+    <message>
+        <source>Somebody has saved version %1 since.</source>
+        <translation>此后又有人保存了版本 %1。</translation>
     </message>
 </context>
 <context>
@@ -15543,10 +15621,6 @@ token (czxid) %4</source>
         <translation>搜索所有 znode (Ctrl+Shift+F)；Ctrl+F 筛选某个 znode 的子节点</translation>
     </message>
     <message>
-        <source>Compare with an&amp;other node</source>
-        <translation>与另一节点比较(&amp;O)</translation>
-    </message>
-    <message>
         <source>Time is paused: your text is saved when it goes on.</source>
         <translation>时间已暂停：继续后才会保存你的文本。</translation>
     </message>
@@ -15573,6 +15647,10 @@ token (czxid) %4</source>
     <message>
         <source>%1 is perhaps not saved: %2.</source>
         <translation>%1 可能未保存：%2。</translation>
+    </message>
+    <message>
+        <source>Node %1: version %2</source>
+        <translation>节点 %1：版本 %2</translation>
     </message>
 </context>
 <context>
@@ -15711,10 +15789,6 @@ token (czxid) %4</source>
         <translation>本窗口的会话已过期</translation>
     </message>
     <message>
-        <source>the ACL names a scheme or an identity that cannot be</source>
-        <translation>ACL 含有不可能的方案或身份</translation>
-    </message>
-    <message>
         <source>data, once</source>
         <translation>数据，一次</translation>
     </message>
@@ -15778,6 +15852,10 @@ token (czxid) %4</source>
     <message>
         <source>until session %1 of %2 ends (ephemeral)</source>
         <translation>直到 %2 的会话 %1 结束（临时节点）</translation>
+    </message>
+    <message>
+        <source>the ACL has an unknown scheme or an invalid identity</source>
+        <translation>ACL 含有未知的方案或无效的身份</translation>
     </message>
 </context>
 <context>

@@ -353,6 +353,34 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(words->text(), u"world:anyone:r"_s, PatienceMs);
     }
 
+    void aLateCreationLeavesTheUserAtTheText() {
+        allow();
+        choose("/app");
+        part<QAction>("attachCreate")->trigger();
+        QTest::keyClicks(part<QLineEdit>("newZnodeName"), u"late\r"_s);
+        QTest::keyClicks(part<QPlainTextEdit>("znodeData"), u"the quick"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachSaid")->text().contains(u"/app/late"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(below("/app").contains(u"late"_s), PatienceMs);
+        QCOMPARE(part<QLineEdit>("attachPath")->text(), u"/app"_s);
+    }
+
+    void aRefusedAclComesBack() {
+        allow();
+        choose("/app");
+        QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), PatienceMs);
+        part<QAction>("attachChangeAcl")->trigger();
+        auto* dialog = m_window->findChild<AclDialog*>();
+        part<QPushButton>("world:anyone:r")->click();
+        tell("client ada: setacl /app world:anyone:cdra");
+        tell("client ada: create /done \"\"");
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"done"_s), PatienceMs);
+        part<QPushButton>("aclSave")->click();
+        QTRY_VERIFY_WITH_TIMEOUT(dialog->isVisible(), PatienceMs);
+        QVERIFY(part<QLabel>("aclRefusal")->text().endsWith(u"world:anyone:cdra"_s));
+        part<QPushButton>("aclSave")->click();
+        QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("attachAcl")->text(), u"world:anyone:r"_s, PatienceMs);
+    }
+
     /// A znode with an ACL opens to its user, and closes once he has signed out.
     void aUserSignsInAndOut() {
         tell("client ada: create /closed \"hidden\"");

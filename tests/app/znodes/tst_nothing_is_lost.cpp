@@ -281,6 +281,9 @@ private:
         history->setCurrentIndex(history->model()->index(static_cast<int>(m_rng.below(2)), 0));
         find<QPushButton>("historyTake")->click();
         tabs->setCurrentIndex(0);
+        answerQuestion();
+    }
+    void answerQuestion() {
         auto* question = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
         if (!question) return;
         const bool agrees = m_rng.chance(1, 3);
@@ -343,7 +346,7 @@ private:
         if (!merge->isVisible() || !merge->isEnabled()) return;
         if (m_rng.chance(1, 2)) return this->merge(m_rng.chance(1, 2) ? "mergeSave" : "mergeOverwrite");
         QTest::mouseClick(find<QPushButton>("znodeTheirs"), Qt::LeftButton);
-        text()->undo();
+        answerQuestion();
     }
 
     /// Shows a moment of the past, or the present again.

@@ -48,6 +48,18 @@ private slots:
         QCOMPARE(search.rowCount(), 0);
     }
 
+    void a_word_with_a_slash_is_a_piece_of_the_path() {
+        test::SmallEnsemble e;
+        for (const char* path : {"/svc", "/svc/pay", "/svc/pay/eu", "/pay"})
+            e.create(path);
+        SubtreeSearch search;
+        for (const QString& text : {u"vc/pa"_s, u"/svc/"_s}) {
+            search.start(e.tree(), text, false);
+            QTRY_VERIFY(!search.running());
+            QCOMPARE(paths(search), QStringList{u"/svc/pay"_s});
+        }
+    }
+
     void packed_data_are_searched_as_text() {
         test::SmallEnsemble e;
         const QByteArray packed = QByteArray::fromHex("1f8b0800000000000203ab564a54b28a368cad05005a469cbb09000000");

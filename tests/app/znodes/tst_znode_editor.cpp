@@ -4,6 +4,7 @@
 #include <QComboBox>
 #include <QDialog>
 #include <QLabel>
+#include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -148,7 +149,7 @@ private slots:
             const auto* newer = merge.findChild<QLabel*>(u"mergeNewer"_s);
             QVERIFY(!newer->isVisible());
             b.open("one\ntwo\nTHREE\nfour\nFIVE", 2);
-            QVERIFY(newer->isVisible() && newer->text().contains(u"Version 2"_s));
+            QVERIFY(newer->isVisible() && newer->text().contains(u"version 2"_s));
             save(merge);
         });
         QCOMPARE(b.saved.size(), 0);
@@ -165,6 +166,7 @@ private slots:
         inMerge(b, [&b](QDialog& merge) {
             merge.findChild<QPlainTextEdit*>(u"mergeMine"_s)->setPlainText(u"ours"_s);
             b.editor.setZnode("/a", nullptr);
+            QVERIFY(merge.findChild<QLabel*>(u"mergeNewer"_s)->text().contains(u"deleted"_s));
             QTest::mouseClick(merge.findChild<QPushButton*>(u"mergeSave"_s), Qt::LeftButton);
         });
         QCOMPARE(b.saved.size(), 0);
@@ -609,17 +611,38 @@ private slots:
         QVERIFY(b.save->isEnabled());
     }
 
-    void theirs_is_one_click_away() {
+    void mine_is_discarded_after_a_question_and_no_undo_saves_it_over_theirs() {
         Bench b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.open("theirs", 1);
-        QTest::mouseClick(b.theirs, Qt::LeftButton);
+        for (const auto answer : {QMessageBox::Cancel, QMessageBox::Discard}) {
+            QCOMPARE(b.text->toPlainText(), u"my old"_s);
+            QTest::mouseClick(b.theirs, Qt::LeftButton);
+            qobject_cast<QMessageBox*>(QApplication::activeModalWidget())->button(answer)->click();
+        }
+        b.text->undo();
         QCOMPARE(b.text->toPlainText(), u"theirs"_s);
         QVERIFY(!b.editor.isDirty());
-        b.text->undo();
-        QCOMPARE(b.text->toPlainText(), u"my old"_s);
         QCOMPARE(b.saved.size(), 0);
+    }
+
+    void enter_saves_no_merge_and_undo_takes_none_apart() {
+        Bench b;
+        b.open("one\ntwo", 0);
+        QTest::keyClicks(b.text, u"my "_s);
+        b.open("ONE\nTWO", 1);
+        inMerge(b, [](QDialog& merge) {
+            QVERIFY(merge.findChild<QLabel*>(u"mergeHint"_s)->text().contains(u"line 1"_s));
+            QTest::keyClick(&merge, Qt::Key_Return);
+            QVERIFY(merge.isVisible());
+            auto* save = merge.findChild<QPushButton*>(u"mergeSave"_s);
+            save->setFocus();
+            QTest::keyClick(save, Qt::Key_Return);
+        });
+        QCOMPARE(b.savedBytes(), std::string("my one\nTWO"));
+        b.text->undo();
+        QCOMPARE(b.text->toPlainText(), u"my one\nTWO"_s);
     }
 
     void a_refused_save_keeps_the_text_and_says_why() {

@@ -157,6 +157,104 @@ private slots:
         QVERIFY(!again->isVisible());
     }
 
+    void a_late_answer_leaves_the_user_at_the_text_data() {
+        QTest::addColumn<bool>("isRefused");
+        QTest::newRow("created") << false;
+        QTest::newRow("refused") << true;
+    }
+    void a_late_answer_leaves_the_user_at_the_text() {
+        QFETCH(bool, isRefused);
+        Bench b;
+        b.e.create("/a");
+        b.settle();
+        b.choose("/a");
+        b.inDialog("znodeCreate", [&](QWidget& d) {
+            QTest::keyClicks(in<QLineEdit>(d, "newZnodeName"), u"x"_s);
+            if (isRefused) b.e.create("/a/x");
+            QTest::keyClick(in<QLineEdit>(d, "newZnodeName"), Qt::Key_Return);
+        });
+        QCOMPARE(b.panel.unsavedTexts(), u"/a/x"_s);
+        QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"the quick"_s);
+        b.settle();
+        QCoreApplication::processEvents();
+        QCOMPARE(b.state.znodePath(), u"/a"_s);
+        QVERIFY(!QApplication::activeModalWidget());
+        QCOMPARE(b.panel.unsavedTexts(), isRefused ? u"/a, /a/x"_s : u"/a"_s);
+        if (!isRefused) return;
+
+        ZnodePanel next(b.e.index, b.state, b.clients, b.e);  // as after a change of the language
+        next.takeTextsOf(b.panel);
+        emit in<QLabel>(next, "znodeUnsaved")->linkActivated(u"/a/x"_s);
+        QWidget* again = QApplication::activeModalWidget();
+        QVERIFY(again && again->parent() == &next);
+        QTest::keyClicks(in<QLineEdit>(*again, "newZnodeName"), u"2\r"_s);
+        b.settle();
+        QVERIFY(b.e.tree().find("/a/x2"));
+        QCOMPARE(next.unsavedTexts(), u"/a"_s);
+    }
+
+    void a_refused_acl_comes_back_and_names_the_one_that_it_would_replace() {
+        Bench b;
+        b.e.create("/a");
+        b.settle();
+        b.choose("/a");
+        b.inDialog("znodeAcl", [&b](QWidget& d) {
+            in<QTableWidget>(d, "aclTable")->item(0, 5)->setCheckState(Qt::Unchecked);
+            b.e.apply(tree::SetAclTxn{"/a", tree::makeAcl({{17, "world", "anyone"}}), 1});
+            in<QPushButton>(d, "aclSave")->click();
+        });
+        b.settle();
+        QTRY_VERIFY(QApplication::activeModalWidget());
+        QWidget& again = *QApplication::activeModalWidget();
+        QVERIFY(in<QLabel>(again, "aclRefusal")->text().endsWith(u"world:anyone:ra"_s));
+        in<QPushButton>(again, "aclSave")->click();
+        QCOMPARE(b.last(), u"client window: setacl /a world:anyone:cdra 1"_s);
+        b.settle();
+        QCOMPARE(b.panel.unsavedTexts(), QString());
+    }
+
+    void an_acl_is_given_to_all_below_on_request() {
+        Bench b;
+        for (const char* path : {"/a", "/a/b", "/a/b/c", "/a-b"})
+            b.e.create(path);
+        b.settle();
+        b.choose("/a");
+        b.inDialog("znodeAcl", [](QWidget& d) {
+            in<QTableWidget>(d, "aclTable")->item(0, 5)->setCheckState(Qt::Unchecked);
+            in<QAbstractButton>(d, "aclBelow")->click();
+            in<QPushButton>(d, "aclSave")->click();
+        });
+        b.settle();
+        const auto set = [](const QString& path) {
+            return u"client window: setacl %1 world:anyone:cdra 0"_s.arg(path);
+        };
+        QCOMPARE(b.e.commands.filter(u"setacl"_s), (QStringList{set(u"/a"_s), set(u"/a/b/c"_s), set(u"/a/b"_s)}));
+    }
+
+    void the_rows_in_sight_stay_while_the_head_of_a_queue_goes() {
+        Bench b;
+        const auto path = [](int number) { return "/item-" + std::to_string(1000 + number); };
+        for (int i = 0; i < 300; ++i)
+            b.e.create(path(i));
+        b.settle();
+        b.choose(path(150));
+        const QRect before = b.tree->visualRect(b.tree->currentIndex());
+        for (int i = 0; i < 40; ++i)
+            b.e.remove(path(i));
+        b.settle();
+        QCoreApplication::processEvents();
+        QCOMPARE(b.tree->visualRect(b.tree->currentIndex()), before);
+    }
+
+    void the_menu_asks_for_a_hidden_panel() {
+        Bench b;
+        b.settle();
+        b.panel.hide();
+        connect(&b.panel, &ZnodePanel::wanted, &b.panel, &QWidget::show);
+        b.action("znodeSearchAll")->trigger();
+        QVERIFY(b.find<QLineEdit>("znodeFind")->isVisible());
+    }
+
     void every_mode_of_create_has_its_command_data() {
         QTest::addColumn<int>("row");
         QTest::addColumn<QString>("flags");
@@ -310,6 +408,21 @@ private slots:
         QVERIFY2(count->text().contains(u"2 of 2"_s), qPrintable(count->text()));
         QTest::keyClick(b.tree, Qt::Key_F8, Qt::ShiftModifier);
         QCOMPARE(b.state.znodePath(), u"/deep"_s);
+    }
+
+    void enter_shows_the_data_of_two_nodes_side_by_side() {
+        Bench b;
+        b.e.create("/a", "old");
+        b.e.followed = false;
+        b.e.set("/a", "new");
+        b.settle();
+        QTest::keyClick(b.find<QComboBox>("znodeOther"), Qt::Key_Down);
+        QTest::keyClick(b.find<QComboBox>("znodeOther"), Qt::Key_Down);
+        b.choose("/a");
+        QTest::keyClick(b.tree, Qt::Key_Return);
+        const auto* panes = b.panel.findChild<QDialog*>()->findChild<QSplitter*>();
+        QCOMPARE(panes->widget(0)->findChild<QPlainTextEdit*>()->toPlainText(), u"old"_s);
+        QCOMPARE(panes->widget(1)->findChild<QPlainTextEdit*>()->toPlainText(), u"new"_s);
     }
 
     void filter_search_and_path_have_their_keys() {
