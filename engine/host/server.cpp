@@ -269,7 +269,7 @@ void Server::feed(const node::Input& input) {
     // ClientLinks counts the time for clients. A long step for one of them delays the other work, too.
     const std::chrono::microseconds taken((now() - at).us);
     if (std::holds_alternative<zab::Input>(input) || taken > Slice) m_turns.spend(taken);
-    m_turns.hold(m_replica.appliesAhead());
+    m_turns.hold(m_replica.preparesCommit());
     if (m_replica.hasChores()) m_turns.soon();
     noteStatus();
     flushSoon();
@@ -353,17 +353,8 @@ void Server::transmit(const zab::Send& send) {
 }
 
 void Server::order(zab::Persist&& persist) {
-    constexpr std::size_t Commit = ClientLinks::Turn / 16;  // work for any transaction, which may fire many watches
-    if (const auto* append = std::get_if<zab::AppendTxn>(&persist.op)) {
-        ++m_sinceSnapshot;
-        const std::uint64_t lastStop = m_stops.empty() ? m_outbox.persisted() : m_stops.back();
-        if (persist.id - 1 > lastStop && m_replica.isLong(*append->txn)) m_stops.push_back(persist.id - 1);
-        m_sinceStop += Commit + tree::memoryOf(append->txn->body);
-    }
-    if (m_sinceStop >= ClientLinks::Turn) {
-        m_stops.push_back(persist.id);
-        m_sinceStop = 0;
-    }
+    if (std::holds_alternative<zab::AppendTxn>(persist.op)) ++m_sinceSnapshot;
+    m_stops.note(persist, m_replica);
     if (m_recorder) m_recorder->ordered(persist);
     if (const auto* save = std::get_if<zab::SaveSnapshot>(&persist.op); save && save->isOther) keepOtherData();
     m_ordered.push_back(std::move(persist));
@@ -377,11 +368,7 @@ void Server::onDurable(std::uint64_t id) {
 /// Tells the replica what is durable, as far as the turn allows. Returns whether more is.
 bool Server::reportDurable() {
     while (m_outbox.persisted() < m_durable && m_turns.isOpen()) {
-        std::uint64_t id = m_durable;
-        if (!m_stops.empty() && m_stops.front() <= id) {
-            id = m_stops.front();
-            m_stops.pop_front();
-        }
+        const std::uint64_t id = m_stops.next(m_durable);
         if (m_recorder) {
             m_recorder->clock();
             m_recorder->durable(id);

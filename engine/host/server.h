@@ -4,13 +4,13 @@
 
 #include <array>
 #include <asio/io_context.hpp>
-#include <deque>
 #include <functional>
 #include <memory>
 
 #include "engine/base/result.h"
 #include "engine/control/status.h"
 #include "engine/host/client_links.h"
+#include "engine/host/commit_stops.h"
 #include "engine/host/disk_thread.h"
 #include "engine/host/election_links.h"
 #include "engine/host/members.h"
@@ -121,10 +121,7 @@ private:
     std::vector<zab::Persist> m_ordered;  ///< persists that the disk thread has not received yet
     machine::Outbox<zab::PeerMessage> m_outbox;
     std::uint64_t m_durable = 0;  ///< id of the last persist that is durable; the replica may not know it yet
-    /// Persists after which a report to the replica ends, so that one step commits little, and a long transaction
-    /// not together with those before it. Ascending.
-    std::deque<std::uint64_t> m_stops;
-    std::size_t m_sinceStop = 0;  ///< work for the transactions after the last of them, as in ReplicaConfig::turn
+    CommitStops m_stops{ClientLinks::Turn};
     std::size_t m_sinceSnapshot = 0;
     bool m_flushing = false;
     control::Status m_status;

@@ -24,7 +24,7 @@ public:
     bool hasTime() const { return m_spent <= Slice; }
     /// Whether packets and reports of the disk may be passed on now.
     bool isOpen() const { return hasTime() && !m_isHeld; }
-    /// While `on`, they wait for the chores (node::Replica::appliesAhead()).
+    /// While `on`, they wait for the chores (node::Replica::preparesCommit()).
     void hold(bool on) { m_isHeld = on; }
     /// Counts time against the turn.
     void spend(std::chrono::steady_clock::duration time);

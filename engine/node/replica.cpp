@@ -32,8 +32,10 @@ void Replica::start(Effects& out) {
 void Replica::step(const Input& input, VirtualTime now, Effects& out) {
     m_now = now;
     m_worked = 0;
-    m_eventBytes = 0;
-    if (!m_excessEventBytes.empty()) m_excessEventBytes.clear();
+    if (m_eventBytes > 0 && !m_dueEvents) {  // due events count for the step that has caused them
+        m_eventBytes = 0;
+        m_excessEventBytes.clear();
+    }
     if (!m_permissions.empty()) m_permissions.clear();
     m_turnsOver.clear();
     std::visit(overload{
@@ -77,9 +79,10 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
 }
 
 bool Replica::hasChores() const {
-    return mustQueue() || !m_expired.empty() || m_scan || !m_watches.isSwept() || appliesAhead();
+    return mustQueue() || !m_expired.empty() || m_scan || !m_watches.isSwept() || preparesCommit();
 }
 
+/// Whether the next transaction to commit is long, and the chores have not applied it in advance yet.
 bool Replica::appliesAhead() const {
     const zab::Core& core = m_peer.core();
     if (m_lastLong <= core.appliedZxid() || !serving()) return false;
@@ -89,6 +92,7 @@ bool Replica::appliesAhead() const {
 
 void Replica::doChores(Effects& out) {
     m_watches.sweep(m_config.turn);
+    if (m_dueEvents) return sendDueEvents(Pace::InTurns, out);
     if (appliesAhead()) return m_peer.applyAhead(changesInTurn());
     if (isInLongWrite()) return goOnWithLongWrite(out);
     removeOutlived(out);
@@ -142,6 +146,8 @@ void Replica::takeEffects(zab::Effects& effects, Effects& out) {
                        [&](zab::Dial& e) { pass(e); },
                        [&](zab::CloseConnection& e) { pass(e); },
                        [&](zab::Emit& e) {
+                           if (m_dueEvents && std::holds_alternative<trace::Applied>(e.what.event))
+                               sendDueEvents(Pace::AtOnce, out);
                            note(e.what);
                            pass(e);
                        },
@@ -223,10 +229,10 @@ void Replica::onPacket(NodeId from, zab::QuorumPacket&& packet, Effects& out) {
     }
 }
 
-void Replica::onDelivered(const tree::TxnPtr& txn, const tree::Outcome& outcome, Effects& out) {
+void Replica::onDelivered(const tree::TxnPtr& txn, tree::Outcome& outcome, Effects& out) {
     // The time of the transaction is from the leader's clock, which may be ahead of this server's.
     if (const std::int64_t took = wallMs() - txn->timeMs; took >= 0) m_statistics.propagation.add(took);
-    if (!QS_MUTANT(EventAfterAnswer)) fireWatches(outcome, out);  // before any answer that reflects the transaction
+    if (!QS_MUTANT(EventAfterAnswer)) fireWatches(std::move(outcome.changes), out);
     const ConnectionId connection = connectionOf(txn->session);
     if (const auto* create = std::get_if<tree::CreateSessionTxn>(&txn->body)) {
         if (m_peer.leading()) {
@@ -236,8 +242,10 @@ void Replica::onDelivered(const tree::TxnPtr& txn, const tree::Outcome& outcome,
         }
         if (connection) finishHandshake(connection, true, false, out);
     } else {
+        const bool endsSession = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
+        if (connection && endsSession && m_dueEvents) catchUp(connection, Pace::AtOnce, out);  // it has no next turn
         if (connection) resolveWrite(connection, txn, outcome, out);
-        if (std::holds_alternative<tree::CloseSessionTxn>(txn->body)) {
+        if (endsSession) {
             m_sessions.remove(txn->session);
             m_touched.erase(txn->session);
             // A client that is just coming back learns of it from the leader's answer to the REVALIDATE.
@@ -247,7 +255,7 @@ void Replica::onDelivered(const tree::TxnPtr& txn, const tree::Outcome& outcome,
         }
     }
     answerSyncs(out);
-    if (QS_MUTANT(EventAfterAnswer)) fireWatches(outcome, out);
+    if (QS_MUTANT(EventAfterAnswer)) fireWatches(std::move(outcome.changes), out);
 }
 
 }  // namespace qs::node

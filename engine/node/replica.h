@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "engine/codec/client_protocol.h"
+#include "engine/node/due_events.h"
 #include "engine/node/session_tracker.h"
 #include "engine/node/statistics.h"
 #include "engine/node/surroundings.h"
@@ -116,13 +117,15 @@ public:
     /// Connections whose turn has ended in the last step, with requests that wait for a ClientTurn.
     const std::vector<ConnectionId>& turnsOver() const { return m_turnsOver; }
     /// Whether work that was too much for one step waits for a ClientTurn without a connection: a long transaction and
-    /// the requests behind it, sessions that have expired, a scan for containers, watches of closed connections.
+    /// the requests behind it, watch events, sessions that have expired, a scan for containers, watches of closed
+    /// connections.
     bool hasChores() const;
     /// Whether the transaction has more changes than one turn should make.
     bool isLong(const tree::Txn& txn) const { return m_peer.core().tree().takesMore(txn, changesInTurn()); }
-    /// Whether the next transaction to commit is long, and the chores have not applied it in advance yet. Until then a
-    /// driver holds back the inputs that could commit it, because that step would do all the rest.
-    bool appliesAhead() const;
+    /// Whether the chores have work that must be done before the next commit: the watch events of the last transaction,
+    /// or applying a long one in advance. Until then a driver holds back the inputs that could commit, because that
+    /// step would do all the rest.
+    bool preparesCommit() const { return m_dueEvents || appliesAhead(); }
     /// The connection on which the session's client is here; none: it is not.
     ConnectionId connectionOf(SessionId session) const;
     /// Time that the client may be silent: the timeout of its session, or SessionlessTimeout.
@@ -220,8 +223,7 @@ private:
         std::string from;      ///< path at which it goes on
         std::size_t left = 0;  ///< number of znodes that it may still remove
     };
-    /// The watch events of one connection for a transaction with many changes, as frames.
-    using Gathered = std::map<ConnectionId, std::string>;
+    enum class Pace : std::uint8_t { InTurns, AtOnce };
 
     // The functions are grouped by the file that defines them.
 
@@ -230,6 +232,8 @@ private:
     void takeEffects(zab::Effects& effects, Effects& out);
     void doChores(Effects& out);
     std::size_t workLeft() const { return m_config.turn - std::min(m_worked, m_config.turn); }
+    bool goesOn(Pace pace) const { return pace == Pace::AtOnce || workLeft() > 0; }
+    bool appliesAhead() const;
     std::size_t changesInTurn() const { return m_config.turn / Change; }
     void onServiceUp(bool leading, Effects& out);
     void onServiceDown(Effects& out);
@@ -237,7 +241,7 @@ private:
     /// Rebuilds m_speculative from the committed tree from time to time, so that the two share memory again. They come
     /// apart because each transaction is applied to both, which stores its znodes twice.
     void shareTrees();
-    void onDelivered(const tree::TxnPtr& txn, const tree::Outcome& outcome, Effects& out);
+    void onDelivered(const tree::TxnPtr& txn, tree::Outcome& outcome, Effects& out);
     void sendPacket(NodeId to, zab::QuorumPacket packet, Effects& out);
     void emitEvent(Effects& out, trace::Event event, std::optional<Text> text = {}) const;
     bool tellsOf(const codec::ClientFrame& frame, bool forwarded) const;
@@ -318,8 +322,12 @@ private:
     bool may(ConnectionId id, const tree::AclList& acl, tree::Perm perm) const;
 
     // replica_watches.cpp: registration of watches, and their events
-    void fireWatches(const tree::Outcome& outcome, Effects& out);
-    void deliver(const tree::Firing& firing, Gathered* gathered, std::set<ConnectionId>& flooded, Effects& out);
+    void fireWatches(std::vector<tree::Change>&& changes, Effects& out);
+    void sendDueEvents(Pace pace, Effects& out);
+    bool catchUp(ConnectionId id, Pace pace, Effects& out);
+    void sendShare(ConnectionId id, Effects& out);
+    void fire(const tree::Change& change, const tree::Audience& audience, Effects& out);
+    void deliver(const tree::Firing& firing, Effects& out);
     bool hasRoomFor(ConnectionId id, std::size_t pathSize);
     bool hasTooManyWatches(ConnectionId id) const;
     void watch(ConnectionId id, tree::WatchKind kind, const std::string& path, Effects& out);
@@ -381,6 +389,7 @@ private:
     std::map<ConnectionId, Connection> m_connections;
     std::map<SessionId, ConnectionId> m_bySession;
     tree::WatchTable m_watches;
+    std::optional<DueEvents> m_dueEvents;         ///< Invariant: they are those of the last transaction applied
     std::map<SessionId, std::int32_t> m_touched;  ///< learner: sessions to report with the next PING, timeouts in ms
     std::list<SentSync> m_syncs;                  ///< syncs without an answer, oldest first
     std::uint32_t m_doubts = 0;                   ///< greatest Waiting::doubt so far
@@ -390,7 +399,7 @@ private:
     tree::Tree m_speculative;            ///< leader: the tree with all proposals applied, committed or not
     std::size_t m_outstanding = 0;       ///< requests in the queues of all connections
     std::size_t m_outstandingBytes = 0;  ///< Invariant: the sum of Waiting::bytes of these requests
-    std::size_t m_eventBytes = 0;        ///< memory for the watch events of this step, see hasRoomFor()
+    std::size_t m_eventBytes = 0;        ///< memory for the watch events of one step, see hasRoomFor()
     std::map<ConnectionId, std::size_t> m_excessEventBytes;  ///< shares in the part of m_eventBytes that is too much
     mutable std::map<ConnectionId, tree::Permissions> m_permissions;  ///< what has been looked up in this step
     mutable std::size_t m_worked = 0;       ///< work for clients in this step, in the unit of ReplicaConfig::turn

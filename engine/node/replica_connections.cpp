@@ -196,6 +196,7 @@ void Replica::dropConnection(ConnectionId id, Text why, Effects& out) {
     for (const Waiting& each : it->second.queue)
         m_outstandingBytes -= each.bytes;
     m_connections.erase(it);
+    if (m_dueEvents) m_dueEvents->shares.erase(id);
     m_watches.remove(id);
     m_worked += m_watches.sweep(workLeft());
     emitEvent(out, trace::ClientDisconnected{id, session, {}}, std::move(why));

@@ -201,7 +201,8 @@ void Replica::touch(const Connection& c) {
 /// Sends the answers that are due, in order of the requests. A read waits for the writes and syncs before it, and for
 /// the next turn of its client. But it must not see a later write of its own connection, so it does not wait for a turn
 /// while one is under way. A write is therefore held back while there is much to read before it. If the znodes have
-/// grown so much since that estimate that the others would have to wait, the connection is closed.
+/// grown so much since that estimate that the others would have to wait, the connection is closed. Every answer waits
+/// for the watch events of its connection that are due.
 void Replica::pump(ConnectionId id, Effects& out) {
     const std::size_t before = m_worked;
     while (true) {
@@ -211,6 +212,10 @@ void Replica::pump(ConnectionId id, Effects& out) {
         Waiting& head = c.queue.front();
         if (head.isHeld) return forwardHeld(id, out);
         if (head.forwarded && !head.done) return;
+        if (m_dueEvents) {
+            const Pace pace = c.underWay > (head.forwarded ? 1U : 0U) ? Pace::AtOnce : Pace::InTurns;
+            if (!catchUp(id, pace, out) || !m_connections.contains(id)) return;
+        }
         if (head.forwarded) {
             --c.underWay;
         } else {

@@ -1,4 +1,4 @@
-#include <set>
+#include <utility>
 
 #include "engine/base/mutant.h"
 #include "engine/base/phrases.h"
@@ -29,51 +29,95 @@ void Replica::noteEvent(ConnectionId id, const codec::WatcherEvent& event, std::
     m_statistics.watchBytes += frameSize - codec::LengthSize;
 }
 
-/// Sends the watch events of one transaction. A connection is closed if there is no room for one of its events. If the
-/// changes are many, each connection gets all its events in one effect, which costs far less.
-void Replica::fireWatches(const tree::Outcome& outcome, Effects& out) {
+/// Sends the watch events of one transaction, or as many as the turn allows. Requires: no events are due.
+void Replica::fireWatches(std::vector<tree::Change>&& changes, Effects& out) {
     constexpr std::size_t Many = 100;
-    if (m_watches.size() == 0) return;
-    Gathered gathered;
-    std::set<ConnectionId> flooded;
-    for (const tree::Change& change : outcome.changes) {
-        std::map<tree::WatchEventType, std::int64_t> watchers;
-        for (const tree::Firing& firing : m_watches.fire(change)) {
-            watchers[firing.type] += std::ssize(firing.connections);
-            deliver(firing, outcome.changes.size() >= Many ? &gathered : nullptr, flooded, out);
-        }
-        for (const auto& [type, count] : watchers)
-            m_statistics.watchers[type].add(count);
-    }
-    for (auto& [id, frames] : gathered)
-        out.push_back(ClientSend{id, std::move(frames), true});
-    for (const ConnectionId id : flooded)
-        closeConnection(id, say<Phrase::TooManyEvents>(), out);
+    if (m_watches.size() == 0 || changes.empty()) return;
+    const bool gathers = changes.size() >= Many;
+    m_dueEvents = DueEvents{std::move(changes), 0, gathers};
+    sendDueEvents(Pace::InTurns, out);
 }
 
-/// Sends one event, or adds it to `gathered` unless that is null. A client without READ permission on the znode that
-/// the event names does not get it, but its one-shot watch is used up all the same (CVE-2024-23944).
-void Replica::deliver(const tree::Firing& firing, Gathered* gathered, std::set<ConnectionId>& flooded, Effects& out) {
+/// Goes on with the events of all connections. Requires: some are due.
+void Replica::sendDueEvents(Pace pace, Effects& out) {
+    DueEvents& due = *m_dueEvents;
+    const auto isAhead = [&due](ConnectionId id) {
+        const auto share = due.shares.find(id);
+        return share != due.shares.end() && share->second.fired > due.fired;
+    };
+    const tree::Audience others{{}, isAhead};
+    for (; due.fired < due.changes.size() && goesOn(pace); ++due.fired)
+        fire(due.changes[due.fired], others, out);
+    while (!due.shares.empty() && goesOn(pace)) {
+        const ConnectionId id = due.shares.begin()->first;
+        sendShare(id, out);
+        due.shares.erase(id);
+    }
+    due.gathers = true;
+    if (due.fired == due.changes.size() && due.shares.empty()) m_dueEvents.reset();
+}
+
+/// Goes on with the events of one connection, which may close it. Returns false if its turn is over before the last
+/// one. Later changes to its watches do not meet the changes of this transaction. Requires: events are due.
+bool Replica::catchUp(ConnectionId id, Pace pace, Effects& out) {
+    DueEvents& due = *m_dueEvents;
+    std::size_t& fired = due.shares[id].fired;
+    fired = m_watches.bytesOf(id) == 0 ? due.changes.size() : std::max(fired, due.fired);
+    for (; fired < due.changes.size(); ++fired) {
+        if (pace == Pace::InTurns && turnIsOver(id)) return false;
+        fire(due.changes[fired], {id}, out);
+    }
+    sendShare(id, out);
+    return true;
+}
+
+void Replica::sendShare(ConnectionId id, Effects& out) {
+    constexpr std::size_t Send = 1024;  // work for a call of the system
+    DueEvents::Share& share = m_dueEvents->shares.at(id);
+    if (!share.frames.empty()) {
+        m_worked += Send + share.frames.size();
+        out.push_back(ClientSend{id, std::exchange(share.frames, {}), true});
+    }
+    if (share.isFlooded) closeConnection(id, say<Phrase::TooManyEvents>(), out);
+}
+
+void Replica::fire(const tree::Change& change, const tree::Audience& audience, Effects& out) {
+    constexpr std::size_t LookUp = 32;  // work for a change besides its path, its events and the watches it frees
+    const std::size_t bytesBefore = m_watches.bytes();
+    std::map<tree::WatchEventType, std::int64_t> watchers;
+    for (const tree::Firing& firing : m_watches.fire(change, audience)) {
+        watchers[firing.type] += std::ssize(firing.connections);
+        deliver(firing, out);
+    }
+    for (const auto& [type, count] : watchers)
+        m_statistics.watchers[type].add(count);
+    m_worked += LookUp + change.path.size() + (bytesBefore - m_watches.bytes()) / 4;
+}
+
+/// Sends one event, or gathers it. A client without READ permission on the znode that the event names does not get it,
+/// but its one-shot watch is used up all the same (CVE-2024-23944).
+void Replica::deliver(const tree::Firing& firing, Effects& out) {
     const codec::WatcherEvent event{firing.type, firing.path};
     const std::string frame = codec::encodeWatcherEvent(event);
     const bool isOpen = firing.readable == tree::openAcl();
+    m_worked += firing.connections.size() * frame.size();
     for (const ConnectionId id : firing.connections) {
         if (!hasRoomFor(id, event.path.size())) {
-            flooded.insert(id);
+            m_dueEvents->shares[id].isFlooded = true;
             m_watches.remove(id);
             continue;
         }
         if (!isOpen && !may(id, firing.readable, tree::Perm::Read) && !QS_MUTANT(EventsIgnoreAcl)) continue;
         noteEvent(id, event, frame.size(), out);
-        if (gathered) {
-            (*gathered)[id] += frame;
+        if (m_dueEvents->gathers) {
+            m_dueEvents->shares[id].frames += frame;
         } else {
             out.push_back(ClientSend{id, frame, true});
         }
     }
 }
 
-/// Counts an event against the limits of this step, which may deliver many transactions. Beyond ManyBytes each
+/// Counts an event against the limits for those of one step, which may deliver many transactions. Beyond ManyBytes each
 /// connection still has a share, so that a crowd of watchers with few events each is served. After one refusal, all
 /// further events of the connection are refused.
 bool Replica::hasRoomFor(ConnectionId id, std::size_t pathSize) {

@@ -135,14 +135,18 @@ bool WatchTable::contains(ConnectionId connection, const std::string& path, Watc
 /// Appends the event for the connections that watch the path, or an ancestor of it recursively. Those that have
 /// the same event already are left out. Removes the one-shot watches that fire, and the ended ones that it passes.
 void WatchTable::take(Table& table, std::string_view path, WatchEventType type, const AclList& readable,
-                      std::vector<Firing>& out) {
+                      const Audience& audience, std::vector<Firing>& out) {
     if (table.empty()) return;
     const bool firesRecursive = type != WatchEventType::NodeChildrenChanged;
     std::vector<ConnectionId> hear;
     for (std::string_view at = path;; at = parentPath(at)) {
         if (const auto it = table.find(at); it != table.end()) {
             std::vector<ConnectionId> usedUp;
-            for (const auto& [connection, mode] : it->second) {
+            auto [watch, end] =
+                audience.only ? it->second.equal_range(audience.only) : std::pair(it->second.begin(), it->second.end());
+            for (; watch != end; ++watch) {
+                const auto [connection, mode] = *watch;
+                if (audience.leavesOut && audience.leavesOut(connection)) continue;
                 const bool hasEnded = m_ended.contains(connection);
                 const bool fires = !hasEnded && (mode == Mode::Recursive ? firesRecursive : at.size() == path.size());
                 if (fires) hear.push_back(connection);
@@ -161,22 +165,25 @@ void WatchTable::take(Table& table, std::string_view path, WatchEventType type, 
     if (!hear.empty()) out.push_back({type, std::string(path), readable, std::move(hear)});
 }
 
-std::vector<Firing> WatchTable::fire(const Change& change) {
+std::vector<Firing> WatchTable::fire(const Change& change, const Audience& audience) {
     std::vector<Firing> out;
     switch (change.kind) {
         case ChangeKind::Created:
-            take(m_dataTable, change.path, WatchEventType::NodeCreated, change.acl, out);
-            take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.parentAcl, out);
+            take(m_dataTable, change.path, WatchEventType::NodeCreated, change.acl, audience, out);
+            take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.parentAcl, audience,
+                 out);
             break;
         case ChangeKind::Deleted:
-            take(m_dataTable, change.path, WatchEventType::NodeDeleted, change.acl, out);
-            take(m_childTable, change.path, WatchEventType::NodeDeleted, change.acl, out);
-            take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.parentAcl, out);
+            take(m_dataTable, change.path, WatchEventType::NodeDeleted, change.acl, audience, out);
+            take(m_childTable, change.path, WatchEventType::NodeDeleted, change.acl, audience, out);
+            take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.parentAcl, audience,
+                 out);
             break;
         case ChangeKind::DataChanged:
-            take(m_dataTable, change.path, WatchEventType::NodeDataChanged, change.acl, out);
+            take(m_dataTable, change.path, WatchEventType::NodeDataChanged, change.acl, audience, out);
             if (QS_MUTANT(EventForParent))
-                take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.acl, out);
+                take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.acl, audience,
+                     out);
             break;
     }
     return out;

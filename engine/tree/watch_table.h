@@ -3,6 +3,7 @@
 // connection and path, so an ordinary watch replaces a persistent one (as in 3.8).
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -38,6 +39,12 @@ struct Firing {
     std::vector<ConnectionId> connections;  ///< sorted, and never empty
 };
 
+/// The connections whose watches a change may fire.
+struct Audience {
+    ConnectionId only = {};                            ///< none: any connection
+    std::function<bool(ConnectionId)> leavesOut = {};  ///< empty: nobody is left out
+};
+
 class WatchTable {
 public:
     /// Registers a watch; exists watches share the data table, persistent ones are in both.
@@ -54,7 +61,7 @@ public:
     bool contains(ConnectionId connection, const std::string& path, WatcherType type) const;
     /// Returns the events of one change, in the order of zookeeper-protocol.md 2.6; a connection gets at most one for
     /// each path. Removes the one-shot watches that fired.
-    std::vector<Firing> fire(const Change& change);
+    std::vector<Firing> fire(const Change& change, const Audience& audience = {});
 
     /// Number of watches in both tables. A persistent watch is in both, so it counts twice.
     std::size_t size() const { return m_size; }
@@ -93,7 +100,7 @@ private:
 
     void put(Table& table, ConnectionId connection, Mode mode, const std::string& path);
     void take(Table& table, std::string_view path, WatchEventType type, const AclList& readable,
-              std::vector<Firing>& out);
+              const Audience& audience, std::vector<Firing>& out);
     static bool holds(const Table& table, ConnectionId connection, std::string_view path);
     bool erase(Table& table, ConnectionId connection, std::string_view path);
     std::size_t sweep(ConnectionId connection, std::size_t bytes);

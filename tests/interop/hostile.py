@@ -1,8 +1,9 @@
 """Measures how long a client waits for its reads while another one does its worst, and prints a table. Not a test of
 speed: a shared machine is no stopwatch, so the first row says how long the reads take when nobody is hostile.
 
-A client of the same server reads a small znode every 10 ms. Each read is timed from the moment when it was due, so that
-a pause counts for all reads that it delays. Another session only pings, and must live. Exit status: 1 if it did not."""
+A client of the same server reads and watches a small znode every 10 ms. Each read is timed from the moment when it was
+due, so that a pause counts for all reads that it delays. Another session only pings, and must live. Exit status: 1 if
+it did not."""
 
 import argparse
 import multiprocessing
@@ -204,20 +205,35 @@ def ephemerals(_servers, port):
     return lambda: again(port, creates + packet(1, CLOSE, b""), 12)
 
 
-def events(_servers, port):
-    Session(port, TIMEOUT_MS).ask("create", CREATE, create("/a"))
-    changes = packet(1, MULTI, multi(*[(SET_DATA, set_data("/a", b""))] * 45000))
-
-    def forever():
-        while True:
-            sessions = [Session(port, TIMEOUT_MS) for _ in range(56)]
-            for each in sessions[1:]:
-                each.ask("watch", ADD_WATCH, number("/a", 0))
-            sessions[0].link.sendall(changes)
+def watched(port, watchers, ask, changes, answers=1):
+    """New connections send `ask` for their watches, another one sends the changes, and all leave."""
+    while True:
+        sessions = [Session(port, TIMEOUT_MS) for _ in range(1 + watchers)]
+        for each in sessions[1:]:
+            each.link.sendall(ask)
+            each.read()
+        sessions[0].link.sendall(changes)
+        for _ in range(answers):
             sessions[0].read()
-            for each in sessions:
-                each.link.close()
-    return forever
+        for each in sessions:
+            each.link.close()
+
+
+def events(_servers, port, watchers=55, multis=1, parts=45000):
+    Session(port, TIMEOUT_MS).ask("create", CREATE, create("/a"))
+    changes = packet(multis, MULTI, multi(*[(SET_DATA, set_data("/a", b""))] * parts))
+    return lambda: watched(port, watchers, packet(1, ADD_WATCH, number("/a", 0)), changes, multis)
+
+
+def events_of_a_crowd(servers, port):
+    return events(servers, port, 900, 20, 250)
+
+
+def one_shot_events(_servers, port):
+    many(port, 5000)
+    paths = ["/many/%d" % each for each in range(5000)]
+    changes = packet(1, MULTI, multi(*[(SET_DATA, set_data(path, b"")) for path in paths]))
+    return lambda: watched(port, 49, packet(1, SET_WATCHES, set_watches(1 << 60, paths, [], [])), changes)
 
 
 ROWS = {  # name: (what the hostile client does, kinds of servers, the one that it asks, function)
@@ -241,6 +257,8 @@ ROWS = {  # name: (what the hostile client does, kinds of servers, the one that 
     "restore": ("a setWatches of 100,000 paths, and the end of its session", "o", "alone", restored_watches),
     "ephemerals": ("50,000 ephemerals, and the end of their session", "o", "alone", ephemerals),
     "events": ("a multi of 45,000 changes that 55 connections watch", "o", "alone", events),
+    "crowd": ("20 multis of 250 changes that 900 connections watch", "o", "alone", events_of_a_crowd),
+    "once": ("a multi that fires 5,000 one-shot watches of each of 49 connections", "o", "alone", one_shot_events),
 }
 
 
@@ -278,7 +296,7 @@ def reads(port, seconds):
             reader.read()
             out.append(time.monotonic() - begin - len(out) * PERIOD)
             continue
-        reader.link.sendall(packet(1, EXISTS, watch("/")))
+        reader.link.sendall(packet(1, EXISTS, watch("/", True)))
         sent += 1
         if due >= begin + pings * TIMEOUT_MS / 3000:
             quiet.link.sendall(packet(1, PING, b""))

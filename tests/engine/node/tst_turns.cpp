@@ -460,6 +460,7 @@ private slots:
         const std::size_t before = t.server.sends();
         t.server.ask(t.greedy, 2, Turns::creates(2000));
         t.doChores();
+        t.goOn(t.greedy);
         QCOMPARE(t.server.sends(), before + 2);
         QCOMPARE(t.answered(t.greedy), std::size_t{2002});
         QCOMPARE(t.answers(t.greedy).back().xid, 2);

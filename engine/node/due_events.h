@@ -1,0 +1,28 @@
+// The watch events of the last transaction, while they are being made and sent. Their number is that of its changes
+// times that of the watchers, so they take turns. The chores go through the changes for all connections together. A
+// connection with an answer to get goes ahead alone, because its events come before that answer.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "engine/tree/tree.h"
+
+namespace qs::node {
+
+struct DueEvents {
+    /// The part of one connection.
+    struct Share {
+        std::size_t fired = 0;   ///< number of changes that the connection has gone through ahead of the others
+        std::string frames;      ///< events that are made and not sent
+        bool isFlooded = false;  ///< an event found no room, so the connection is closed behind `frames`
+    };
+
+    std::vector<tree::Change> changes;
+    std::size_t fired = 0;  ///< number of changes that have fired the watches of all connections
+    bool gathers = false;   ///< each connection gets all its further events in one effect, which costs far less
+    std::map<ConnectionId, Share> shares = {};
+};
+
+}  // namespace qs::node
