@@ -47,8 +47,9 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
                            beginScan(out);
                        } else if (timer && timer->timer == trace::TimerKind::ReadOnlyWait) {
                            beginReadOnly(out);
+                       } else if (std::holds_alternative<zab::Received>(peerInput)) {
+                           receive(peerInput, out);
                        } else {
-                           if (const auto* received = std::get_if<zab::Received>(&peerInput)) countPacket(*received);
                            feedPeer(peerInput, out);
                        }
                    },
@@ -93,7 +94,11 @@ bool Replica::appliesAhead() const {
 void Replica::doChores(Effects& out) {
     m_watches.sweep(m_config.turn);
     if (m_dueEvents) return sendDueEvents(Pace::InTurns, out);
-    if (appliesAhead()) return m_peer.applyAhead(changesInTurn());
+    if (appliesAhead()) {
+        m_peer.applyAhead(changesInTurn());
+        if (m_informed && !appliesAhead()) commitInformed(out);
+        return;
+    }
     if (isInLongWrite()) return goOnWithLongWrite(out);
     removeOutlived(out);
     endExpired(out);
@@ -112,6 +117,23 @@ Zxid Replica::servedZxid() const {
 
 const tree::Tree& Replica::tree() const {
     return m_view && !QS_MUTANT(ReadsAheadOfZxid) ? m_view->tree : m_peer.core().tree();
+}
+
+/// Hands a message to the peer. An INFORM is a PROPOSAL and its COMMIT in one. That of a long transaction is taken
+/// apart, so that the chores apply it in between, as at a follower. Requires: `input` is a Received.
+void Replica::receive(const zab::Input& input, Effects& out) {
+    const auto& received = std::get<zab::Received>(input);
+    countPacket(received);
+    const auto* packet = std::get_if<zab::QuorumPacket>(&received.message);
+    if (packet && m_informed) commitInformed(out);
+    const auto* inform = std::get_if<zab::Inform>(packet);
+    if (!inform || !serving() || !isLong(*inform->txn)) return feedPeer(input, out);
+    m_informed = {received.from, received.connection, zab::Commit{inform->txn->zxid, inform->designated}};
+    feedPeer(zab::Received{received.from, received.connection, zab::Proposal{inform->txn}}, out);
+}
+
+void Replica::commitInformed(Effects& out) {
+    feedPeer(*std::exchange(m_informed, std::nullopt), out);
 }
 
 void Replica::feedPeer(const zab::Input& input, Effects& out) {
@@ -190,6 +212,7 @@ void Replica::onServiceDown(Effects& out) {
         closeConnection(m_connections.begin()->first, say<Phrase::ServerStoppedServing>(), out);
     m_touched.clear();
     m_syncs.clear();
+    m_informed.reset();
     m_pendingSyncs.clear();
     m_longWrite = {};
     m_queued.clear();

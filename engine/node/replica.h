@@ -228,6 +228,8 @@ private:
     // The functions are grouped by the file that defines them.
 
     // replica.cpp: effects and packets of the peer
+    void receive(const zab::Input& input, Effects& out);
+    void commitInformed(Effects& out);
     void feedPeer(const zab::Input& input, Effects& out);
     void takeEffects(zab::Effects& effects, Effects& out);
     void doChores(Effects& out);
@@ -391,6 +393,7 @@ private:
     tree::WatchTable m_watches;
     std::optional<DueEvents> m_dueEvents;         ///< Invariant: they are those of the last transaction applied
     std::map<SessionId, std::int32_t> m_touched;  ///< learner: sessions to report with the next PING, timeouts in ms
+    std::optional<zab::Received> m_informed;      ///< observer: the COMMIT that a long INFORM implies, see receive()
     std::list<SentSync> m_syncs;                  ///< syncs without an answer, oldest first
     std::uint32_t m_doubts = 0;                   ///< greatest Waiting::doubt so far
     std::int64_t m_nextSession = 0;

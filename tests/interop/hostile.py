@@ -245,6 +245,7 @@ ROWS = {  # name: (what the hostile client does, kinds of servers, the one that 
     "acl": ("a create with 30,000 ACL entries", "o", "alone", long_acl),
     "multi": ("a multi with 15,000 children below a znode of 1 MB", "o", "alone", long_multi),
     "multi3": ("the same at a follower", "ooo", "follower", long_multi),
+    "multi4": ("the same at an observer", "oooo", "observer", long_multi),
     "names": ("four auth with user names of 1 MB, and a write", "ooo", "follower", long_identities),
     "watches": ("400,000 watches, and clients that come and go", "o", "alone", watches),
     "joins": ("an empty server joins an ensemble with 390 MB, and again", "ooo", "leader", joins),
@@ -256,6 +257,7 @@ ROWS = {  # name: (what the hostile client does, kinds of servers, the one that 
     "noauth": ("1,000 writes that an ACL of 40,000 entries refuses", "ooo", "follower", refusals_by_acl),
     "restore": ("a setWatches of 100,000 paths, and the end of its session", "o", "alone", restored_watches),
     "ephemerals": ("50,000 ephemerals, and the end of their session", "o", "alone", ephemerals),
+    "ephemerals4": ("the same at an observer", "oooo", "observer", ephemerals),
     "events": ("a multi of 45,000 changes that 55 connections watch", "o", "alone", events),
     "crowd": ("20 multis of 250 changes that 900 connections watch", "o", "alone", events_of_a_crowd),
     "once": ("a multi that fires 5,000 one-shot watches of each of 49 connections", "o", "alone", one_shot_events),
@@ -312,11 +314,13 @@ def reads(port, seconds):
 
 def measure(row, seconds):
     _, kinds, asked, prepare = ROWS[row]
-    with Servers(kinds, settings="maxClientCnxns=0") as servers:
+    observers = [len(kinds)] if asked == "observer" else []
+    with Servers(kinds, settings="maxClientCnxns=0", observers=observers) as servers:
         servers.start(*servers.ids[:-1] if prepare is joins else servers.ids)
         servers.serving()
         leader = servers.leader() if len(kinds) > 1 else 1
-        at = leader if asked != "follower" else next(each for each in servers.ids if each != leader)
+        others = observers or [each for each in servers.ids if each != leader]
+        at = leader if asked in ("alone", "leader") else others[0]
         with Hostile(prepare(servers, servers.port(at))):
             time.sleep(0.5)
             return reads(servers.port(at), seconds)

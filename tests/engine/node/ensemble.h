@@ -15,14 +15,15 @@
 
 namespace qs::node {
 
-/// Servers 1 to `voters`, of which the last one leads. Disk operations are durable at once. Of the timers, only those
-/// that end an election run out.
+/// Servers 1 to `voters`, of which the last one leads, and observers behind them. Disk operations are durable at once.
+/// Of the timers, only those that end an election run out.
 class Ensemble {
 public:
     /// `turn`: see ReplicaConfig. A client has its next turn at once, but chores wait for doChore().
-    explicit Ensemble(int voters, std::size_t turn = SIZE_MAX) {
-        for (int n = 1; n <= voters; ++n) {
-            ReplicaConfig config = memberOf(voters);
+    explicit Ensemble(int voters, std::size_t turn = SIZE_MAX, int observers = 0)
+        : m_leader{static_cast<std::uint8_t>(voters)} {
+        for (int n = 1; n <= voters + observers; ++n) {
+            ReplicaConfig config = memberOf(voters, observers);
             config.zab.self = NodeId{static_cast<std::uint8_t>(n)};
             config.turn = turn;
             m_servers.emplace(config.zab.self, Replica(config, {}, {}));
@@ -36,7 +37,7 @@ public:
         QS_CHECK(at(leader()).peer().proposes());
     }
 
-    NodeId leader() const { return m_servers.rbegin()->first; }
+    NodeId leader() const { return m_leader; }
     const Replica& at(NodeId node) const { return m_servers.at(node); }
 
     /// From now on, what `from` sends to `to` waits until release().
@@ -49,6 +50,11 @@ public:
     /// Delivers only what `from` has sent to `to`, and what follows from it.
     void release(NodeId from, NodeId to) {
         m_held.erase({from, to});
+        run();
+    }
+    /// Delivers the oldest message that is held back between the two, and what follows from it.
+    void releaseOne(NodeId from, NodeId to) {
+        deliver({from, to});
         run();
     }
     /// Breaks the quorum connection of a follower, with everything under way on it. The follower finds the same leader
@@ -137,15 +143,18 @@ private:
         for (const ConnectionId id : waiting)
             feed(node, ClientTurn{id});
     }
+    void deliver(Lane lane) {
+        const zab::Received next = std::move(m_lanes.at(lane).front());
+        m_lanes.at(lane).pop_front();
+        feed(lane.second, zab::Input{next});
+    }
     /// Delivers messages until none is left but those held back. A timer runs out when nothing else happens.
     void run() {
         for (bool moved = true; moved;) {
             moved = false;
             for (auto& [lane, messages] : m_lanes) {
                 if (messages.empty() || m_held.contains(lane)) continue;
-                const zab::Received next = std::move(messages.front());
-                messages.pop_front();
-                feed(lane.second, zab::Input{next});
+                deliver(lane);
                 moved = true;
             }
             if (moved || m_timers.empty()) continue;
@@ -169,7 +178,8 @@ private:
                            },
                            [&](const zab::Persist& e) { feed(node, zab::Input{zab::Persisted{e.id}}); },
                            [&](const zab::SetTimer& e) {
-                               if (e.timer == TimerKind::FinalizeWait || e.timer == TimerKind::Redial)
+                               const bool observerAsks = e.timer == TimerKind::Notification && node > leader();
+                               if (e.timer == TimerKind::FinalizeWait || e.timer == TimerKind::Redial || observerAsks)
                                    m_timers.insert({node, e.timer});
                            },
                            [&](const zab::CancelTimer& e) {
@@ -184,6 +194,7 @@ private:
         }
     }
 
+    NodeId m_leader;
     std::map<NodeId, Replica> m_servers;
     std::map<Lane, std::deque<zab::Received>> m_lanes;
     std::set<Lane> m_held;

@@ -246,6 +246,37 @@ private slots:
         QCOMPARE(t.server.replica().tree().size(), before);
     }
 
+    void anObserverAppliesALongTransactionInTurns() {
+        Ensemble e(3, 1024, 1);
+        const NodeId observer{4};
+        const ConnectionId greedy = e.client(observer);
+        const std::size_t before = e.at(observer).tree().size();
+        const auto takesTurns = [&](const codec::Request& write, std::size_t sizeUntilThen) {
+            e.ask(greedy, 1, write);
+            while (e.doChore(e.leader())) {
+            }
+            int turns = 0;
+            for (; e.at(observer).tree().size() == sizeUntilThen && e.at(observer).preparesCommit(); ++turns)
+                e.doChore(observer);
+            QVERIFY(turns >= 10);
+            QCOMPARE(e.at(observer).tree().digest(), e.at(e.leader()).tree().digest());
+        };
+        takesTurns(sequentials(40, true), before);
+        takesTurns(tree::CloseSessionRequest{}, before + 40);
+        QCOMPARE(e.answers(greedy).size(), std::size_t{2});
+    }
+
+    void noPacketOvertakesALongTransactionAtAnObserver() {
+        Ensemble e(3, 1024, 1);
+        const ConnectionId reader = e.client(NodeId{4});
+        e.ask(e.client(e.leader()), 1, sequentials(40, false));
+        while (e.doChore(e.leader())) {
+        }
+        e.ask(reader, 1, codec::SyncRequest{"/"});
+        QCOMPARE(e.answers(reader).size(), std::size_t{1});
+        QCOMPARE(e.at(NodeId{4}).tree().digest(), e.at(e.leader()).tree().digest());
+    }
+
     void nothingOvertakesALongWrite_data() {
         QTest::addColumn<int>("what");
         QTest::newRow("a write") << 0;
@@ -273,8 +304,8 @@ private slots:
     void anEnsembleWithTurnsEndsWithTheTreeOfItsLog() {
         for (std::uint64_t seed = 1; seed <= 100; ++seed) {
             Rng random(seed);
-            Ensemble e(3, 1024);
-            const auto anyNode = [&] { return NodeId{static_cast<std::uint8_t>(1 + random.below(3))}; };
+            Ensemble e(3, 1024, 1);
+            const auto anyNode = [&] { return NodeId{static_cast<std::uint8_t>(1 + random.below(4))}; };
             std::vector<ConnectionId> clients{e.client(e.leader())};
             for (std::int32_t xid = 1; xid <= 150; ++xid) {
                 const ConnectionId who = clients[random.below(clients.size())];
@@ -284,12 +315,13 @@ private slots:
                 if (what == 3) e.ask(who, xid, codec::SyncRequest{"/"});
                 if (what == 4) e.hold(NodeId{1}, e.leader()), e.hold(NodeId{2}, e.leader());
                 if (what == 5 || what == 6) e.release();
-                if (what == 7 && random.chance(1, 3)) e.release(), e.breakLink(NodeId{1});
+                if (what == 7 && random.chance(1, 3))
+                    e.release(), e.breakLink(random.chance(1, 2) ? NodeId{1} : NodeId{4});
                 if (what >= 8 && what < 12) e.ask(who, xid, sequentials(random.below(20), random.chance(1, 2)));
                 if (what >= 12) e.doChore(anyNode());
             }
             e.release();
-            while (e.doChore(NodeId{1}) || e.doChore(NodeId{2}) || e.doChore(NodeId{3})) {
+            while (e.doChore(NodeId{1}) || e.doChore(NodeId{2}) || e.doChore(NodeId{3}) || e.doChore(NodeId{4})) {
             }
             const zab::History& history = e.at(e.leader()).peer().core().history();
             tree::Tree plain = history.base().tree;
@@ -299,7 +331,7 @@ private slots:
                     QVERIFY(part.code == tree::ErrorCode::Ok);
                 QVERIFY(txn.treeDigest == 0 || txn.treeDigest == plain.digest());
             }
-            for (const NodeId node : {NodeId{1}, NodeId{2}, NodeId{3}}) {
+            for (const NodeId node : {NodeId{1}, NodeId{2}, NodeId{3}, NodeId{4}}) {
                 QCOMPARE(e.at(node).tree().digest(), plain.digest());
                 QCOMPARE(e.at(node).outstanding(), std::size_t{0});
             }
