@@ -212,6 +212,7 @@ void Replica::onServiceDown(Effects& out) {
         closeConnection(m_connections.begin()->first, say<Phrase::ServerStoppedServing>(), out);
     m_touched.clear();
     m_syncs.clear();
+    m_revalidations.clear();
     m_informed.reset();
     m_pendingSyncs.clear();
     m_longWrite = {};

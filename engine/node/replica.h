@@ -393,6 +393,7 @@ private:
     tree::WatchTable m_watches;
     std::optional<DueEvents> m_dueEvents;         ///< Invariant: they are those of the last transaction applied
     std::map<SessionId, std::int32_t> m_touched;  ///< learner: sessions to report with the next PING, timeouts in ms
+    std::multiset<SessionId> m_revalidations;     ///< learner: the session of each REVALIDATE without an answer
     std::optional<zab::Received> m_informed;      ///< observer: the COMMIT that a long INFORM implies, see receive()
     std::list<SentSync> m_syncs;                  ///< syncs without an answer, oldest first
     std::uint32_t m_doubts = 0;                   ///< greatest Waiting::doubt so far

@@ -131,7 +131,10 @@ void Replica::resumeSession(ConnectionId id, const codec::ConnectRequest& reques
     const bool leading = m_peer.leading();
     const bool valid = leading && m_sessions.touch(c.session, c.timeoutMs, m_now);
     if (valid) onPacket(m_config.zab.self, zab::Revalidate{c.session, c.timeoutMs, std::nullopt}, out);
-    if (!leading) sendPacket(m_peer.leader(), zab::Revalidate{c.session, c.timeoutMs, std::nullopt}, out);
+    if (!leading) {
+        m_revalidations.insert(c.session);
+        sendPacket(m_peer.leader(), zab::Revalidate{c.session, c.timeoutMs, std::nullopt}, out);
+    }
     c.follows = true;
     m_syncs.push_back({id, std::nullopt});
     submit({c.session, 0, zab::SyncRequest{}, {}}, out);

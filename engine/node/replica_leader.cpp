@@ -246,8 +246,11 @@ void Replica::answerSync(const PendingSync& sync, Effects& out) {
 /// its owner. On a learner: handles the leader's answer.
 void Replica::onRevalidate(NodeId from, const zab::Revalidate& m, Effects& out) {
     if (m.valid) {
-        // If the session has come back again since, this answers the question for an earlier connection. It holds for
-        // the new one, too: a session that has ended meanwhile closes its connection.
+        // Only the answer to the session's last REVALIDATE counts; ZooKeeper takes the first. A client that is let in
+        // earlier may write and move on. The last REVALIDATE then takes the session back, and the write behind it is
+        // applied after later ones.
+        m_revalidations.extract(m.session);
+        if (m_revalidations.contains(m.session)) return;
         const ConnectionId waiting = connectionOf(m.session);
         if (waiting && m_connections.at(waiting).stage == Stage::Revalidating)
             finishHandshake(waiting, *m.valid, true, out);

@@ -93,6 +93,41 @@ private slots:
         QCOMPARE(ensemble.at(First).outstanding(), std::size_t{0});
     }
 
+    /// The session comes back twice to a server with a slow link, and then moves on. The second REVALIDATE makes that
+    /// server the owner again, so a write behind it would be applied after the client's later ones.
+    void aLateRevalidationCarriesNoWrite() {
+        Ensemble ensemble(3);
+        const NodeId leader = ensemble.leader();
+        const SessionId session = ensemble.session(ensemble.client(Second));
+        ensemble.hold(First, leader);
+        ensemble.leave(ensemble.client(First, session));
+        const ConnectionId slow = ensemble.client(First, session);
+        ensemble.releaseOne(First, leader);
+        if (ensemble.session(slow)) ensemble.ask(slow, 1, tree::SetDataRequest{"/", tree::Data("earlier")});
+        ensemble.leave(slow);
+        const ConnectionId last = ensemble.client(Second, session);
+        ensemble.ask(last, 2, tree::SetDataRequest{"/", tree::Data("later")});
+        QCOMPARE(ensemble.answers(last).size(), std::size_t{1});
+        ensemble.release();
+        QCOMPARE(std::string(*ensemble.at(leader).tree().find("/")->data), std::string("later"));
+    }
+
+    /// A late REVALIDATE takes the session from the server at which its client is, as in ZooKeeper. The next write is
+    /// refused and its connection closed, and the client comes back.
+    void aLateRevalidationCostsOneConnection() {
+        Ensemble ensemble(3);
+        const SessionId session = ensemble.session(ensemble.client(Second));
+        ensemble.hold(First, ensemble.leader());
+        ensemble.leave(ensemble.client(First, session));
+        const ConnectionId robbed = ensemble.client(Second, session);
+        ensemble.release();
+        ensemble.create(robbed, 1, "/refused");
+        QVERIFY(ensemble.closed(robbed) && ensemble.answers(robbed).empty());
+        const ConnectionId again = ensemble.client(Second, session);
+        ensemble.create(again, 1, "/refused");
+        QCOMPARE(ensemble.answers(again), Answers{"1 0 /refused"});
+    }
+
     /// A write from the server that the session has left reaches the leader late and is refused. The newer write with
     /// the same xid gets its own answer.
     void aLateRefusalEndsNothing() {
