@@ -239,6 +239,7 @@ Result<zab::PeerMessage> readMessage(Reader& r, Kind kind) {
         return zab::PeerMessage{*vote};
     }
     wire::QuorumPackets packets(kind == Kind::OfLeader, LongestPacket);
+    packets.admit();  // the packet is any one of its connection
     packets.feed(bytes);
     auto packet = packets.next();
     if (!packet) return Error{{}, packets.problem().empty() ? "a packet that is cut short" : packets.problem()};

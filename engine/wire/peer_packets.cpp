@@ -352,7 +352,7 @@ std::optional<zab::QuorumPacket> QuorumPackets::learnerInfo(const RawPacket& raw
     const auto learner = nodeOf(r.i64());
     if (!r.ok() || !learner) return fail("a learner with an impossible id");
     m_learner = *learner;
-    m_reader.limit(m_longest);
+    admit();
     if (r.remaining() > 0) r.i32();  // protocol version
     const std::int64_t configVersion = r.remaining() > 0 ? r.i64() : 0;
     zab::LearnerInfo out{raw.zxid.epoch(), raw.type == PacketType::ObserverInfo,

@@ -44,6 +44,8 @@ public:
           m_longest(longest),
           m_reader(fromLeader ? longest : LongestIntroduction, extendedTypes) {}
 
+    /// Lifts the limit for a learner's first packet: it has said who it is.
+    void admit() { m_reader.limit(m_longest); }
     void feed(std::string_view bytes) { m_reader.feed(bytes); }
     /// The next message; nullopt when more bytes are needed or after an error.
     std::optional<zab::QuorumPacket> next();

@@ -13,6 +13,7 @@ import unittest
 
 from harness import PROGRAM, Headless, free_block, main, require, run, servers_of
 from kazoo_clients import client, found, stop
+from long_writes import long_writes
 from servers import APACHE, APACHE_IS_HERE, ask, word
 
 
@@ -137,6 +138,16 @@ class Local(unittest.TestCase):
             zk.create("/once-more")
             stop(zk)
         self.assertGreater(self.judged(trace)["Z-03"], 200)
+
+    def test_writes_that_take_turns_are_judged(self):
+        trace = os.path.join(self.folder, "trace")
+        with self.ensemble(observers=1, arguments=["--trace", trace]) as local:
+            local.serving()
+            heard, due = long_writes([int(local.server(n).split(":")[1]) for n in (1, 2, 3, 4)])
+            self.assertEqual(heard, {due})
+        premises = self.judged(trace)
+        for check in ("S-10", "S-11", "S-12", "S-13"):
+            self.assertGreater(premises[check], 0, check)
 
     def test_a_leader_that_is_cut_off_is_replaced(self):
         trace = os.path.join(self.folder, "trace")

@@ -10,6 +10,7 @@ import unittest
 
 from harness import PROGRAM, main, require
 from kazoo_clients import client, stop
+from long_writes import long_writes
 from servers import Servers
 
 BIN = os.path.dirname(PROGRAM)
@@ -74,6 +75,16 @@ class Replay(unittest.TestCase):
                 self.assertEqual(servers.end(server), 0)
             # Each write causes at least a proposal, an ack and a commit at some server.
             self.assertGreater(self.plays_again(servers), 4500)
+
+    def test_writes_that_take_turns(self):
+        with Servers("oooo", observers=[4], inputs=True) as servers:
+            servers.start()
+            servers.serving()
+            heard, due = long_writes([servers.port(each) for each in servers.ids])
+            self.assertEqual(heard, {due})
+            for server in servers.ids:
+                self.assertEqual(servers.end(server), 0)
+            self.plays_again(servers)
 
     def test_a_server_alone_and_a_broken_engine(self):
         with Servers("o", inputs=True) as servers:

@@ -144,6 +144,7 @@ private slots:
         auto snapshot = std::make_shared<zab::Snapshot>();
         snapshot->last = tree::standInFor(Zxid::of(Epoch{1}, 3));
         const tree::WriteRequest create{tree::CreateRequest{"/a", tree::Data("x"), *tree::openAcl()}};
+        const tree::WriteRequest longWrite{tree::SetDataRequest{"/a", tree::Data(std::string(2000, 'x'))}};
         const std::vector<zab::QuorumPacket> packets{zab::LearnerInfo{Epoch{1}, true},
                                                      zab::LeaderInfo{Epoch{2}},
                                                      zab::AckEpoch{Zxid{1}, std::nullopt},
@@ -158,6 +159,7 @@ private slots:
                                                      zab::Commit{Zxid{1}},
                                                      zab::Inform{txn()},
                                                      zab::Request{SessionId{7}, 1, create, {{"ip", "127.0.0.1"}}},
+                                                     zab::Request{SessionId{7}, 2, longWrite, {}},
                                                      zab::Ping{Zxid{4}, {}},
                                                      zab::Ping{{}, {{SessionId{7}, 4000}}},
                                                      zab::Revalidate{SessionId{7}, 4000, std::nullopt},
