@@ -99,7 +99,7 @@ void Replica::doChores(Effects& out) {
         if (m_informed && !appliesAhead()) commitInformed(out);
         return;
     }
-    if (isInLongWrite()) return goOnWithLongWrite(out);
+    if (m_longWrite.isUnderWay()) return goOnWithLongWrite(out);
     removeOutlived(out);
     endExpired(out);
     takeQueued(out);
@@ -216,7 +216,7 @@ void Replica::onServiceDown(Effects& out) {
     m_informed.reset();
     m_pendingSyncs.clear();
     m_longWrite = {};
-    m_queued.clear();
+    m_queued = {};
     m_expired.clear();
     m_scan.reset();
     m_sessions.clear();

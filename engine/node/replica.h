@@ -15,6 +15,8 @@
 
 #include "engine/codec/client_protocol.h"
 #include "engine/node/due_events.h"
+#include "engine/node/leader_queue.h"
+#include "engine/node/long_write.h"
 #include "engine/node/session_tracker.h"
 #include "engine/node/statistics.h"
 #include "engine/node/surroundings.h"
@@ -194,30 +196,6 @@ private:
         NodeId from;
         std::uint32_t link = 0;  ///< quorum connection that the sync came on; the answer belongs to it
     };
-    /// A long write that the chores validate. Nothing else is proposed meanwhile.
-    struct Validating {
-        zab::Request request;
-        std::optional<tree::MultiPreparation> multi = {};
-    };
-    /// A long transaction that the chores apply to m_speculative, and then propose. Nothing else is proposed meanwhile.
-    struct Speculating {
-        tree::Tree::Application application;
-        std::size_t size = 0;  ///< bytes of the transaction without its digest
-        /// The transaction of `application`, which gets its digest in the end. A copy of the replica shares it, and
-        /// finds the same digest.
-        std::shared_ptr<tree::Txn> txn;
-    };
-    /// A request or a REVALIDATE that has reached the leader behind a long write.
-    struct Queued {
-        NodeId from;
-        std::uint32_t link = 0;  ///< quorum connection that it came on; it is lost with that
-        std::variant<zab::Request, zab::Revalidate> packet;
-        std::size_t overtaken = 0;  ///< a long write: number of short packets that have gone before it
-
-        SessionId session() const;
-        bool isSync() const;
-        const tree::WriteRequest* write() const;  ///< null: it is none
-    };
     /// A scan for outlived znodes that is under way.
     struct Scan {
         std::string from;      ///< path at which it goes on
@@ -252,10 +230,8 @@ private:
     std::int64_t wallMs() const { return m_config.clockOriginMs + m_now.ms(); }
 
     // replica_leader.cpp: tasks of a leader
-    bool isInLongWrite() const { return !std::holds_alternative<std::monostate>(m_longWrite); }
-    bool mustQueue() const { return isInLongWrite() || !m_queued.empty(); }
-    void queue(NodeId from, std::variant<zab::Request, zab::Revalidate> packet);
-    void forgetQueuedWrites(SessionId session);
+    bool mustQueue() const { return m_longWrite.isUnderWay() || !m_queued.empty(); }
+    void queue(NodeId from, LeaderQueue::Packet packet);
     void takeQueued(Effects& out);
     void handleAtLeader(NodeId from, zab::Request&& request, Effects& out);
     void goOnWithLongWrite(Effects& out);
@@ -410,9 +386,8 @@ private:
     std::vector<ConnectionId> m_turnsOver;  ///< see turnsOver()
     std::size_t m_deliveredApart = 0;       ///< transactions delivered since shareTrees() last rebuilt m_speculative
     std::list<PendingSync> m_pendingSyncs;  ///< leader: syncs that wait for a commit, oldest first
-    std::variant<std::monostate, Validating, Speculating>
-        m_longWrite;                 ///< leader: the next proposal, if it takes turns
-    std::list<Queued> m_queued;      ///< leader: the next one first
+    LongWrite m_longWrite;
+    LeaderQueue m_queued;
     Zxid m_lastLong;                 ///< the last long transaction that was logged
     std::list<SessionId> m_expired;  ///< leader: expired sessions whose end is not proposed yet
     std::optional<Scan> m_scan;      ///< leader: see Scan

@@ -194,7 +194,7 @@ void Replica::dropConnection(ConnectionId id, Text why, Effects& out) {
     if (it == m_connections.end()) return;
     const SessionId session = it->second.session;
     if (connectionOf(session) == id) m_bySession.erase(session);
-    if (it->second.underWay > 0) forgetQueuedWrites(session);
+    if (it->second.underWay > 0) m_queued.dropWrites(m_config.zab.self, session);  // no limit counts them any more
     m_outstanding -= it->second.queue.size();
     for (const Waiting& each : it->second.queue)
         m_outstandingBytes -= each.bytes;

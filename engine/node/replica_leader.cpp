@@ -14,64 +14,19 @@ tree::TxnBody insteadOf(const tree::TxnBody& tooLong) {
     return tree::ErrorTxn{tree::ErrorCode::MarshallingError};
 }
 
-/// Number of parts or ACL entries that the validation of the write goes through.
-std::size_t lengthOf(const tree::WriteRequest& write) {
-    const auto of = [](const auto& r) -> std::size_t {
-        if constexpr (requires { r.parts; }) return r.parts.size();
-        if constexpr (requires { r.acl; }) return r.acl.size();
-        return 1;
-    };
-    return std::visit(of, write);
-}
-
 }  // namespace
 
-SessionId Replica::Queued::session() const {
-    return std::visit([](const auto& each) { return each.session; }, packet);
-}
-
-bool Replica::Queued::isSync() const {
-    return std::holds_alternative<zab::Request>(packet) && !write();
-}
-
-const tree::WriteRequest* Replica::Queued::write() const {
-    const auto* request = std::get_if<zab::Request>(&packet);
-    return request ? std::get_if<tree::WriteRequest>(&request->op) : nullptr;
-}
-
-/// A short packet goes before the long writes of other sessions, so that it waits for one of them at most. The packets
-/// of a session keep their order, and so do the syncs of a server, whose answers name nothing.
-void Replica::queue(NodeId from, std::variant<zab::Request, zab::Revalidate> packet) {
-    constexpr std::size_t MostOvertaken = 4096;
+void Replica::queue(NodeId from, LeaderQueue::Packet packet) {
     const auto* leader = m_peer.asLeader();
     if (!leader) return;
-    Queued next{from, leader->connectionOf(from), std::move(packet)};
-    const auto isLongWrite = [&](const Queued& q) { return q.write() && lengthOf(*q.write()) > changesInTurn(); };
-    auto place = m_queued.end();
-    for (auto it = place; it != m_queued.begin() && !isLongWrite(next);) {
-        --it;
-        if (it->session() == next.session() || (it->from == from && it->isSync() && next.isSync())) break;
-        if (!isLongWrite(*it)) continue;
-        if (++it->overtaken > MostOvertaken) break;
-        place = it;
-    }
-    m_queued.insert(place, std::move(next));
+    const auto* request = std::get_if<zab::Request>(&packet);
+    const bool isLongWrite = request && LongWrite::takesMore(*request, changesInTurn());
+    m_queued.push({from, leader->connectionOf(from), std::move(packet), isLongWrite});
 }
 
-/// Drops the queued writes of a client of the leader whose connection has ended: no limit counts them any more. The end
-/// of its session still takes place.
-void Replica::forgetQueuedWrites(SessionId session) {
-    std::erase_if(m_queued, [&](const Queued& each) {
-        const bool isOwn = each.from == m_config.zab.self && each.session() == session;
-        return isOwn && each.write() && !std::holds_alternative<tree::CloseSessionRequest>(*each.write());
-    });
-}
-
-/// Goes on with the packets that have waited for a long write. To their senders this is a delay of the link.
 void Replica::takeQueued(Effects& out) {
-    while (!m_queued.empty() && !isInLongWrite() && workLeft() > 0) {
-        Queued next = std::move(m_queued.front());
-        m_queued.pop_front();
+    while (!m_queued.empty() && !m_longWrite.isUnderWay() && workLeft() > 0) {
+        LeaderQueue::Entry next = m_queued.pop();
         m_worked += Change;
         const auto* leader = m_peer.asLeader();
         if (!leader || leader->connectionOf(next.from) != next.link) continue;
@@ -109,30 +64,20 @@ void Replica::handleAtLeader(NodeId from, zab::Request&& request, Effects& out) 
     }
     m_sessions.setOwner(request.session, from);
     if (std::holds_alternative<tree::CloseSessionRequest>(write)) m_sessions.setClosing(request.session);
-    if (lengthOf(write) <= changesInTurn()) return propose(request.session, request.cxid, prepare(request, write), out);
-    m_longWrite = Validating{std::move(request)};
+    if (LongWrite::takesMore(request, changesInTurn())) return m_longWrite.validate(std::move(request));
+    propose(request.session, request.cxid, prepare(request, write), out);
 }
 
 void Replica::goOnWithLongWrite(Effects& out) {
     if (!m_peer.proposes()) {
         m_longWrite = {};
-    } else if (auto* validating = std::get_if<Validating>(&m_longWrite)) {
-        const zab::Request& request = validating->request;
-        const auto& write = std::get<tree::WriteRequest>(request.op);
-        const auto* multi = std::get_if<tree::MultiRequest>(&write);
-        if (multi && !validating->multi) validating->multi.emplace(m_speculative);
-        std::optional<tree::TxnBody> body =
-            multi ? validating->multi->goOn({request.session, request.who}, *multi, m_config.rules, changesInTurn())
-                  : prepare(request, write);
-        if (!body) return;
-        const SessionId session = request.session;
-        const std::int32_t cxid = request.cxid;
-        m_longWrite = {};
-        propose(session, cxid, std::move(*body), out);
-    } else if (std::get<Speculating>(m_longWrite).application.goOn(changesInTurn())) {
-        Speculating done = std::get<Speculating>(std::exchange(m_longWrite, {}));
-        broadcast(done.txn, done.size, std::move(done.application).finish(m_speculative), out);
+        return;
     }
+    LongWrite::Done done = m_longWrite.goOn(m_speculative, m_config.rules, changesInTurn());
+    std::visit(overload{[](std::monostate) {},
+                        [&](LongWrite::Validated& v) { propose(v.session, v.cxid, std::move(v.body), out); },
+                        [&](const LongWrite::Applied& a) { broadcast(a.txn, a.size, a.outcome, out); }},
+               done);
 }
 
 tree::TxnBody Replica::prepare(const zab::Request& request, const tree::WriteRequest& write) const {
@@ -157,7 +102,7 @@ void Replica::propose(SessionId session, std::int32_t cxid, tree::TxnBody body, 
         size = codec::encodeTxn(txn).size();
     }
     if (m_speculative.takesMore(txn, changesInTurn())) {
-        m_longWrite = Speculating{{m_speculative, made}, size, made};
+        m_longWrite.apply(m_speculative, made, size);
     } else {
         broadcast(made, size, m_speculative.apply(txn), out);
     }
@@ -187,7 +132,7 @@ void Replica::expireSessions(Effects& out) {
 }
 
 void Replica::endExpired(Effects& out) {
-    while (!m_expired.empty() && !isInLongWrite() && workLeft() > 0) {
+    while (!m_expired.empty() && !m_longWrite.isUnderWay() && workLeft() > 0) {
         const SessionId session = m_expired.front();
         m_expired.pop_front();
         if (!m_peer.proposes()) continue;
@@ -208,7 +153,7 @@ void Replica::beginScan(Effects& out) {
 /// clients may be told that the write is done. A new leader gives each TTL znode its full time, as it does with
 /// sessions: the clock of an earlier leader may have been behind its own. ZooKeeper's leader trusts that clock.
 void Replica::removeOutlived(Effects& out) {
-    if (!m_scan || isInLongWrite()) return;
+    if (!m_scan || m_longWrite.isUnderWay()) return;
     tree::Tree::Outlived found = m_speculative.outlived(wallMs(), m_scan->from, changesInTurn() / 2);
     found.paths.resize(std::min(found.paths.size(), m_scan->left));
     *m_scan = {std::move(found.next), m_scan->left - found.paths.size()};
