@@ -137,19 +137,21 @@ std::string Recorder::take() {
     m_told += m_out.size();
     std::string out = std::exchange(m_out, {});
     // A new stream cannot refer to records of this one. So it must wait until no persist and no vote is pending.
-    if (m_told > m_longest && m_persists.idle() && m_votesWaiting == 0) beginAnother();
+    if (m_told > m_repeated + m_longest && m_persists.idle() && m_votesWaiting == 0) beginAnother();
     return out;
 }
 
 void Recorder::beginAnother() {
     trace::Journal next;
     next.setTime(m_journal.now());
-    m_persists.moveTo(next, m_journal.tables());
+    m_persists.moveTo(next, m_journal.tables(), m_committed);
     m_journal = std::move(next);
     for (auto& [timer, setBy] : m_timers)
         setBy = 0;
     m_started = m_lastCall = 0;
     m_writer.emplace(m_out, m_setting);
+    m_writer->write(m_journal.take());
+    m_repeated = m_out.size();
     m_told = 0;
 }
 

@@ -54,6 +54,8 @@ public:
     void voteLeft(std::uint64_t vote);
     void voteLost(std::uint64_t vote, trace::DropReason why);
 
+    /// Notes that no leader truncates the history below `zxid`. A new stream then repeats less of it.
+    void committed(Zxid zxid) { m_committed = zxid; }
     /// Returns the sections written since the last call; may be empty.
     std::string take();
 
@@ -69,6 +71,9 @@ private:
     trace::Setting m_setting;
     std::size_t m_longest;
     std::size_t m_told = 0;  ///< size of the current stream in bytes
+    std::size_t m_repeated =
+        0;             ///< bytes at its beginning that repeat the stream before; m_longest does not count them
+    Zxid m_committed;  ///< see committed()
     std::size_t m_votesWaiting = 0;
     std::uint64_t m_lastCall = 0;  ///< seq of the last ClientCall record that is the cause of others; 0: there is none
     std::uint64_t m_started = 0;   ///< seq of the NodeStarted record; 0: the record is in an earlier stream

@@ -473,6 +473,7 @@ void Server::flushSoon() {
 
 void Server::flushTrace() {
     if (!m_recorder) return;
+    if (m_replica.serving()) m_recorder->committed(m_replica.peer().core().appliedZxid());
     if (const std::string sections = m_recorder->take(); !sections.empty()) m_supervisor.trace(sections);
 }
 

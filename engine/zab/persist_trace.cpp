@@ -60,12 +60,17 @@ void PersistTrace::order(NodeId node, const Persist& persist, trace::Journal& jo
     m_waiting.push_back({persist.id, record, journal.cause()});
 }
 
-void PersistTrace::moveTo(trace::Journal& to, const trace::Tables& from) {
+void PersistTrace::moveTo(trace::Journal& to, const trace::Tables& from, Zxid committed) {
     QS_CHECK(idle());
     constexpr std::size_t MostCut = 4096;  // most transactions copied; a leader without a quorum proposes far fewer
+    constexpr std::size_t ManyBytes = std::size_t{1} << 20U;
     std::vector<tree::TxnPtr> end;
-    for (TxnRef at = m_ordered; at && end.size() < MostCut; at = from.previous(at))
+    std::size_t bytes = 0;
+    for (TxnRef at = m_ordered; at && end.size() < MostCut; at = from.previous(at)) {
         end.push_back(from.txn(at));
+        bytes += tree::memoryOf(end.back()->body);
+        if (bytes > ManyBytes && end.back()->zxid <= committed) break;
+    }
     m_ordered = {};
     for (auto it = end.rbegin(); it != end.rend(); ++it)
         m_ordered = to.txn(*it, m_ordered);

@@ -23,8 +23,8 @@ public:
     /// Whether no operation waits to become durable.
     bool idle() const { return m_waiting.empty(); }
     /// Continues in the journal `to`, and copies the newest transactions there from `from`: as many as a leader may
-    /// still truncate. Requires: idle().
-    void moveTo(trace::Journal& to, const trace::Tables& from);
+    /// still truncate. Long ones end the copy at `committed`. Requires: idle().
+    void moveTo(trace::Journal& to, const trace::Tables& from, Zxid committed);
     /// Drops the waiting operations, which a crash has kept from becoming durable.
     void forgetWaiting() { m_waiting.clear(); }
 

@@ -77,6 +77,41 @@ private slots:
         QCOMPARE(batch.texts.size(), std::size_t{1});
     }
 
+    void aNewStreamRepeatsLittle_data() {
+        QTest::addColumn<std::uint32_t>("committed");
+        QTest::newRow("all but the last three") << std::uint32_t{57};
+        QTest::newRow("nothing") << std::uint32_t{0};
+    }
+    /// The transactions together are far longer than a stream may be. Those that are not committed can be truncated.
+    void aNewStreamRepeatsLittle() {
+        QFETCH(std::uint32_t, committed);
+        constexpr std::size_t Size = 512 * 1024;
+        constexpr std::uint32_t Count = 60;
+        Recorder recorder(Self, trace::Setting{Membership::ofSize(3, 0)}, 10 * Size);
+        control::Collector collector({});
+        recorder.read(storage::recover(storage::Files{}).value());
+        std::size_t told = 0;
+        const auto persist = [&](std::uint64_t id, const zab::DurableOp& op) {
+            recorder.clock();
+            recorder.ordered({id, op});
+            recorder.durable(id);
+            const std::string sections = recorder.take();
+            told += sections.size();
+            QCOMPARE(feed(collector, Self, sections), QString());
+        };
+        for (std::uint32_t i = 1; i <= Count; ++i) {
+            tree::Txn large = *txn(i);
+            large.body = tree::SetDataTxn{"/", tree::Data(std::string(Size, 'x'))};
+            if (i <= committed) recorder.committed(large.zxid);
+            persist(i, zab::AppendTxn{std::make_shared<const tree::Txn>(large)});
+        }
+        persist(Count + 1, zab::TruncateLog{txn(57)->zxid});
+        QVERIFY(told < (committed > 0 ? 3 : 10) * Count * Size / 2);
+        const trace::Batch batch = collector.take(VirtualTime::never());
+        QCOMPARE(batch.txns.size(), std::size_t{Count});
+        QCOMPARE(trace::as<trace::Persisted>(*all<trace::Persisted>(batch).back())->txn.index, std::uint32_t{57});
+    }
+
     /// Later records refer to a waiting vote by its seq in the stream. So no new stream begins before the vote has been
     /// sent.
     void aVoteThatWaitsKeepsItsStream() {
