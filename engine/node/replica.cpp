@@ -32,8 +32,10 @@ void Replica::start(Effects& out) {
 void Replica::step(const Input& input, VirtualTime now, Effects& out) {
     m_now = now;
     m_worked = 0;
-    m_eventBytes = 0;
-    if (!m_excessEventBytes.empty()) m_excessEventBytes.clear();
+    if (m_eventBytes > 0 && !m_dueEvents) {  // due events count for the step that has caused them
+        m_eventBytes = 0;
+        m_excessEventBytes.clear();
+    }
     if (!m_permissions.empty()) m_permissions.clear();
     m_turnsOver.clear();
     std::visit(overload{
@@ -45,8 +47,9 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
                            beginScan(out);
                        } else if (timer && timer->timer == trace::TimerKind::ReadOnlyWait) {
                            beginReadOnly(out);
+                       } else if (std::holds_alternative<zab::Received>(peerInput)) {
+                           receive(peerInput, out);
                        } else {
-                           if (const auto* received = std::get_if<zab::Received>(&peerInput)) countPacket(*received);
                            feedPeer(peerInput, out);
                        }
                    },
@@ -77,9 +80,10 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
 }
 
 bool Replica::hasChores() const {
-    return mustQueue() || !m_expired.empty() || m_scan || !m_watches.isSwept() || appliesAhead();
+    return mustQueue() || !m_expired.empty() || m_scan || !m_watches.isSwept() || preparesCommit();
 }
 
+/// Whether the next transaction to commit is long, and the chores have not applied it in advance yet.
 bool Replica::appliesAhead() const {
     const zab::Core& core = m_peer.core();
     if (m_lastLong <= core.appliedZxid() || !serving()) return false;
@@ -89,8 +93,13 @@ bool Replica::appliesAhead() const {
 
 void Replica::doChores(Effects& out) {
     m_watches.sweep(m_config.turn);
-    if (appliesAhead()) return m_peer.applyAhead(changesInTurn());
-    if (isInLongWrite()) return goOnWithLongWrite(out);
+    if (m_dueEvents) return sendDueEvents(Pace::InTurns, out);
+    if (appliesAhead()) {
+        m_peer.applyAhead(changesInTurn());
+        if (m_informed && !appliesAhead()) commitInformed(out);
+        return;
+    }
+    if (m_longWrite.isUnderWay()) return goOnWithLongWrite(out);
     removeOutlived(out);
     endExpired(out);
     takeQueued(out);
@@ -108,6 +117,23 @@ Zxid Replica::servedZxid() const {
 
 const tree::Tree& Replica::tree() const {
     return m_view && !QS_MUTANT(ReadsAheadOfZxid) ? m_view->tree : m_peer.core().tree();
+}
+
+/// Hands a message to the peer. An INFORM is a PROPOSAL and its COMMIT in one. That of a long transaction is taken
+/// apart, so that the chores apply it in between, as at a follower. Requires: `input` is a Received.
+void Replica::receive(const zab::Input& input, Effects& out) {
+    const auto& received = std::get<zab::Received>(input);
+    countPacket(received);
+    const auto* packet = std::get_if<zab::QuorumPacket>(&received.message);
+    if (packet && m_informed) commitInformed(out);
+    const auto* inform = std::get_if<zab::Inform>(packet);
+    if (!inform || !serving() || !isLong(*inform->txn)) return feedPeer(input, out);
+    m_informed = {received.from, received.connection, zab::Commit{inform->txn->zxid, inform->designated}};
+    feedPeer(zab::Received{received.from, received.connection, zab::Proposal{inform->txn}}, out);
+}
+
+void Replica::commitInformed(Effects& out) {
+    feedPeer(*std::exchange(m_informed, std::nullopt), out);
 }
 
 void Replica::feedPeer(const zab::Input& input, Effects& out) {
@@ -142,6 +168,8 @@ void Replica::takeEffects(zab::Effects& effects, Effects& out) {
                        [&](zab::Dial& e) { pass(e); },
                        [&](zab::CloseConnection& e) { pass(e); },
                        [&](zab::Emit& e) {
+                           if (m_dueEvents && std::holds_alternative<trace::Applied>(e.what.event))
+                               sendDueEvents(Pace::AtOnce, out);
                            note(e.what);
                            pass(e);
                        },
@@ -184,9 +212,11 @@ void Replica::onServiceDown(Effects& out) {
         closeConnection(m_connections.begin()->first, say<Phrase::ServerStoppedServing>(), out);
     m_touched.clear();
     m_syncs.clear();
+    m_revalidations.clear();
+    m_informed.reset();
     m_pendingSyncs.clear();
     m_longWrite = {};
-    m_queued.clear();
+    m_queued = {};
     m_expired.clear();
     m_scan.reset();
     m_sessions.clear();
@@ -223,10 +253,10 @@ void Replica::onPacket(NodeId from, zab::QuorumPacket&& packet, Effects& out) {
     }
 }
 
-void Replica::onDelivered(const tree::TxnPtr& txn, const tree::Outcome& outcome, Effects& out) {
+void Replica::onDelivered(const tree::TxnPtr& txn, tree::Outcome& outcome, Effects& out) {
     // The time of the transaction is from the leader's clock, which may be ahead of this server's.
     if (const std::int64_t took = wallMs() - txn->timeMs; took >= 0) m_statistics.propagation.add(took);
-    if (!QS_MUTANT(EventAfterAnswer)) fireWatches(outcome, out);  // before any answer that reflects the transaction
+    if (!QS_MUTANT(EventAfterAnswer)) fireWatches(std::move(outcome.changes), out);
     const ConnectionId connection = connectionOf(txn->session);
     if (const auto* create = std::get_if<tree::CreateSessionTxn>(&txn->body)) {
         if (m_peer.leading()) {
@@ -236,8 +266,10 @@ void Replica::onDelivered(const tree::TxnPtr& txn, const tree::Outcome& outcome,
         }
         if (connection) finishHandshake(connection, true, false, out);
     } else {
+        const bool endsSession = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
+        if (connection && endsSession && m_dueEvents) catchUp(connection, Pace::AtOnce, out);  // it has no next turn
         if (connection) resolveWrite(connection, txn, outcome, out);
-        if (std::holds_alternative<tree::CloseSessionTxn>(txn->body)) {
+        if (endsSession) {
             m_sessions.remove(txn->session);
             m_touched.erase(txn->session);
             // A client that is just coming back learns of it from the leader's answer to the REVALIDATE.
@@ -247,7 +279,7 @@ void Replica::onDelivered(const tree::TxnPtr& txn, const tree::Outcome& outcome,
         }
     }
     answerSyncs(out);
-    if (QS_MUTANT(EventAfterAnswer)) fireWatches(outcome, out);
+    if (QS_MUTANT(EventAfterAnswer)) fireWatches(std::move(outcome.changes), out);
 }
 
 }  // namespace qs::node

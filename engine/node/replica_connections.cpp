@@ -131,7 +131,10 @@ void Replica::resumeSession(ConnectionId id, const codec::ConnectRequest& reques
     const bool leading = m_peer.leading();
     const bool valid = leading && m_sessions.touch(c.session, c.timeoutMs, m_now);
     if (valid) onPacket(m_config.zab.self, zab::Revalidate{c.session, c.timeoutMs, std::nullopt}, out);
-    if (!leading) sendPacket(m_peer.leader(), zab::Revalidate{c.session, c.timeoutMs, std::nullopt}, out);
+    if (!leading) {
+        m_revalidations.insert(c.session);
+        sendPacket(m_peer.leader(), zab::Revalidate{c.session, c.timeoutMs, std::nullopt}, out);
+    }
     c.follows = true;
     m_syncs.push_back({id, std::nullopt});
     submit({c.session, 0, zab::SyncRequest{}, {}}, out);
@@ -191,11 +194,12 @@ void Replica::dropConnection(ConnectionId id, Text why, Effects& out) {
     if (it == m_connections.end()) return;
     const SessionId session = it->second.session;
     if (connectionOf(session) == id) m_bySession.erase(session);
-    if (it->second.underWay > 0) forgetQueuedWrites(session);
+    if (it->second.underWay > 0) m_queued.dropWrites(m_config.zab.self, session);  // no limit counts them any more
     m_outstanding -= it->second.queue.size();
     for (const Waiting& each : it->second.queue)
         m_outstandingBytes -= each.bytes;
     m_connections.erase(it);
+    if (m_dueEvents) m_dueEvents->shares.erase(id);
     m_watches.remove(id);
     m_worked += m_watches.sweep(workLeft());
     emitEvent(out, trace::ClientDisconnected{id, session, {}}, std::move(why));
