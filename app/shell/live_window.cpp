@@ -40,6 +40,12 @@ LabEnsembleOptions labOptions(const Options& options) {
     return lab;
 }
 
+/// After server processes the next start shows the start page, as the first one does: an empty Lab at their ports would
+/// look as if their data were lost.
+void noteForNextStart(const World& world) {
+    QSettings().setValue(u"window/started"_s, !std::holds_alternative<LocalEnsembleOptions>(world));
+}
+
 /// Theme and language of the windows. Later choices are saved; values from the command line apply to this start only.
 struct ChosenLooks {
     explicit ChosenLooks(const Options& options)
@@ -92,6 +98,7 @@ int runWindow(const Options& options) {
         const auto* wanted = std::get_if<NewEnsemble>(&what);
         if (wanted && wanted->clientPort != 0 && wanted->clientPort != port) port.reset();
         world = worldOf(what, lab);
+        noteForNextStart(world);
         QTimer::singleShot(0, qApp, [&] {
             session->saveLayout();
             session->end();  // frees its ports for the next session
@@ -99,12 +106,12 @@ int runWindow(const Options& options) {
                                                     LiveSession::Begin::AtOnce, port);
         });
     };
-    const bool isFirst = !QSettings().value(u"window/started"_s).toBool();
-    QSettings().setValue(u"window/started"_s, true);
+    const bool beginsAtOnce = QSettings().value(u"window/started"_s).toBool();
+    noteForNextStart(world);
     const bool chosen = options.ensembleChosen || lab.scenario || *local;
     session = std::make_unique<LiveSession>(
         world, screen, looks.theme, looks.language, reopen,
-        isFirst && !chosen ? LiveSession::Begin::WhenNeeded : LiveSession::Begin::AtOnce, port);
+        beginsAtOnce || chosen ? LiveSession::Begin::AtOnce : LiveSession::Begin::WhenNeeded, port);
     return QApplication::exec();
 }
 
