@@ -217,7 +217,7 @@ void AttachWindow::closeEvent(QCloseEvent* event) {
     if (unsaved.isEmpty()) return QWidget::closeEvent(event);
     QMessageBox box(
         QMessageBox::Question, tr("Discard the text?"),
-        tr("Close the window into %1? Text that you typed there is not saved: %2").arg(m_connection.title(), unsaved),
+        tr("Close the window for %1? Text that you typed there is not saved: %2").arg(m_connection.title(), unsaved),
         QMessageBox::Cancel, this);
     const QPushButton* discard = box.addButton(tr("&Discard"), QMessageBox::DestructiveRole);
     box.setDefaultButton(QMessageBox::Cancel);

@@ -180,9 +180,10 @@ QTabWidget* RemoteZnodes::makeDetails() {
     m_details->addTab(makeAccess(), tr("A&CL"));
     connect(m_editor, &ZnodeEditor::saveRequested, this, &RemoteZnodes::save);
     connect(m_editor, &ZnodeEditor::said, this, &RemoteZnodes::said);
-    connect(m_editor, &ZnodeEditor::createRequested, this, [this](const std::string& path, const std::string& bytes) {
-        write(createRequest(path, bytes, CreateMode::Persistent));
-    });
+    connect(m_editor, &ZnodeEditor::createRequested, this,
+            [this](const std::string& path, const std::string& bytes, const std::string& acl) {
+                write(createRequest(path, bytes, CreateMode::Persistent, 0, acl));
+            });
     connect(m_stat, &StatView::sessionClicked, this, &RemoteZnodes::sessionAsked);
     connect(m_stat, &StatView::zxidClicked, this,
             [this] { emit said(tr("This ensemble's past is not recorded, so there is no moment to go to.")); });
@@ -215,7 +216,10 @@ void RemoteZnodes::choose(const std::string& path) {
     m_znode.reset();
     m_withAcl.reset();
     emit said({});
-    if (!m_client.connected()) {
+    if (hasText(path)) {
+        m_editor->showUnsavedText(path);
+        m_data->setCurrentWidget(m_editor);
+    } else if (!m_client.connected()) {
         m_unread->setText(tr("Not connected: %1 is read as soon as a server answers.").arg(spelt(path)));
         m_data->setCurrentWidget(m_unread);
     }
@@ -285,6 +289,7 @@ void RemoteZnodes::takeData(const client::Answer& answer) {
 void RemoteZnodes::takeAcl(const client::Answer& answer) {
     const QString problem = problemOf(answer);
     m_withAcl = znodeWithAcl(answer);
+    if (m_withAcl) m_editor->noteAcl(m_path, m_withAcl->acl);
     m_acl->setWords(problem.isEmpty() ? QString::fromStdString(answer.data).replace(u',', u'\n') : problem);
     refresh();
 }
@@ -471,14 +476,27 @@ void RemoteZnodes::askForAcl() {
 
 void RemoteZnodes::change(const RequestDialog& dialog) {
     const command::ClientRequest request = dialog.request();
-    if (!m_isAllowed) return refuse(request, tr("changes are not allowed any more"), true);
     emit said({});
     m_input.begin();
-    m_client.ask(client::requestOf(request), this, [this, request](const client::Answer& answer) {
+    const QPointer access = qobject_cast<const AclDialog*>(&dialog);
+    if (!access) return send(request, std::nullopt);
+    client::Request look;
+    look.verb = client::Verb::GetAcl;
+    look.path = request.path;
+    m_client.ask(look, this, [this, request, access](const client::Answer& answer) {
+        if (!access) return;  // the user has discarded it meanwhile
+        const std::optional<tree::Znode> present = znodeWithAcl(answer);
+        const QString problem = present ? access->whyNotFor(&*present) : problemOf(answer);
+        problem.isEmpty() ? send(request, present) : refuse(request, problem, true, present);
+    });
+}
+
+void RemoteZnodes::send(const command::ClientRequest& request, const std::optional<tree::Znode>& present) {
+    if (!m_isAllowed) return refuse(request, tr("changes are not allowed any more"), true, present);
+    m_client.ask(client::requestOf(request), this, [this, request, present](const client::Answer& answer) {
         if (request.path == m_path) readShown();
         const QString problem = problemOf(answer, request);
-        if (answer.error == tree::ErrorCode::BadVersion) return refuseWithAcl(request, problem);
-        if (!problem.isEmpty()) return refuse(request, problem, !answer.connectionLoss);
+        if (!problem.isEmpty()) return refuse(request, problem, !answer.connectionLoss, present);
         m_dialogs.answered(request, {});
         if (request.verb != command::ClientVerb::Create)
             return emit said(tr("The ACL of %1 is saved.").arg(spelt(request.path)));
@@ -488,21 +506,10 @@ void RemoteZnodes::change(const RequestDialog& dialog) {
 }
 
 void RemoteZnodes::refuse(const command::ClientRequest& request, const QString& problem, bool isKnown,
-                          const tree::Znode* present) {
-    m_dialogs.answered(request, problem, isKnown, present);
+                          const std::optional<tree::Znode>& present) {
+    m_dialogs.answered(request, problem, isKnown, present ? &*present : nullptr);
     const QString words = isKnown ? tr("%1: %2.") : tr("%1: %2, so whether it happened is unknown.");
     emit said(words.arg(spelt(request.path), problem));
-}
-
-/// Reads first the ACL that somebody else has set, for the dialog to name it.
-void RemoteZnodes::refuseWithAcl(const command::ClientRequest& request, const QString& problem) {
-    client::Request look;
-    look.verb = client::Verb::GetAcl;
-    look.path = request.path;
-    m_client.ask(look, this, [this, request, problem](const client::Answer& answer) {
-        const std::optional<tree::Znode> present = znodeWithAcl(answer);
-        refuse(request, problem, true, present ? &*present : nullptr);
-    });
 }
 
 }  // namespace qs::app

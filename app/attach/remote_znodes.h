@@ -76,11 +76,12 @@ private:
     void askToDelete();
     void askToDelete(const std::string& path, SubtreeReader& reader);
     void askForAcl();
-    /// Sends the request of a dialog, and says what became of it.
+    /// Sends the request of a dialog, and says what became of it. The present ACL is read before a new one is sent.
     void change(const RequestDialog& dialog);
+    /// `present`: the znode with that ACL; none: the request is for a new znode.
+    void send(const command::ClientRequest& request, const std::optional<tree::Znode>& present);
     void refuse(const command::ClientRequest& request, const QString& problem, bool isKnown,
-                const tree::Znode* present = nullptr);
-    void refuseWithAcl(const command::ClientRequest& request, const QString& problem);
+                const std::optional<tree::Znode>& present);
     void step(const command::ClientRequest& request);
     QString spelt(const std::string& path) const;
 

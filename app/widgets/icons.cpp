@@ -38,6 +38,8 @@ QStringView pathText(Icon icon) {
         case Icon::Promises:
             return u"M 12 2.5 L 20 5.5 L 20 11.5 C 20 16.5 16.5 20 12 21.5 C 7.5 20 4 16.5 4 11.5 L 4 5.5 Z "
                    "M 8.5 12 L 11 14.5 L 15.8 9.2";
+        case Icon::Lock:
+            return u"R 5 10.5 14 10 1.5 M 8 10.5 L 8 7.5 C 8 2.5 16 2.5 16 7.5 L 16 10.5";
         case Icon::ServerLogs:
             return u"R 4 2.5 16 19 1.5 M 8 7.5 L 16 7.5 M 8 12 L 16 12 M 8 16.5 L 13 16.5";
         case Icon::Write:

@@ -16,6 +16,7 @@ enum class Icon {
     Events,
     Charts,
     Promises,
+    Lock,
     ServerLogs,
     Write,
     Split,

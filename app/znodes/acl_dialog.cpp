@@ -70,6 +70,7 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
       m_path(path),
       m_before(tree::formatAcl(*znode.acl)),
       m_aversion(znode.aversion),
+      m_czxid(znode.czxid),
       m_table(new QTableWidget(0, FirstPerm + static_cast<int>(Perms.size()), this)),
       m_user(new QLineEdit(this)),
       m_password(new QLineEdit(this)),
@@ -152,7 +153,7 @@ QWidget* AclDialog::makePresets() {
         m_table->editItem(m_table->item(m_table->currentRow(), IdColumn));
     });
     connect(remove, &QPushButton::clicked, this, &AclDialog::removeSelected);
-    const std::array<std::pair<QString, const char*>, 3> presets{{{tr("Open to &all"), "world:anyone:cdrwa"},
+    const std::array<std::pair<QString, const char*>, 3> presets{{{tr("Op&en to all"), "world:anyone:cdrwa"},
                                                                   {tr("Read &only"), "world:anyone:r"},
                                                                   {tr("Only &me"), "auth::cdrwa"}}};
     for (const auto& [words, acl] : presets) {
@@ -413,7 +414,8 @@ command::ClientRequest AclDialog::request() const {
 
 void AclDialog::sayRefused(const QString& why, bool isKnown, const tree::Znode* present) {
     QString words = (isKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 Perhaps not saved: %1.")).arg(why);
-    if (present && present->aversion != m_aversion) {
+    if (present && (present->aversion != m_aversion || present->czxid != m_czxid)) {
+        m_czxid = present->czxid;
         m_aversion = present->aversion;
         m_before = tree::formatAcl(*present->acl);
         words =
@@ -421,8 +423,11 @@ void AclDialog::sayRefused(const QString& why, bool isKnown, const tree::Znode* 
     }
     m_refusal->setText(words);
     m_refusal->show();
-    m_table->setFocus();
     validate();
+}
+
+QString AclDialog::whyNotFor(const tree::Znode* present) const {
+    return present && present->czxid != m_czxid ? tr("the znode was deleted and created again meanwhile") : QString();
 }
 
 void AclDialog::offerAllBelow() {

@@ -32,6 +32,9 @@ public:
     command::ClientRequest request() const override;
     /// The next request is made against the present ACL, which the dialog names.
     void sayRefused(const QString& why, bool isKnown, const tree::Znode* present) override;
+    /// The reason to refuse the request, if `present` is not the znode whose ACL was read; else empty. The servers
+    /// compare the version of the ACL alone, and a new znode can have the same.
+    QString whyNotFor(const tree::Znode* present) const;
     /// Lets the user ask for the same ACL for all znodes below this one.
     void offerAllBelow();
     bool isForAllBelow() const;
@@ -73,6 +76,7 @@ private:
     std::string m_path;
     std::string m_before;
     std::int32_t m_aversion;
+    Zxid m_czxid;
     QTableWidget* m_table;
     QLineEdit* m_user;
     QLineEdit* m_password;

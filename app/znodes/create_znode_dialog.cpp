@@ -133,7 +133,6 @@ QString CreateZnodeDialog::problem() const {
 
 void CreateZnodeDialog::sayRefused(const QString& why, bool isKnown, const tree::Znode*) {
     m_later->show();
-    m_name->setFocus();
     m_hint->setText((isKnown ? tr("\u26a0 Not created: %1.") : tr("\u26a0 Perhaps not created: %1.")).arg(why));
 }
 

@@ -112,8 +112,8 @@ void FindBar::setState(const QString& words, bool stoppable) {
 }
 
 void FindBar::close() {
+    hide();  // first, so that the empty text starts no search, which would forget the chosen hit
     m_edit->clear();
-    hide();
     emit closed();
 }
 

@@ -1,6 +1,7 @@
 #include "app/znodes/kept_dialogs.h"
 
 #include <QApplication>
+#include <QKeyEvent>
 #include <QPointer>
 #include <QTimer>
 #include <algorithm>
@@ -9,12 +10,22 @@
 
 namespace qs::app {
 
+void RequestDialog::comeBack() {
+    open();
+    setFocus();
+}
+
+void RequestDialog::keyPressEvent(QKeyEvent* event) {
+    if (focusWidget() != this || event->matches(QKeySequence::Cancel)) QDialog::keyPressEvent(event);
+}
+
 KeptDialogs::KeptDialogs(QWidget& panel) : m_panel(panel), m_input(panel) {}
 
 void KeptDialogs::keep(RequestDialog* dialog) {
     connect(dialog, &QDialog::rejected, this, [this, dialog] {
         dialog->deleteLater();
         forget(dialog);
+        m_panel.activateWindow();  // after the dialog's question, a window manager may choose another one
     });
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         ignoreSecondClick();
@@ -55,7 +66,8 @@ void KeptDialogs::answered(const command::ClientRequest& request, const QString&
     if (dialog != m_kept.back().dialog) return;
     // The answer can come before the dialog has closed.
     QTimer::singleShot(0, this, [this, dialog = QPointer(dialog)] {
-        if (dialog && !dialog->isVisible() && m_input.isQuiet() && !QApplication::activeModalWidget()) dialog->open();
+        if (dialog && !dialog->isVisible() && m_input.isQuiet() && !QApplication::activeModalWidget())
+            dialog->comeBack();
     });
 }
 
@@ -70,7 +82,7 @@ bool KeptDialogs::reopen(const std::string& path) {
     const auto kept = std::ranges::find_if(m_kept, [&path](const Kept& each) { return each.sent.path == path; });
     if (kept == m_kept.end()) return false;
     if (!kept->isAnswered) kept->dialog->sayRefused(tr("no answer has come yet"), false, nullptr);
-    kept->dialog->open();
+    kept->dialog->comeBack();
     return true;
 }
 

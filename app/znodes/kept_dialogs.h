@@ -22,6 +22,12 @@ public:
     /// `why`: reason of the refusal, or if not `isKnown`, that the outcome is unknown. `present`: the znode with its
     /// present ACL; null: not known.
     virtual void sayRefused(const QString& why, bool isKnown, const tree::Znode* present) = 0;
+    /// Opens the dialog with the keyboard in none of its fields. Keys that were meant for something else, like a second
+    /// Enter, then do nothing.
+    void comeBack();
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
 };
 
 class KeptDialogs : public QObject {

@@ -36,6 +36,7 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
     m_save->setObjectName(u"mergeSave"_s);
     theirs->setObjectName(u"mergeTheirs"_s);
     overwrite->setObjectName(u"mergeOverwrite"_s);
+    overwrite->setToolTip(tr("Saves your text as it was before the merge, without any of their changes"));
     for (QPushButton* button : {m_save, theirs, cancel, overwrite})
         button->setAutoDefault(false);
     auto* row = new QHBoxLayout;
@@ -51,7 +52,7 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
         askToDiscard(*this, tr("Discard your text?"), tr("Their version takes its place."),
                      [this] { finish(Choice::TakeTheirs); });
     });
-    connect(overwrite, &QPushButton::clicked, this, [this] { finish(Choice::Overwrite); });
+    connect(overwrite, &QPushButton::clicked, this, [this] { leaveEdits([this] { finish(Choice::Overwrite); }); });
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, &MergeDialog::followMine);
@@ -78,7 +79,12 @@ void MergeDialog::fillPanes() {
 }
 
 void MergeDialog::merge() {
-    const MergeResult merged = mergeLines(m_baseText, shownText(m_sides.mine, m_panes->view()), m_theirText);
+    const QString mine = shownText(m_sides.mine, m_panes->view());
+    MergeResult merged = mergeLines(m_baseText, mine, m_theirText);
+    if (merged.conflicts > 0 && m_panes->view().format == DataFormat::Json) {
+        MergeResult json = mergeJsonLines(m_baseText, mine, m_theirText);
+        if (json.conflicts == 0 && !problemIn(json.text, DataFormat::Json)) merged = std::move(json);
+    }
     m_merged = merged.text;
     m_hint->setText(
         merged.conflicts == 0
@@ -118,9 +124,12 @@ void MergeDialog::keyPressEvent(QKeyEvent* event) {
 }
 
 void MergeDialog::reject() {
-    if (m_mine->isReadOnly() || m_mine->text() == m_merged) return QDialog::reject();
-    askToDiscard(*this, tr("Discard the merge?"), tr("You have edited the merged text."),
-                 [this] { QDialog::reject(); });
+    leaveEdits([this] { QDialog::reject(); });
+}
+
+void MergeDialog::leaveEdits(const std::function<void()>& then) {
+    if (m_mine->isReadOnly() || m_mine->text() == m_merged) return then();
+    askToDiscard(*this, tr("Discard the merge?"), tr("You have edited the merged text."), then);
 }
 
 void MergeDialog::finish(Choice choice) {

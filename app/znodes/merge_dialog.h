@@ -5,6 +5,7 @@
 
 #include <QDialog>
 #include <QTimer>
+#include <functional>
 #include <string>
 
 #include "app/znodes/data_format.h"
@@ -48,6 +49,8 @@ private:
     void merge();
     void followMine();
     bool canSave() const;
+    /// Calls `then`, after a question if the user has edited the merged text.
+    void leaveEdits(const std::function<void()>& then);
     void finish(Choice choice);
 
     MergeSides m_sides;

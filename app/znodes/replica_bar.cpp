@@ -27,6 +27,7 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
     m_other->setToolTip(tr("Node whose tree is compared with the one above"));
     for (QComboBox* box : {m_replica, m_other})
         box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_other->setMinimumWidth(fontMetrics().averageCharWidth() * 8);  // a long count must not widen the panel
     m_count->setObjectName(u"znodeDifferences"_s);
     m_previous->setObjectName(u"znodePreviousDifference"_s);
     m_previous->setText(u"\u25b2"_s);
@@ -70,7 +71,7 @@ QString ReplicaBar::words(const NodeView& node) const {
         case trace::Role::Down:
             break;
         case trace::Role::Looking:
-            return tr("Node %1 (looking)").arg(nameOf(node.id));
+            return tr("Node %1 (electing)").arg(nameOf(node.id));
         case trace::Role::Leading:
             return tr("Node %1 (leading)").arg(nameOf(node.id));
         case trace::Role::Following:

@@ -6,7 +6,7 @@ class QTreeView;
 
 namespace qs::app {
 
-/// Gives the view its model. A view that is scrolled to its top stays there.
+/// Gives the view its model. A view that is scrolled to its top stays there. Requires: all rows have one height.
 void setModelWithSteadyRows(QTreeView& view, QAbstractItemModel& model);
 
 }  // namespace qs::app

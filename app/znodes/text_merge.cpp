@@ -212,4 +212,21 @@ MergeResult mergeLines(const QString& base, const QString& mine, const QString& 
     return result;
 }
 
+MergeResult mergeJsonLines(const QString& base, const QString& mine, const QString& theirs) {
+    const auto bare = [](QString text) { return text.replace(QStringLiteral(",\n"), QStringLiteral("\n")); };
+    MergeResult result = mergeLines(bare(base), bare(mine), bare(theirs));
+    const QString merged = std::exchange(result.text, {});
+    const auto isAmong = [](QChar c, QStringView all) { return all.contains(c); };
+    qsizetype valueEnd = -1;  // place in the result behind the last line that has ended a value
+    for (const QStringView line : linesOf(merged)) {
+        const QStringView tokens = line.trimmed();
+        if (!tokens.isEmpty() && valueEnd >= 0 && !isAmong(tokens.front(), u"}]")) result.text.insert(valueEnd, u',');
+        result.text.append(line);
+        if (!tokens.isEmpty()) valueEnd = isAmong(tokens.back(), u"{[:") ? -1 : result.text.size();
+        result.text.append(u'\n');
+    }
+    result.text.chop(1);
+    return result;
+}
+
 }  // namespace qs::app

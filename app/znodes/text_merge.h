@@ -20,6 +20,9 @@ struct MergeResult {
     int firstConflict = 0;  ///< line of `text` at which the first conflict begins, from 1; 0: there is none
 };
 MergeResult mergeLines(const QString& base, const QString& mine, const QString& theirs);
+/// The same for JSON with one value a line, in which a comma at the end of a line is no change: the line before a new
+/// last key gains one. The result is not JSON if the texts are laid out in another way.
+MergeResult mergeJsonLines(const QString& base, const QString& mine, const QString& theirs);
 
 /// For each line its index in `before`, by a longest common subsequence; -1: it is not there.
 std::vector<int> originsOf(const TextLines& lines, const TextLines& before);

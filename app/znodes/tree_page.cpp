@@ -279,7 +279,7 @@ void TreePage::leaveFind() {
 void TreePage::goToDifference(bool forward) {
     const TreeDiff& diff = m_model->comparison().diff();
     const int next = forward ? diff.next(path()) : diff.previous(path());
-    if (next >= 0) goTo(diff.all().at(static_cast<std::size_t>(next)).path);
+    if (next >= 0 && goTo(diff.all().at(static_cast<std::size_t>(next)).path)) focusTree();
 }
 
 }  // namespace qs::app

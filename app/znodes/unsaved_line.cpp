@@ -54,16 +54,21 @@ void UnsavedLine::showPaths() {
     if (count == 0) return clear();
     const QString line = tr("Not saved: %1");
     const int more = static_cast<int>(m_paths.size() - count);
-    const QString rest = more > 0 ? u", "_s + tr("%n more", nullptr, more) : QString();
-    const int room = width() - fontMetrics().horizontalAdvance(line + rest);
+    const QString rest = more > 0 ? tr("%n more", nullptr, more) : QString();
+    const int room = width() - fontMetrics().horizontalAdvance(line + u", "_s + rest);
     const int share = room / static_cast<int>(count) - fontMetrics().horizontalAdvance(u", "_s);
+    const auto link = [this](std::size_t i, const QString& words) {
+        return u"<a href=\"%1\">%2</a>"_s.arg(QString::fromStdString(m_paths[i]).toHtmlEscaped(),
+                                              words.toHtmlEscaped());
+    };
     QStringList links;
     for (std::size_t i = 0; i < count; ++i) {
         const QString path = QString::fromStdString(m_paths[i]);
         const QString words = fontMetrics().elidedText(path, Qt::ElideMiddle, std::max(share, 0));
-        links << u"<a href=\"%1\">%2</a>"_s.arg(path.toHtmlEscaped(), words.toHtmlEscaped());
+        links << link(i, words);
     }
-    setText(line.arg(links.join(u", "_s) + rest));
+    if (more > 0) links << link(count, rest);
+    setText(line.arg(links.join(u", "_s)));
 }
 
 }  // namespace qs::app

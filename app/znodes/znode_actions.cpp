@@ -41,7 +41,7 @@ ZnodeActions::ZnodeActions(WindowClient& client, const RequestLedger& requests, 
       m_dialogs(*window) {
     makeActions();
     connect(&m_dialogs, &KeptDialogs::asked, this, &ZnodeActions::send);
-    connect(&m_dialogs, &KeptDialogs::carriedOut, this, &ZnodeActions::spreadAcl);
+    connect(&m_dialogs, &KeptDialogs::carriedOut, this, &ZnodeActions::finishAcl);
     connect(&m_run, &WriteRun::changed, this, &ZnodeActions::refresh);
     refresh();
 }
@@ -184,6 +184,11 @@ void ZnodeActions::createChild() {
 
 void ZnodeActions::send(const RequestDialog& dialog) {
     const command::ClientRequest request = dialog.request();
+    if (const auto* access = qobject_cast<const AclDialog*>(&dialog)) {
+        const tree::Znode* present = m_tree().find(request.path);
+        const QString why = access->whyNotFor(present);
+        if (!why.isEmpty()) return m_dialogs.answered(request, why, true, present);
+    }
     if (request.verb == command::ClientVerb::Create && !request.sequential) emit awaited(request.path);
     m_client.ask(request);
 }
@@ -259,11 +264,12 @@ void ZnodeActions::connectUsers(const AclDialog& dialog) {
     });
 }
 
-/// Gives the znodes below the ACL that the servers have just taken, if the user has asked for that.
-void ZnodeActions::spreadAcl(const RequestDialog& dialog) {
+/// Follows an ACL that the servers have just taken: the znodes below get it, too, if the user has asked for that.
+void ZnodeActions::finishAcl(const RequestDialog& dialog) {
     const auto* access = qobject_cast<const AclDialog*>(&dialog);
-    if (!access || !access->isForAllBelow()) return;
+    if (!access) return;
     const std::string path = access->request().path;
+    if (!access->isForAllBelow()) return emit said(tr("The ACL of %1 is saved.").arg(QString::fromStdString(path)));
     const QString title = tr("Setting the ACLs below %1").arg(QString::fromStdString(path));
     if (m_run.running()) return emit said(tr("%1: not begun, because this is under way: %2").arg(title, m_run.title()));
     m_run.start(title, aclRequestsBelow(m_tree(), path, access->acl()));

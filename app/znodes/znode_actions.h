@@ -84,7 +84,7 @@ private:
     void editAcl();
     void connectUsers(const AclDialog& dialog);
     void send(const RequestDialog& dialog);
-    void spreadAcl(const RequestDialog& dialog);
+    void finishAcl(const RequestDialog& dialog);
     void copyData();
     void writeDataFile();
     void readDataFile();

@@ -16,6 +16,7 @@
 #include "app/znodes/discard_question.h"
 #include "app/znodes/merge_dialog.h"
 #include "app/znodes/text_find.h"
+#include "engine/tree/acl_text.h"
 
 namespace qs::app {
 
@@ -92,7 +93,7 @@ QWidget* ZnodeEditor::makeNotice() {
     m_merge->setToolTip(tr("Mine, theirs and what both began from, side by side"));
     m_theirs->setObjectName(u"znodeTheirs"_s);
     m_create->setObjectName(u"znodeCreateAgain"_s);
-    m_create->setToolTip(tr("Create it again with this text"));
+    m_create->setToolTip(tr("Create it again with this text and the ACL that it had"));
     m_discard->setObjectName(u"znodeDiscard"_s);
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(m_merge);
@@ -186,6 +187,7 @@ void ZnodeEditor::setZnode(const std::string& path, const tree::Znode* znode) {
     }
     m_path = path;
     m_empty->hide();
+    if (znode && znode->acl) noteAcl(path, znode->acl);
     if (!znode) {
         if (!m_base) takeDraft(nullptr);
         if (m_latest || !m_base) showGone();
@@ -194,6 +196,23 @@ void ZnodeEditor::setZnode(const std::string& path, const tree::Znode* znode) {
     } else {
         refresh(*znode);
     }
+}
+
+void ZnodeEditor::noteAcl(const std::string& path, const tree::AclList& acl) {
+    if (*acl == *tree::openAcl()) {
+        m_acls.erase(path);
+    } else {
+        m_acls[path] = acl;
+    }
+}
+
+void ZnodeEditor::showUnsavedText(const std::string& path) {
+    if (path == m_path && m_base) return;
+    keepDraft();
+    clear();
+    m_path = path;
+    m_empty->hide();
+    takeDraft(nullptr);
 }
 
 void ZnodeEditor::setPastZnode(const std::string& path, const tree::Znode* znode) {
@@ -231,6 +250,7 @@ void ZnodeEditor::takeDraftsOf(ZnodeEditor& before) {
     before.keepDraft();
     m_drafts = std::move(before.m_drafts);
     m_formats = std::move(before.m_formats);
+    m_acls = std::move(before.m_acls);
     showAgain();
 }
 
@@ -355,7 +375,8 @@ void ZnodeEditor::takeSaved(const tree::Znode& znode) {
         say(wasDirty ? tr("Saved as version %1.").arg(znode.version) : QString());
         m_isSaved = wasDirty;
     } else {
-        say({});
+        say(tr("Version %1 has the text that you had sent, without your later changes.").arg(znode.version));
+        m_isSaved = true;
         if (next) saveAgainst(*next, znode);
     }
 }
@@ -489,7 +510,8 @@ void ZnodeEditor::createAgain() {
     if (!bytes || m_latest) return;
     m_saving = bytes;
     saySent();
-    emit createRequested(m_path, *bytes);
+    const auto acl = m_acls.find(m_path);
+    emit createRequested(m_path, *bytes, acl == m_acls.end() ? std::string() : tree::formatAcl(*acl->second));
 }
 
 void ZnodeEditor::saveAgainst(const std::string& bytes, const tree::Znode& base) {
@@ -517,12 +539,10 @@ void ZnodeEditor::openMerge() {
     // No undo leads back to the text before the merge, which would now be saved over theirs without a question.
     m_text->showBytes(dialog.bytes(), viewFor(dialog.bytes(), m_text->view().format));
     if (!m_latest) return showGone();
-    if (whyOutdated(theirs).isEmpty()) {
-        say({});
-        return save();
-    }
-    sayChanged();
     refreshState();
+    if (!whyOutdated(theirs).isEmpty()) return sayChanged();
+    say({});
+    save();
 }
 
 QString ZnodeEditor::whyOutdated(const tree::Znode& theirs) const {

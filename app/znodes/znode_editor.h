@@ -33,6 +33,10 @@ public:
     /// Shows `znode`, the present state of `path`; null: the znode is gone. Unsaved text is kept, also while another
     /// path is shown or the text is on its way.
     void setZnode(const std::string& path, const tree::Znode* znode);
+    /// Notes the ACL of a znode for createRequested(). setZnode() does so itself if its znode has one.
+    void noteAcl(const std::string& path, const tree::AclList& acl);
+    /// Shows the unsaved text of a path whose znode cannot be read at present. Requires: it is among unsaved().
+    void showUnsavedText(const std::string& path);
     /// Shows a state of the past, to be read only. Unsaved text waits until setZnode() shows the path again.
     void setPastZnode(const std::string& path, const tree::Znode* znode);
     /// Takes over the unsaved texts of an editor that is about to be deleted.
@@ -77,8 +81,9 @@ public slots:
 signals:
     /// `version` and `created` (czxid) are those of the znode that the text began from.
     void saveRequested(const std::string& path, const std::string& bytes, std::int32_t version, qs::Zxid created);
-    /// The znode was deleted, and the user wants it back with this text.
-    void createRequested(const std::string& path, const std::string& bytes);
+    /// The znode was deleted, and the user wants it back with this text. `acl`: the text of its last ACL; empty: it
+    /// was open to all.
+    void createRequested(const std::string& path, const std::string& bytes, const std::string& acl);
     /// A sentence about a znode that is not shown any more.
     void said(const QString& sentence);
     void stateChanged();
@@ -167,9 +172,10 @@ private:
     std::optional<HeldSave> m_held;    ///< a save that counts as sent, and waits for m_isBroken
     QFutureWatcher<bool> m_isBroken;
     QFutureWatcher<std::optional<QString>> m_unpacking;
-    bool m_isUnpacking = false;            ///< m_unpacking works for the last showReading()
-    std::map<std::string, int> m_formats;  ///< choices of the user in the box of formats, by path
-    bool m_prettyJson = true;              ///< JSON is to be shown formatted
+    bool m_isUnpacking = false;                   ///< m_unpacking works for the last showReading()
+    std::map<std::string, int> m_formats;         ///< choices of the user in the box of formats, by path
+    std::map<std::string, tree::AclList> m_acls;  ///< the last ACLs of the znodes shown, unless they were open
+    bool m_prettyJson = true;                     ///< JSON is to be shown formatted
     bool m_prettyXml = false;
     std::map<std::string, Draft> m_drafts;  ///< text not known to be saved of znodes not shown, by path
 

@@ -24,6 +24,7 @@
 #include "app/znodes/watch_view.h"
 #include "app/znodes/znode_actions.h"
 #include "app/znodes/znode_editor.h"
+#include "engine/tree/acl_text.h"
 
 namespace qs::app {
 
@@ -43,6 +44,18 @@ constexpr int RestFactor = 8;
 
 QString words(NodeId id) {
     return QString::fromStdString(toString(id));
+}
+
+/// The ACL, and those parts of the stat in which two replicas can differ, by ZooKeeper's names, one a line.
+std::string linesAbout(const tree::Znode& znode) {
+    std::string acl = tree::formatAcl(*znode.acl);
+    std::ranges::replace(acl, ',', '\n');
+    return acl + u"\nczxid %1\nmzxid %2\nversion %3\naversion %4\nephemeralOwner %5"_s
+                     .arg(toText(znode.czxid), toText(znode.mzxid))
+                     .arg(znode.version)
+                     .arg(znode.aversion)
+                     .arg(toText(znode.owner))
+                     .toStdString();
 }
 
 }  // namespace
@@ -233,9 +246,10 @@ void ZnodePanel::connectDetails() {
             [this](const std::string& path, const std::string& bytes, std::int32_t version) {
                 m_client.ask(setRequest(path, bytes, version));
             });
-    connect(m_editor, &ZnodeEditor::createRequested, this, [this](const std::string& path, const std::string& bytes) {
-        m_client.ask(createRequest(path, bytes, CreateMode::Persistent));
-    });
+    connect(m_editor, &ZnodeEditor::createRequested, this,
+            [this](const std::string& path, const std::string& bytes, const std::string& acl) {
+                m_client.ask(createRequest(path, bytes, CreateMode::Persistent, 0, acl));
+            });
     connect(m_stat, &StatView::sessionClicked, this, &ZnodePanel::sessionAsked);
     connect(m_stat, &StatView::zxidClicked, this, [this](Zxid zxid, bool ofChild) {
         showHistory();
@@ -384,17 +398,21 @@ void ZnodePanel::showUnsaved() {
     m_unsaved->setPaths(joined(std::move(elsewhere), m_actions->dialogs().paths()));
 }
 
-/// Shows the data of the chosen znode on both replicas side by side, if they differ.
+/// Shows the chosen znode of both replicas side by side, if it differs: its data if those do, else its ACL and
+/// versions.
 void ZnodePanel::compareData() {
     const std::string path = m_tree->path();
     const NodeId other = m_replicas->other();
-    const tree::Znode* here = m_tree->model().tree().find(path);
-    const tree::Znode* there = other ? m_index.node(other).tree.find(path) : nullptr;
-    if (!here || !there || *here->data == *there->data) return;
-    const auto titled = [](NodeId node, const tree::Znode& znode) {
-        return TitledValue{tr("Node %1: version %2").arg(words(node)).arg(znode.version), std::string(*znode.data)};
+    const DifferenceKind kind = m_tree->model().comparison().diff().kindOf(path);
+    if (!other || kind == DifferenceKind::None) return;
+    const auto side = [&](NodeId node, const tree::Znode* znode) -> TitledValue {
+        if (!znode) return {tr("Node %1 does not have it").arg(words(node)), {}};
+        const bool isOfData = kind != DifferenceKind::Acl && kind != DifferenceKind::Stat;
+        return {tr("Node %1: version %2").arg(words(node)).arg(znode->version),
+                isOfData ? std::string(*znode->data) : linesAbout(*znode)};
     };
-    compareValues(QString::fromStdString(path), titled(other, *there), titled(m_shown, *here), this);
+    compareValues(QString::fromStdString(path), side(other, m_index.node(other).tree.find(path)),
+                  side(m_shown, m_tree->model().tree().find(path)), this);
 }
 
 void ZnodePanel::goTo(const std::string& path) {

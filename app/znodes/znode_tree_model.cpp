@@ -4,6 +4,7 @@
 #include <set>
 
 #include "app/models/znode_text.h"
+#include "app/widgets/icons.h"
 #include "app/znodes/data_format.h"
 #include "engine/tree/acl.h"
 
@@ -472,15 +473,15 @@ void ZnodeTreeModel::fetchMore(const QModelIndex& parent) {
 }
 
 QVariant ZnodeTreeModel::nameData(const Item& item, int role) const {
+    const bool isAsked = role == Qt::DisplayRole || role == Qt::DecorationRole || role == Qt::ToolTipRole ||
+                         role == Qt::AccessibleDescriptionRole;
+    if (!isAsked) return {};
     const tree::Znode* znode = find(pathOf(item));
-    if (role == Qt::DisplayRole) {
-        const QString name = QString::fromStdString(item.name);
-        if (!znode) return name;
-        const bool isOpen = tree::permits(znode->acl, tree::Perm::Read, {});
-        return isOpen ? nameWithKind(name, znode->kind) : tr("%1  (protected)").arg(nameWithKind(name, znode->kind));
-    }
-    if (role == Qt::ToolTipRole) return QString::fromStdString(pathOf(item));
-    return {};
+    const bool isProtected = znode && !tree::permits(znode->acl, tree::Perm::Read, {});
+    const QString name = QString::fromStdString(role == Qt::DisplayRole ? item.name : pathOf(item));
+    if (role == Qt::DisplayRole) return znode ? nameWithKind(name, znode->kind) : name;
+    if (role == Qt::DecorationRole) return isProtected ? QVariant(lineIcon(Icon::Lock)) : QVariant();
+    return isProtected ? tr("%1  (protected)").arg(name) : name;
 }
 
 QString ZnodeTreeModel::markWords(const std::string& path) const {
@@ -499,6 +500,8 @@ QString ZnodeTreeModel::markWords(const std::string& path) const {
             break;
     }
     const int below = m_comparison.diff().below(path);
+    constexpr int Many = 1000;  // the column has no room for the word then
+    if (below >= Many) return QStringLiteral("\u2193 %1").arg(below);
     return below > 0 ? tr("\u2193 %n below", nullptr, below) : QString();
 }
 

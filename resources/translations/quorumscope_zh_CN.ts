@@ -56,10 +56,6 @@
         <translation>移除条目(&amp;R)</translation>
     </message>
     <message>
-        <source>Open to &amp;all</source>
-        <translation>对所有人开放(&amp;A)</translation>
-    </message>
-    <message>
         <source>Read &amp;only</source>
         <translation>只读(&amp;O)</translation>
     </message>
@@ -187,6 +183,14 @@
         <source>%1 Save now replaces this ACL: %2</source>
         <translation>%1现在保存会替换这个 ACL：%2</translation>
     </message>
+    <message>
+        <source>Op&amp;en to all</source>
+        <translation>对所有人开放(&amp;E)</translation>
+    </message>
+    <message>
+        <source>the znode was deleted and created again meanwhile</source>
+        <translation>这个 znode 在此期间被删除并重新创建</translation>
+    </message>
 </context>
 <context>
     <name>AddressBar</name>
@@ -272,8 +276,8 @@
         <translation>放弃(&amp;D)</translation>
     </message>
     <message>
-        <source>Close the window into %1? Text that you typed there is not saved: %2</source>
-        <translation>关闭查看 %1 的窗口？你在其中输入的文本尚未保存：%2</translation>
+        <source>Close the window for %1? Text that you typed there is not saved: %2</source>
+        <translation>关闭 %1 的窗口？你在其中输入的文本尚未保存：%2</translation>
     </message>
 </context>
 <context>
@@ -7384,6 +7388,10 @@ token (czxid) %4</source>
         <source>⚠ %1 So nothing is saved yet: your text goes back to the editor.</source>
         <translation>⚠ %1因此暂不保存：你的文本会回到编辑器。</translation>
     </message>
+    <message>
+        <source>Saves your text as it was before the merge, without any of their changes</source>
+        <translation>保存合并之前你的文本，不含对方的任何更改</translation>
+    </message>
 </context>
 <context>
     <name>MessageCards</name>
@@ -12002,10 +12010,6 @@ token (czxid) %4</source>
         </translation>
     </message>
     <message>
-        <source>Node %1 (looking)</source>
-        <translation>节点 %1（选举中）</translation>
-    </message>
-    <message>
         <source>Node %1 (leading)</source>
         <translation>节点 %1（领导者）</translation>
     </message>
@@ -12020,6 +12024,10 @@ token (czxid) %4</source>
     <message>
         <source>comparing…</source>
         <translation>正在比较…</translation>
+    </message>
+    <message>
+        <source>Node %1 (electing)</source>
+        <translation>节点 %1（选举中）</translation>
     </message>
 </context>
 <context>
@@ -15310,6 +15318,10 @@ token (czxid) %4</source>
         <source>%1: not begun, because this is under way: %2</source>
         <translation>%1：未开始，因为正在进行：%2</translation>
     </message>
+    <message>
+        <source>The ACL of %1 is saved.</source>
+        <translation>%1 的 ACL 已保存。</translation>
+    </message>
 </context>
 <context>
     <name>ZnodeEditor</name>
@@ -15396,10 +15408,6 @@ token (czxid) %4</source>
     <message>
         <source>Save (Ctrl+S): %1</source>
         <translation>保存（Ctrl+S）：%1</translation>
-    </message>
-    <message>
-        <source>Create it again with this text</source>
-        <translation>用此文本重新创建</translation>
     </message>
     <message>
         <source>One value or element a line; what you do not touch is saved as it was</source>
@@ -15545,6 +15553,14 @@ token (czxid) %4</source>
         <source>Somebody has saved version %1 since.</source>
         <translation>此后又有人保存了版本 %1。</translation>
     </message>
+    <message>
+        <source>Create it again with this text and the ACL that it had</source>
+        <translation>用此文本和它原有的 ACL 重新创建</translation>
+    </message>
+    <message>
+        <source>Version %1 has the text that you had sent, without your later changes.</source>
+        <translation>版本 %1 是你发出的文本，不含你之后的更改。</translation>
+    </message>
 </context>
 <context>
     <name>ZnodePanel</name>
@@ -15651,6 +15667,10 @@ token (czxid) %4</source>
     <message>
         <source>Node %1: version %2</source>
         <translation>节点 %1：版本 %2</translation>
+    </message>
+    <message>
+        <source>Node %1 does not have it</source>
+        <translation>节点 %1 上没有它</translation>
     </message>
 </context>
 <context>

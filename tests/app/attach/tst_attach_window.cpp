@@ -356,12 +356,25 @@ private slots:
     void aLateCreationLeavesTheUserAtTheText() {
         allow();
         choose("/app");
+        m_tree->expand(rowOf("/app"));
         part<QAction>("attachCreate")->trigger();
         QTest::keyClicks(part<QLineEdit>("newZnodeName"), u"late\r"_s);
         QTest::keyClicks(part<QPlainTextEdit>("znodeData"), u"the quick"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachSaid")->text().contains(u"/app/late"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"/app/late"_s), PatienceMs);
         QTRY_VERIFY_WITH_TIMEOUT(below("/app").contains(u"late"_s), PatienceMs);
         QCOMPARE(part<QLineEdit>("attachPath")->text(), u"/app"_s);
+    }
+
+    void unsavedTextIsShownWhileNoServerAnswers() {
+        allow();
+        type(u"/app/child"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
+        QTest::keyClicks(part<QPlainTextEdit>("znodeData"), u"mine "_s);
+        choose("/app");
+        tell("kill all");
+        emit part<QLabel>("znodeUnsaved")->linkActivated(u"/app/child"_s);
+        QVERIFY(editor().isVisible());
+        QVERIFY(part<QPlainTextEdit>("znodeData")->toPlainText().contains(u"mine "_s));
     }
 
     void aRefusedAclComesBack() {

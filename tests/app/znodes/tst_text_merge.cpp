@@ -55,6 +55,15 @@ private slots:
         QCOMPARE(mergeLines(u"a\nb\nc"_s, u"a\nb\nM"_s, u"0\na\nb\nT"_s).firstConflict, 4);
     }
 
+    void a_comma_before_a_new_last_key_is_no_conflict() {
+        const auto json = [](const QString& end) {
+            return u"{\n  \"a\": [\n    1,\n    2\n  ],\n  \"log\": %1\n}\n"_s.arg(end);
+        };
+        const MergeResult merged = mergeJsonLines(json(u"1"_s), json(u"2"_s), json(u"1,\n  \"region\": {}"_s));
+        QCOMPARE(merged.text, json(u"2,\n  \"region\": {}"_s));
+        QCOMPARE(merged.conflicts, 0);
+    }
+
     void changes_far_apart_in_a_long_text_are_told_apart() {
         QString base;
         for (int i = 0; i < 50'000; ++i)

@@ -158,6 +158,20 @@ private slots:
         QCOMPARE(b.savedVersion(), 2);
     }
 
+    void overwriting_asks_about_text_that_was_typed_in_the_merge() {
+        Bench b;
+        b.open("old", 0);
+        QTest::keyClicks(b.text, u"my "_s);
+        b.open("theirs", 1);
+        inMerge(b, [&b](QDialog& merge) {
+            QTest::keyClicks(merge.findChild<QPlainTextEdit*>(u"mergeMine"_s), u"typed "_s);
+            merge.findChild<QPushButton*>(u"mergeOverwrite"_s)->click();
+            QVERIFY(merge.isVisible() && b.saved.isEmpty());
+            merge.findChild<QMessageBox*>()->button(QMessageBox::Discard)->click();
+        });
+        QCOMPARE(b.savedBytes(), std::string("my old"));
+    }
+
     void a_merge_outlives_the_znode() {
         Bench b;
         b.open("old", 0);

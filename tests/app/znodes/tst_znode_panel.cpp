@@ -21,6 +21,7 @@
 
 #include "app/znodes/znode_actions.h"
 #include "app/znodes/znode_panel.h"
+#include "app/znodes/znode_tree_model.h"
 #include "tests/support/own_settings.h"
 #include "tests/support/run_lab.h"
 #include "tests/support/small_ensemble.h"
@@ -187,6 +188,7 @@ private slots:
         emit in<QLabel>(next, "znodeUnsaved")->linkActivated(u"/a/x"_s);
         QWidget* again = QApplication::activeModalWidget();
         QVERIFY(again && again->parent() == &next);
+        in<QLineEdit>(*again, "newZnodeName")->setFocus();
         QTest::keyClicks(in<QLineEdit>(*again, "newZnodeName"), u"2\r"_s);
         b.settle();
         QVERIFY(b.e.tree().find("/a/x2"));
@@ -207,10 +209,61 @@ private slots:
         QTRY_VERIFY(QApplication::activeModalWidget());
         QWidget& again = *QApplication::activeModalWidget();
         QVERIFY(in<QLabel>(again, "aclRefusal")->text().endsWith(u"world:anyone:ra"_s));
+        QTest::keyClick(again.focusWidget(), Qt::Key_Return);  // meant for the dialog as it was before
+        QVERIFY(again.isVisible());
         in<QPushButton>(again, "aclSave")->click();
         QCOMPARE(b.last(), u"client window: setacl /a world:anyone:cdra 1"_s);
         b.settle();
         QCOMPARE(b.panel.unsavedTexts(), QString());
+    }
+
+    void an_acl_is_not_for_a_znode_that_was_created_again() {
+        Bench b;
+        b.e.create("/a");
+        b.settle();
+        b.choose("/a");
+        b.inDialog("znodeAcl", [&b](QWidget& d) {
+            in<QTableWidget>(d, "aclTable")->item(0, 5)->setCheckState(Qt::Unchecked);
+            b.e.remove("/a");
+            b.e.create("/a");
+            b.settle();
+            in<QPushButton>(d, "aclSave")->click();
+        });
+        QVERIFY(b.e.commands.filter(u"setacl"_s).isEmpty());
+        QVERIFY(b.find<QLabel>("aclRefusal")->text().contains(u"created again"_s));
+    }
+
+    void a_znode_is_created_again_with_its_last_acl() {
+        Bench b;
+        b.e.create("/a");
+        b.settle();
+        b.choose("/a");
+        QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"secret"_s);
+        b.e.apply(tree::SetAclTxn{"/a", tree::makeAcl({{31, "ip", "127.0.0.1"}}), 1});
+        b.settle();
+        b.e.remove("/a");
+        b.settle();
+        b.find<QPushButton>("znodeCreateAgain")->click();
+        QVERIFY2(b.last().contains(u"ip:127.0.0.1:cdrwa"_s), qPrintable(b.last()));
+    }
+
+    void a_hit_in_a_large_closed_folder_stays_in_sight() {
+        Bench b;
+        const auto path = [](int number) { return "/queue/item-" + std::to_string(100'000 + number); };
+        b.e.create("/queue");
+        for (int i = 0; i < 12'000; ++i)
+            b.e.create(path(i));
+        b.settle();
+        b.action("znodeSearchAll")->trigger();
+        auto* words = b.find<QLineEdit>("znodeFind");
+        QTest::keyClicks(words, u"111000"_s);
+        QTRY_VERIFY(b.find<QLabel>("znodeFindState")->text().endsWith(u"looked at."_s));
+        QTest::keyClick(words, Qt::Key_Return);
+        b.find<QToolButton>("znodeFindStop")->click();
+        QTRY_VERIFY(!static_cast<const ZnodeTreeModel*>(b.tree->model())->isListing());
+        QCoreApplication::processEvents();
+        QCOMPARE(b.tree->currentIndex().data().toString(), u"item-111000"_s);
+        QVERIFY(b.tree->viewport()->rect().intersects(b.tree->visualRect(b.tree->currentIndex())));
     }
 
     void an_acl_is_given_to_all_below_on_request() {
@@ -732,7 +785,8 @@ private slots:
         QVERIFY(b.last().startsWith(u"client window: setacl /a digest:bob:"_s));
         b.e.apply(tree::SetAclTxn{"/a", tree::makeAcl({{tree::AllPerms, "digest", "bob:x"}}), 2});
         b.settle();
-        QCOMPARE(b.tree->currentIndex().data().toString(), u"a  (protected)"_s);
+        QVERIFY(b.tree->currentIndex().data(Qt::DecorationRole).isValid());
+        QCOMPARE(b.tree->currentIndex().data(Qt::ToolTipRole).toString(), u"/a  (protected)"_s);
     }
 
     void the_undo_keys_do_not_reach_the_window() {
