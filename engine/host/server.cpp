@@ -34,6 +34,12 @@ std::uint64_t randomId() {
     return std::uniform_int_distribution<std::uint64_t>{1}(noise);
 }
 
+/// Time for which the chores may hold back the packets of other servers. Their PINGs come every half tick, and keep the
+/// quorum and the sessions of their clients alive.
+Turns::Clock::duration longestHold(const config::ZooConfig& config) {
+    return config.isEnsemble() ? std::chrono::microseconds(config.tick.us / 4) : Turns::Clock::duration::max();
+}
+
 trace::Setting settingOf(const zab::Config& config) {
     trace::Setting out;
     out.membership = config.membership;
@@ -100,13 +106,11 @@ Server::Server(asio::io_context& loop, const config::ZooConfig& config, const no
       m_replica(replica, found.state, VirtualTime{}),
       m_clients(
           loop, m_config, [this](const node::Input& input) { feed(input); }, m_replica),
-      m_turns(loop,
-              [this] {
-                  m_clients.resume();
-                  flush();
-              },
-              {[this] { return reportDurable(); }, [this] { return doChores(); },
-               [this] { return m_quorum && m_quorum->resume(); }}),
+      m_turns(loop, longestHold(config),
+              {[this] { m_clients.resume(); },
+               [this] { flush(); },
+               {[this] { return reportDurable(); }, [this] { return doChores(); },
+                [this] { return m_quorum && m_quorum->resume(); }}}),
       m_electionPort(loop),
       m_sinceSnapshot(found.sinceSnapshot),
       m_supervisor(std::move(supervisor)),

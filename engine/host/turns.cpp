@@ -5,10 +5,19 @@
 
 namespace qs::host {
 
-Turns::Turns(asio::io_context& loop, std::function<void()> others, std::vector<Work> works)
-    : m_timer(loop), m_others(std::move(others)), m_works(std::move(works)) {}
+Turns::Turns(asio::io_context& loop, Clock::duration longestHold, Calls calls)
+    : m_timer(loop), m_longestHold(longestHold), m_calls(std::move(calls)) {}
 
-void Turns::spend(std::chrono::steady_clock::duration time) {
+void Turns::hold(bool on) {
+    if (!on) {
+        m_holdBegin.reset();
+    } else if (!m_holdBegin) {
+        m_holdBegin = m_roundBegin = m_calls.now();
+    }
+    m_isHeld = on && m_calls.now() - *m_holdBegin < m_longestHold;
+}
+
+void Turns::spend(Clock::duration time) {
     m_spent += time;
     if (!hasTime()) soon();
 }
@@ -27,12 +36,25 @@ void Turns::soon() {
 }
 
 void Turns::take() {
-    m_others();
+    m_calls.others();
+    m_calls.flush();
     m_isPlanned = false;
+    const Clock::time_point begin = m_calls.now();
+    const Clock::time_point end = m_holdBegin ? begin + (begin - m_roundBegin) : begin;
+    work();
+    while (m_holdBegin) {
+        m_calls.flush();  // sending is most of the work for events, so it counts for this turn
+        if (m_calls.now() >= end) break;
+        work();
+    }
+    m_roundBegin = m_calls.now();
+}
+
+void Turns::work() {
     m_spent = {};
-    for (const Work& work : m_works)
-        if (work()) soon();
-    std::rotate(m_works.begin(), m_works.begin() + 1, m_works.end());
+    for (const Work& each : m_calls.works)
+        if (each()) soon();
+    std::rotate(m_calls.works.begin(), m_calls.works.begin() + 1, m_calls.works.end());
 }
 
 }  // namespace qs::host

@@ -6,6 +6,7 @@
 #include <asio/steady_timer.hpp>
 #include <chrono>
 #include <functional>
+#include <optional>
 #include <vector>
 
 namespace qs::host {
@@ -18,16 +19,26 @@ public:
     /// Does work that waits, as far as the turn allows. Returns whether some is left.
     using Work = std::function<bool()>;
 
-    /// `others`: runs before each turn. `works`: each is the first one in turn.
-    Turns(asio::io_context& loop, std::function<void()> others, std::vector<Work> works);
+    using Clock = std::chrono::steady_clock;
+    /// The functions through which the turns reach the server.
+    struct Calls {
+        std::function<void()> others;  ///< serves the waiting clients before a turn
+        std::function<void()> flush;   ///< sends the output so far
+        std::vector<Work> works;       ///< each is the first one in turn
+        std::function<Clock::time_point()> now = Clock::now;
+    };
+
+    /// `longestHold`: see hold().
+    Turns(asio::io_context& loop, Clock::duration longestHold, Calls calls);
 
     bool hasTime() const { return m_spent <= Slice; }
     /// Whether packets and reports of the disk may be passed on now.
     bool isOpen() const { return hasTime() && !m_isHeld; }
-    /// While `on`, they wait for the chores (node::Replica::preparesCommit()).
-    void hold(bool on) { m_isHeld = on; }
+    /// While `on`, they wait for the chores (node::Replica::preparesCommit()), and a turn lasts as long as the round
+    /// before it, so that busy clients at most double the wait. After `longestHold` they pass although it is still on.
+    void hold(bool on);
     /// Counts time against the turn.
-    void spend(std::chrono::steady_clock::duration time);
+    void spend(Clock::duration time);
     /// Ends the turn with a round of the event loop, unless it has used up its time.
     void endRound();
     /// Gives the works a turn soon.
@@ -35,13 +46,16 @@ public:
 
 private:
     void take();
+    void work();
 
     asio::steady_timer m_timer;
-    std::function<void()> m_others;
-    std::vector<Work> m_works;
-    std::chrono::steady_clock::duration m_spent{};
-    bool m_isHeld = false;
-    bool m_isPlanned = false;  ///< m_timer runs. Invariant: true if !hasTime()
+    Clock::duration m_longestHold;
+    Calls m_calls;
+    Clock::duration m_spent{};
+    std::optional<Clock::time_point> m_holdBegin;  ///< nullopt: the hold is off
+    Clock::time_point m_roundBegin;                ///< end of the last turn, or m_holdBegin if that is later
+    bool m_isHeld = false;                         ///< the hold is on, and younger than m_longestHold
+    bool m_isPlanned = false;                      ///< m_timer runs. Invariant: true if !hasTime()
 };
 
 }  // namespace qs::host
