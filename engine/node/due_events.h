@@ -1,13 +1,15 @@
 // The watch events of the last transaction, while they are being made and sent. Their number is that of its changes
 // times that of the watchers, so they take turns. The chores go through the changes for all connections together. A
-// connection with an answer to get goes ahead alone, because its events come before that answer.
+// connection with an answer to get goes ahead alone, because its events come before that answer. If its turn ends
+// first, the chores send the answer behind the events, before the next transaction is applied.
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "engine/tree/tree.h"
+#include "engine/node/view.h"
 
 namespace qs::node {
 
@@ -23,6 +25,8 @@ struct DueEvents {
     std::size_t fired = 0;  ///< number of changes that have fired the watches of all connections
     bool gathers = false;   ///< each connection gets all its further events in one effect, which costs far less
     std::map<ConnectionId, Share> shares = {};
+    /// The state right after the transaction; nullopt while it is being delivered.
+    std::optional<View> view = {};
 };
 
 }  // namespace qs::node

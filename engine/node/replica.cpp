@@ -169,7 +169,7 @@ void Replica::takeEffects(zab::Effects& effects, Effects& out) {
                        [&](zab::CloseConnection& e) { pass(e); },
                        [&](zab::Emit& e) {
                            if (m_dueEvents && std::holds_alternative<trace::Applied>(e.what.event))
-                               sendDueEvents(Pace::AtOnce, out);
+                               finishDueEvents(out);
                            note(e.what);
                            pass(e);
                        },
@@ -178,6 +178,7 @@ void Replica::takeEffects(zab::Effects& effects, Effects& out) {
                            m_view = View{std::move(e.state), e.txn->zxid};
                            onDelivered(e.txn, e.outcome, out);
                            if (m_peer.leading()) shareTrees();
+                           if (m_dueEvents) m_dueEvents->view = std::move(m_view);
                            m_view.reset();
                        },
                        [&](zab::ServiceUp& e) { onServiceUp(e.leading, out); },

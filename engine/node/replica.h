@@ -20,6 +20,7 @@
 #include "engine/node/session_tracker.h"
 #include "engine/node/statistics.h"
 #include "engine/node/surroundings.h"
+#include "engine/node/view.h"
 #include "engine/trace/level.h"
 #include "engine/tree/watch_table.h"
 #include "engine/zab/peer.h"
@@ -179,12 +180,6 @@ private:
         VirtualTime sessionAskedAt;
         ConnectionStatistics statistics;
     };
-    /// The state that clients see instead of the peer's: while a delivered transaction is handled, the tree right after
-    /// it; in read-only mode, the tree with everything logged.
-    struct View {
-        tree::Tree tree;
-        Zxid zxid;
-    };
     /// A sync that this server has sent to the leader: a client's, or the server's own behind a REVALIDATE.
     struct SentSync {
         ConnectionId connection;
@@ -302,6 +297,7 @@ private:
     // replica_watches.cpp: registration of watches, and their events
     void fireWatches(std::vector<tree::Change>&& changes, Effects& out);
     void sendDueEvents(Pace pace, Effects& out);
+    void finishDueEvents(Effects& out);
     bool catchUp(ConnectionId id, Pace pace, Effects& out);
     void sendShare(ConnectionId id, Effects& out);
     void fire(const tree::Change& change, const tree::Audience& audience, Effects& out);

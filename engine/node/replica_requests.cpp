@@ -202,9 +202,9 @@ void Replica::touch(const Connection& c) {
 /// the next turn of its client. But it must not see a later write of its own connection, so it does not wait for a turn
 /// while one is under way. A write is therefore held back while there is much to read before it. If the znodes have
 /// grown so much since that estimate that the others would have to wait, the connection is closed. Every answer waits
-/// for the watch events of its connection that are due.
+/// for the watch events of its connection that are due; sendDueEvents() goes on with it before the next transaction.
 void Replica::pump(ConnectionId id, Effects& out) {
-    const std::size_t before = m_worked;
+    std::size_t read = 0;  // work for the reads of this call
     while (true) {
         const auto it = m_connections.find(id);
         if (it == m_connections.end() || it->second.queue.empty()) return;
@@ -212,19 +212,18 @@ void Replica::pump(ConnectionId id, Effects& out) {
         Waiting& head = c.queue.front();
         if (head.isHeld) return forwardHeld(id, out);
         if (head.forwarded && !head.done) return;
-        if (m_dueEvents) {
-            const Pace pace = c.underWay > (head.forwarded ? 1U : 0U) ? Pace::AtOnce : Pace::InTurns;
-            if (!catchUp(id, pace, out) || !m_connections.contains(id)) return;
-        }
+        if (m_dueEvents && (!catchUp(id, Pace::InTurns, out) || !m_connections.contains(id))) return;
         if (head.forwarded) {
             --c.underWay;
         } else {
             if (c.underWay == 0 && turnIsOver(id)) return;
-            if (c.underWay > 0 && isMuchToRead((m_worked - before) / 16))
+            if (c.underWay > 0 && isMuchToRead(read / 16))
                 return closeConnection(id, say<Phrase::TooMuchBeforeWrite>(), out);
+            const std::size_t before = m_worked;
             if (!restoreWatches(id, head, out)) continue;
             answerLocally(id, head, out);
             m_worked += head.reply.size();
+            read += m_worked - before;
             c.readWork -= head.work;
         }
         Waiting answered = std::move(it->second.queue.front());

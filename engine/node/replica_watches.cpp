@@ -38,7 +38,7 @@ void Replica::fireWatches(std::vector<tree::Change>&& changes, Effects& out) {
     sendDueEvents(Pace::InTurns, out);
 }
 
-/// Goes on with the events of all connections. Requires: some are due.
+/// Goes on with the events of all connections, and with the answers that wait behind them. Requires: some are due.
 void Replica::sendDueEvents(Pace pace, Effects& out) {
     DueEvents& due = *m_dueEvents;
     const auto isAhead = [&due](ConnectionId id) {
@@ -51,10 +51,20 @@ void Replica::sendDueEvents(Pace pace, Effects& out) {
     while (!due.shares.empty() && goesOn(pace)) {
         const ConnectionId id = due.shares.begin()->first;
         sendShare(id, out);
+        pump(id, out);
+        if (!m_dueEvents) return;  // a write that it has forwarded can end the leadership, which applies the log
         due.shares.erase(id);
     }
     due.gathers = true;
     if (due.fired == due.changes.size() && due.shares.empty()) m_dueEvents.reset();
+}
+
+/// Does all the rest, because the peer has applied further transactions. The reads that wait do not see these.
+/// Requires: events are due.
+void Replica::finishDueEvents(Effects& out) {
+    std::optional<View> before = std::exchange(m_view, std::move(m_dueEvents->view));
+    sendDueEvents(Pace::AtOnce, out);
+    m_view = std::move(before);
 }
 
 /// Goes on with the events of one connection, which may close it. Returns false if its turn is over before the last

@@ -157,6 +157,39 @@ private slots:
         QVERIFY(bytes(Turn) == bytes(SIZE_MAX));
     }
 
+    /// The chores answer the connections before the next commit, without a turn of their own.
+    void connectionsWithMoreUnderWayTakeTurnsToo() {
+        const std::size_t frame = codec::encodeWatcherEvent({tree::WatchEventType::NodeDataChanged, "/0"}).size();
+        Watched server;
+        std::vector<ConnectionId> watchers;
+        for (int i = 0; i < 20; ++i)
+            watchers.push_back(server.watcher("/0"));
+        server.holdDisk(true);
+        server.write(server.writer, changes(400));
+        for (const ConnectionId id : watchers)
+            for (int i = 0; i < 2; ++i)
+                server.read(id, codec::SyncRequest{"/"});
+        server.holdDisk(false);
+        QVERIFY(server.events() <= Turn / frame + watchers.size());
+        server.doChores();
+        QCOMPARE(server.events(), 400 * watchers.size());
+        QCOMPARE(server.replica().outstanding(), std::size_t{0});
+    }
+
+    void eventsDoNotCountAsReadsBeforeAWrite() {
+        Watched server(1024);
+        const ConnectionId id = server.watcher("/0");
+        server.holdDisk(true);
+        server.write(server.writer, changes(4000));
+        server.read(id, codec::SyncRequest{"/"});
+        server.read(id, codec::GetDataRequest{"/1"});
+        server.write(id, tree::DeleteRequest{"/1"});
+        server.holdDisk(false);
+        server.serve(id);
+        QVERIFY(!server.closed(id));
+        QCOMPARE(server.replica().outstanding(), std::size_t{0});
+    }
+
 private:
     /// The bytes that each client gets in a random run.
     static std::vector<std::string> play(std::uint64_t seed, std::size_t turn) {
