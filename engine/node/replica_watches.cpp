@@ -93,7 +93,9 @@ void Replica::sendShare(ConnectionId id, Effects& out) {
 
 void Replica::fire(const tree::Change& change, const tree::Audience& audience, Effects& out) {
     constexpr std::size_t LookUp = 32;  // work for a change besides its path, its events and the watches it frees
+    constexpr std::size_t Visit = 16;   // work for each of WatchTable::visits()
     const std::size_t bytesBefore = m_watches.bytes();
+    const std::size_t visitsBefore = m_watches.visits();
     std::map<tree::WatchEventType, std::int64_t> watchers;
     for (const tree::Firing& firing : m_watches.fire(change, audience)) {
         watchers[firing.type] += std::ssize(firing.connections);
@@ -102,6 +104,7 @@ void Replica::fire(const tree::Change& change, const tree::Audience& audience, E
     for (const auto& [type, count] : watchers)
         m_statistics.watchers[type].add(count);
     m_worked += LookUp + change.path.size() + (bytesBefore - m_watches.bytes()) / 4;
+    m_worked += Visit * (m_watches.visits() - visitsBefore);
 }
 
 /// Sends one event, or gathers it. A client without READ permission on the znode that the event names does not get it,

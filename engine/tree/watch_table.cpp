@@ -37,10 +37,34 @@ std::string_view toString(WatchKind kind) {
     return "?";
 }
 
+WatchTable::Watches::const_iterator WatchTable::find(const Watches& watches, ConnectionId connection) {
+    const auto it = watches.find({connection, Mode::Once});
+    return it != watches.end() ? it : watches.find({connection, Mode::Recursive});
+}
+
+/// The range of the recursive watches, of the others, or of both. `only`: see Audience. Requires: one is asked for.
+std::pair<WatchTable::Watches::const_iterator, WatchTable::Watches::const_iterator> WatchTable::group(
+    const Watches& watches, bool recursive, bool others, ConnectionId only) {
+    if (only) {
+        const auto it = find(watches, only);
+        const bool isIn = it != watches.end() && (it->mode == Mode::Recursive ? recursive : others);
+        return {it, isIn ? std::next(it) : it};
+    }
+    const auto border = [&] { return watches.lower_bound({ConnectionId{}, Mode::Recursive}); };
+    return {others ? watches.begin() : border(), recursive ? watches.end() : border()};
+}
+
 void WatchTable::put(Table& table, ConnectionId connection, Mode mode, const std::string& path) {
     Watcher& watcher = m_watchers[connection];
-    const auto [watch, isNew] = table[path].try_emplace(connection, Mode::Once);
-    if (std::exchange(watch->second, mode) == Mode::Recursive) --m_recursive;
+    Watches& watches = table[path];
+    const auto old = find(watches, connection);
+    const bool isNew = old == watches.end();
+    if (!isNew) {
+        if (old->mode == mode) return;
+        if (old->mode == Mode::Recursive) --m_recursive;
+        watches.erase(old);
+    }
+    watches.insert({connection, mode});
     if (mode == Mode::Recursive) ++m_recursive;
     if (!isNew) return;
     ++m_size;
@@ -95,11 +119,12 @@ std::size_t WatchTable::sweep(ConnectionId connection, std::size_t bytes) {
 bool WatchTable::erase(Table& table, ConnectionId connection, std::string_view path) {
     const auto it = table.find(path);
     if (it == table.end()) return false;
-    const auto watch = it->second.extract(connection);
-    if (!watch) return false;
+    const auto watch = find(it->second, connection);
+    if (watch == it->second.end()) return false;
+    if (watch->mode == Mode::Recursive) --m_recursive;
+    it->second.erase(watch);
     if (it->second.empty()) table.erase(it);
     --m_size;
-    if (watch.mapped() == Mode::Recursive) --m_recursive;
     Watcher& watcher = m_watchers.at(connection);
     const bool isData = &table == &m_dataTable;
     if (isData) --watcher.dataWatches;
@@ -123,7 +148,7 @@ bool WatchTable::remove(ConnectionId connection, const std::string& path, Watche
 
 bool WatchTable::holds(const Table& table, ConnectionId connection, std::string_view path) {
     const auto it = table.find(path);
-    return it != table.end() && it->second.contains(connection);
+    return it != table.end() && find(it->second, connection) != it->second.end();
 }
 
 bool WatchTable::contains(ConnectionId connection, const std::string& path, WatcherType type) const {
@@ -140,17 +165,17 @@ void WatchTable::take(Table& table, std::string_view path, WatchEventType type, 
     const bool firesRecursive = type != WatchEventType::NodeChildrenChanged;
     std::vector<ConnectionId> hear;
     for (std::string_view at = path;; at = parentPath(at)) {
+        ++m_visits;
         if (const auto it = table.find(at); it != table.end()) {
             std::vector<ConnectionId> usedUp;
-            auto [watch, end] =
-                audience.only ? it->second.equal_range(audience.only) : std::pair(it->second.begin(), it->second.end());
+            auto [watch, end] = group(it->second, firesRecursive, at.size() == path.size(), audience.only);
             for (; watch != end; ++watch) {
+                ++m_visits;
                 const auto [connection, mode] = *watch;
                 if (audience.leavesOut && audience.leavesOut(connection)) continue;
                 const bool hasEnded = m_ended.contains(connection);
-                const bool fires = !hasEnded && (mode == Mode::Recursive ? firesRecursive : at.size() == path.size());
-                if (fires) hear.push_back(connection);
-                if (hasEnded || (fires && mode == Mode::Once && !QS_MUTANT(WatchStays))) usedUp.push_back(connection);
+                if (!hasEnded) hear.push_back(connection);
+                if (hasEnded || (mode == Mode::Once && !QS_MUTANT(WatchStays))) usedUp.push_back(connection);
             }
             for (const ConnectionId connection : usedUp)
                 erase(table, connection, at);

@@ -63,6 +63,9 @@ public:
     /// each path. Removes the one-shot watches that fired.
     std::vector<Firing> fire(const Change& change, const Audience& audience = {});
 
+    /// Number of paths that fire() has looked up and of watches that it has looked at so far.
+    std::size_t visits() const { return m_visits; }
+
     /// Number of watches in both tables. A persistent watch is in both, so it counts twice.
     std::size_t size() const { return m_size; }
     /// Estimate of the memory that the watches of a connection on this path take, in bytes.
@@ -90,7 +93,17 @@ private:
         }
     };
     enum class Mode : std::uint8_t { Once, Persistent, Recursive };
-    using Table = std::map<std::string, std::map<ConnectionId, Mode>, ShorterFirst>;
+    /// Recursive watches sort behind the others, so that a change visits only the group that it can fire.
+    struct Watch {
+        ConnectionId connection;
+        Mode mode;
+        bool operator<(const Watch& other) const {
+            return std::pair(mode == Mode::Recursive, connection) <
+                   std::pair(other.mode == Mode::Recursive, other.connection);
+        }
+    };
+    using Watches = std::set<Watch>;  ///< those on one path. Invariant: at most one of each connection
+    using Table = std::map<std::string, Watches, ShorterFirst>;
     /// The watches of one connection.
     struct Watcher {
         std::set<std::string, ShorterFirst> paths;  ///< Invariant: one of the tables has a watch on each
@@ -101,6 +114,9 @@ private:
     void put(Table& table, ConnectionId connection, Mode mode, const std::string& path);
     void take(Table& table, std::string_view path, WatchEventType type, const AclList& readable,
               const Audience& audience, std::vector<Firing>& out);
+    static Watches::const_iterator find(const Watches& watches, ConnectionId connection);
+    static std::pair<Watches::const_iterator, Watches::const_iterator> group(const Watches& watches, bool recursive,
+                                                                             bool others, ConnectionId only);
     static bool holds(const Table& table, ConnectionId connection, std::string_view path);
     bool erase(Table& table, ConnectionId connection, std::string_view path);
     std::size_t sweep(ConnectionId connection, std::size_t bytes);
@@ -112,6 +128,7 @@ private:
     std::size_t m_size = 0;
     std::size_t m_recursive = 0;  ///< number of recursive watches, counted as in size()
     std::size_t m_bytes = 0;
+    std::size_t m_visits = 0;
 };
 
 /// Event that a client missed while it was away, for one watch of its setWatches request; `relativeZxid` is the last

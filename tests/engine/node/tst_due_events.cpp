@@ -190,6 +190,16 @@ private slots:
         QCOMPARE(server.replica().outstanding(), std::size_t{0});
     }
 
+    void lookingUpAncestorsIsWork() {
+        Watched server;
+        std::string deep;
+        for (int depth = 0; depth < 100; ++depth)
+            server.write(server.writer, tree::CreateRequest{deep += "/a", {}, *tree::openAcl()});
+        server.read(server.client(10000), codec::AddWatchRequest{"/other", 1});
+        server.write(server.writer, tree::MultiRequest{{40, tree::SetDataRequest{deep, {}}}});
+        QVERIFY(server.replica().preparesCommit());
+    }
+
 private:
     /// The bytes that each client gets in a random run.
     static std::vector<std::string> play(std::uint64_t seed, std::size_t turn) {

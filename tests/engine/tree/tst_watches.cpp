@@ -155,6 +155,15 @@ private slots:
         QVERIFY(timeWith("/a") < 3 * timeWith("/b"));
     }
 
+    void onlyTheRecursiveWatchesOfAncestorsAreVisited() {
+        WatchTable w;
+        for (std::uint32_t i = 1; i <= 300; ++i)
+            w.add(ConnectionId{i}, i % 2 == 0 ? WatchKind::DataWatch : WatchKind::Persistent, "/a");
+        w.add(B, WatchKind::PersistentRecursive, "/a");
+        QCOMPARE(fired(w, ChangeKind::DataChanged, "/a/b"), std::string("2:NodeDataChanged /a/b"));
+        QCOMPARE(w.visits(), std::size_t{3 + 1});
+    }
+
     void persistentOnesAreNeverReplayed() {
         Tree tree;
         QVERIFY(!missedEvent(tree, WatchKind::Persistent, "/gone", Zxid{}));
