@@ -71,9 +71,10 @@ private:
     trace::Setting m_setting;
     std::size_t m_longest;
     std::size_t m_told = 0;  ///< size of the current stream in bytes
-    std::size_t m_repeated =
-        0;             ///< bytes at its beginning that repeat the stream before; m_longest does not count them
-    Zxid m_committed;  ///< see committed()
+    /// Bytes at the beginning of the current stream that repeat the stream before; m_longest does not count them.
+    std::size_t m_repeated = 0;
+    /// Zxid below which no leader truncates the history, see committed().
+    Zxid m_committed;
     std::size_t m_votesWaiting = 0;
     std::uint64_t m_lastCall = 0;  ///< seq of the last ClientCall record that is the cause of others; 0: there is none
     std::uint64_t m_started = 0;   ///< seq of the NodeStarted record; 0: the record is in an earlier stream
