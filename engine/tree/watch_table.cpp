@@ -61,11 +61,17 @@ void WatchTable::put(Table& table, ConnectionId connection, Mode mode, const std
     const bool isNew = old == watches.end();
     if (!isNew) {
         if (old->mode == mode) return;
-        if (old->mode == Mode::Recursive) --m_recursive;
+        if (old->mode == Mode::Recursive) {
+            --m_recursive;
+            --watcher.recursive;
+        }
         watches.erase(old);
     }
     watches.insert({connection, mode});
-    if (mode == Mode::Recursive) ++m_recursive;
+    if (mode == Mode::Recursive) {
+        ++m_recursive;
+        ++watcher.recursive;
+    }
     if (!isNew) return;
     ++m_size;
     if (&table == &m_dataTable) ++watcher.dataWatches;
@@ -121,11 +127,14 @@ bool WatchTable::erase(Table& table, ConnectionId connection, std::string_view p
     if (it == table.end()) return false;
     const auto watch = find(it->second, connection);
     if (watch == it->second.end()) return false;
-    if (watch->mode == Mode::Recursive) --m_recursive;
+    Watcher& watcher = m_watchers.at(connection);
+    if (watch->mode == Mode::Recursive) {
+        --m_recursive;
+        --watcher.recursive;
+    }
     it->second.erase(watch);
     if (it->second.empty()) table.erase(it);
     --m_size;
-    Watcher& watcher = m_watchers.at(connection);
     const bool isData = &table == &m_dataTable;
     if (isData) --watcher.dataWatches;
     if (holds(isData ? m_childTable : m_dataTable, connection, path)) return true;
@@ -157,12 +166,19 @@ bool WatchTable::contains(ConnectionId connection, const std::string& path, Watc
            (type != WatcherType::DataWatches && holds(m_childTable, connection, path));
 }
 
+bool WatchTable::hasRecursive(const Audience& audience) const {
+    if (!audience.only) return m_recursive > 0;
+    const auto it = m_watchers.find(audience.only);
+    return it != m_watchers.end() && it->second.recursive > 0;
+}
+
 /// Appends the event for the connections that watch the path, or an ancestor of it recursively. Those that have
 /// the same event already are left out. Removes the one-shot watches that fire, and the ended ones that it passes.
 void WatchTable::take(Table& table, std::string_view path, WatchEventType type, const AclList& readable,
                       const Audience& audience, std::vector<Firing>& out) {
     if (table.empty()) return;
     const bool firesRecursive = type != WatchEventType::NodeChildrenChanged;
+    const bool climbs = firesRecursive && hasRecursive(audience);
     std::vector<ConnectionId> hear;
     for (std::string_view at = path;; at = parentPath(at)) {
         ++m_visits;
@@ -180,7 +196,7 @@ void WatchTable::take(Table& table, std::string_view path, WatchEventType type, 
             for (const ConnectionId connection : usedUp)
                 erase(table, connection, at);
         }
-        if (at.size() <= 1 || m_recursive == 0 || !firesRecursive) break;
+        if (at.size() <= 1 || !climbs) break;
     }
     if (hear.empty()) return;
     if (!std::ranges::is_sorted(hear)) std::ranges::sort(hear);

@@ -108,7 +108,8 @@ private:
     struct Watcher {
         std::set<std::string, ShorterFirst> paths;  ///< Invariant: one of the tables has a watch on each
         std::size_t dataWatches = 0;
-        std::size_t bytes = 0;  ///< Invariant: the sum of bytesFor() of `paths`
+        std::size_t recursive = 0;  ///< share in m_recursive
+        std::size_t bytes = 0;      ///< Invariant: the sum of bytesFor() of `paths`
     };
 
     void put(Table& table, ConnectionId connection, Mode mode, const std::string& path);
@@ -117,6 +118,7 @@ private:
     static Watches::const_iterator find(const Watches& watches, ConnectionId connection);
     static std::pair<Watches::const_iterator, Watches::const_iterator> group(const Watches& watches, bool recursive,
                                                                              bool others, ConnectionId only);
+    bool hasRecursive(const Audience& audience) const;
     static bool holds(const Table& table, ConnectionId connection, std::string_view path);
     bool erase(Table& table, ConnectionId connection, std::string_view path);
     std::size_t sweep(ConnectionId connection, std::size_t bytes);

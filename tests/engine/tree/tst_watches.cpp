@@ -164,6 +164,16 @@ private slots:
         QCOMPARE(w.visits(), std::size_t{3 + 1});
     }
 
+    void noAncestorIsLookedUpForAConnectionWithoutRecursiveWatches() {
+        WatchTable w;
+        w.add(A, WatchKind::PersistentRecursive, "/");
+        w.add(B, WatchKind::DataWatch, "/");
+        const Change change{ChangeKind::DataChanged, "/a/b", openAcl(), nullptr};
+        QVERIFY(w.fire(change, {B}).empty());
+        QCOMPARE(w.visits(), std::size_t{1});
+        QCOMPARE(w.fire(change, {A}).size(), std::size_t{1});
+    }
+
     void persistentOnesAreNeverReplayed() {
         Tree tree;
         QVERIFY(!missedEvent(tree, WatchKind::Persistent, "/gone", Zxid{}));
