@@ -13,6 +13,7 @@ import signal
 import socket
 import struct
 import sys
+import threading
 import time
 
 from harness import require
@@ -21,7 +22,7 @@ from wire import EPHEMERAL, Session, auth, create, delete, multi, number, set_da
 
 MB = 1000000
 CREATE, DELETE, EXISTS, GET_DATA, SET_DATA, GET_CHILDREN, PING, MULTI, MULTI_READ = 1, 2, 3, 4, 5, 8, 11, 14, 22
-AUTH, SET_WATCHES, COUNT, ADD_WATCH, CLOSE = 100, 101, 104, 106, -11
+SYNC, AUTH, SET_WATCHES, COUNT, ADD_WATCH, CLOSE = 9, 100, 101, 104, 106, -11
 PERIOD = 0.01  # seconds between two reads
 TIMEOUT_MS = 4000  # of all sessions
 
@@ -236,6 +237,58 @@ def one_shot_events(_servers, port):
     return lambda: watched(port, 49, packet(1, SET_WATCHES, set_watches(1 << 60, paths, [], [])), changes)
 
 
+def events_among_reads(_servers, port):
+    many(port, 100000)
+    path = "/" + "x" * 2000
+    Session(port, TIMEOUT_MS).ask("create", CREATE, create(path))
+    changes = packet(1, MULTI, multi(*[(SET_DATA, set_data(path, b""))] * 120))
+    watchers = [Session(port, 10000) for _ in range(450)]
+    for each in watchers:
+        each.ask("addWatch", ADD_WATCH, number(path, 0))
+
+    def forever():
+        for _ in range(2):
+            threading.Thread(target=again, args=(port, packet(30, GET_CHILDREN, watch("/many")), 30)).start()
+        writer = Session(port, 10000)
+        while watchers:
+            time.sleep(1)
+            writer.link.sendall(changes)
+            writer.read()
+    return forever
+
+
+def deep(port, depth):
+    """Creates a znode at this depth, and returns a multi of 1 MB that changes it."""
+    session = Session(port, TIMEOUT_MS)
+    for each in range(1, depth + 1):
+        session.ask("create", CREATE, create("/a" * each))
+    session.close()
+    return packet(1, MULTI, multi(*[(SET_DATA, set_data("/a" * depth, b""))] * (MB // (2 * depth + 21))))
+
+
+def syncs_behind_events(_servers, port):
+    changes = deep(port, 100)
+
+    def forever():
+        writer, *watchers = [Session(port, TIMEOUT_MS) for _ in range(56)]
+        for index, each in enumerate(watchers):
+            each.ask("addWatch", ADD_WATCH, number("/other%d" % index, 1))
+        while True:
+            writer.link.sendall(changes)
+            time.sleep(0.005)
+            for each in watchers:
+                each.link.sendall(packet(2, SYNC, text("/")))
+            for each in [writer] + 2 * watchers:
+                each.read()
+    return forever
+
+
+def watched_ancestors(_servers, port):
+    changes = deep(port, 201)
+    ask = packet(1, SET_WATCHES, set_watches(1 << 60, ["/a" * each for each in range(1, 201)], [], []))
+    return lambda: watched(port, 300, ask, packet(1, ADD_WATCH, number("/other", 1)) + 10 * changes, 11)
+
+
 ROWS = {  # name: (what the hostile client does, kinds of servers, the one that it asks, function)
     "nobody": ("nothing", "o", "alone", nobody),
     "counts": ("300 getAllChildrenNumber over 100,000 znodes in one packet", "o", "alone", counts),
@@ -261,6 +314,9 @@ ROWS = {  # name: (what the hostile client does, kinds of servers, the one that 
     "events": ("a multi of 45,000 changes that 55 connections watch", "o", "alone", events),
     "crowd": ("20 multis of 250 changes that 900 connections watch", "o", "alone", events_of_a_crowd),
     "once": ("a multi that fires 5,000 one-shot watches of each of 49 connections", "o", "alone", one_shot_events),
+    "busy": ("100 MB of events while two connections list 100,000 children", "ooo", "leader", events_among_reads),
+    "syncs": ("55 watchers with two syncs each behind a multi on a deep znode", "o", "alone", syncs_behind_events),
+    "ancestors": ("multis on a znode whose 200 ancestors 300 connections watch", "o", "alone", watched_ancestors),
 }
 
 
