@@ -179,7 +179,7 @@ const AclList& readAcl() {
 }
 
 bool permits(const AclList& acl, Perm perm, const Identities& who) {
-    if (acl->empty() || isSuper(who)) return true;
+    if (acl == openAcl() || acl->empty() || isSuper(who)) return true;
     if (!acl->index.empty()) return indexGrants(*acl, perm, who);
     const auto names = [&](const Acl& a) {
         return std::ranges::any_of(who, [&](const Identity& w) { return stands(w, a); });

@@ -55,12 +55,12 @@ std::pair<WatchTable::Watches::const_iterator, WatchTable::Watches::const_iterat
 }
 
 void WatchTable::put(Table& table, ConnectionId connection, Mode mode, const std::string& path) {
-    Watcher& watcher = m_watchers[connection];
     Watches& watches = table[path];
     const auto old = find(watches, connection);
     const bool isNew = old == watches.end();
+    if (!isNew && old->mode == mode) return;
+    Watcher& watcher = m_watchers[connection];
     if (!isNew) {
-        if (old->mode == mode) return;
         if (old->mode == Mode::Recursive) {
             --m_recursive;
             --watcher.recursive;
