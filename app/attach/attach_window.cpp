@@ -216,10 +216,10 @@ void AttachWindow::closeEvent(QCloseEvent* event) {
     const QString unsaved = m_znodes->unsavedInWords();
     if (unsaved.isEmpty()) return QWidget::closeEvent(event);
     QMessageBox box(
-        QMessageBox::Question, tr("Discard the text?"),
-        tr("Close the window for %1? Text that you typed there is not saved: %2").arg(m_connection.title(), unsaved),
+        QMessageBox::Question, tr("Not saved"),
+        tr("Close the window for %1? This is not saved yet, and will be lost: %2").arg(m_connection.title(), unsaved),
         QMessageBox::Cancel, this);
-    const QPushButton* discard = box.addButton(tr("&Discard"), QMessageBox::DestructiveRole);
+    const QPushButton* discard = box.addButton(tr("Discard"), QMessageBox::DestructiveRole);
     box.setDefaultButton(QMessageBox::Cancel);
     box.exec();
     event->setAccepted(box.clickedButton() == discard);

@@ -358,7 +358,7 @@ void RemoteZnodes::refresh() {
 }
 
 QString RemoteZnodes::unsavedInWords() const {
-    return pathsInWords(joined(m_editor->unsavedNow(), m_dialogs.paths()));
+    return m_run.withRest(pathsInWords(joined(m_editor->unsavedNow(), m_dialogs.paths())));
 }
 
 /// Whether text of that znode is not saved.

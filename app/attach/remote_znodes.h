@@ -40,7 +40,8 @@ public:
     void goToServerPath(const QString& path);
     /// Reads the shown znode and the names below it again, as somebody who signs in may see more.
     void readAgain();
-    /// The znodes whose text is not known to be saved: "/a, /b". Empty: there are none.
+    /// The znodes whose text is not known to be saved, and a deletion that is under way: "/a, /b". Empty: there are
+    /// none.
     QString unsavedInWords() const;
 
 signals:

@@ -407,13 +407,13 @@ void RunFiles::leaveText(std::function<void()> then) {
     if (unsaved.isEmpty()) return then();
     m_afterText = std::move(then);
     if (m_askingForText) return m_askingForText->activateWindow();
-    auto* box =
-        new QMessageBox(QMessageBox::Question, tr("Discard the text?"),
-                        tr("Text that you typed is not saved: %1").arg(unsaved), QMessageBox::Cancel, &m_window);
+    auto* box = new QMessageBox(QMessageBox::Question, tr("Not saved"),
+                                tr("If you leave this ensemble, this is lost, as it is not saved yet: %1").arg(unsaved),
+                                QMessageBox::Cancel, &m_window);
     m_askingForText = box;
     box->setObjectName(u"discardText"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
-    QPushButton* discard = box->addButton(tr("&Discard"), QMessageBox::DestructiveRole);
+    QPushButton* discard = box->addButton(tr("Discard"), QMessageBox::DestructiveRole);
     box->setDefaultButton(QMessageBox::Cancel);
     connect(box, &QDialog::finished, this, [this, box, discard] {
         m_askingForText.clear();

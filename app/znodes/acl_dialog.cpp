@@ -79,7 +79,7 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
       m_signOut(new QPushButton(tr("Sign ou&t"), this)),
       m_hint(new QLabel(this)),
       m_refusal(new QLabel(this)),
-      m_below(new QCheckBox(tr("Replace the ACLs of all znodes &below it, too"), this)),
+      m_below(new QCheckBox(this)),
       m_save(nullptr) {
     setWindowTitle(tr("ACL of %1").arg(QString::fromStdString(path)));
     m_hint->setObjectName(u"aclHint"_s);
@@ -384,12 +384,20 @@ QString AclDialog::outcome() const {
 }
 
 void AclDialog::accept() {
-    if (!locksOut()) return QDialog::accept();
+    QStringList dangers;
+    if (locksOut())
+        dangers << tr(
+            "Only those whom the ACL names will get at this znode, and this window is not signed "
+            "in as one of them. A mistyped password cannot be corrected afterwards.");
+    if (isForAllBelow())
+        dangers << tr(
+            "The %n znode(s) below will lose the ACLs that they have, also stricter ones. They are changed one "
+            "after the other, up to the first refusal, and nothing takes that back.",
+            nullptr, m_belowCount);
+    if (dangers.isEmpty()) return QDialog::accept();
     auto* box =
-        new QMessageBox(QMessageBox::Question, tr("Lock this window out?"),
-                        tr("Only those whom the ACL names will get at this znode, and this window is not signed "
-                           "in as one of them. A mistyped password cannot be corrected afterwards."),
-                        QMessageBox::Save | QMessageBox::Cancel, this);
+        new QMessageBox(QMessageBox::Question, locksOut() ? tr("Lock this window out?") : tr("Replace the ACLs below?"),
+                        dangers.join(u"\n\n"_s), QMessageBox::Save | QMessageBox::Cancel, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setDefaultButton(QMessageBox::Cancel);
     connect(box, &QDialog::finished, this, [this](int button) {
@@ -430,7 +438,9 @@ QString AclDialog::whyNotFor(const tree::Znode* present) const {
     return present && present->czxid != m_czxid ? tr("the znode was deleted and created again meanwhile") : QString();
 }
 
-void AclDialog::offerAllBelow() {
+void AclDialog::offerAllBelow(int count) {
+    m_belowCount = count;
+    m_below->setText(tr("Replace the ACLs of the %n znode(s) &below it, too", nullptr, count));
     m_below->show();
 }
 

@@ -35,8 +35,8 @@ public:
     /// The reason to refuse the request, if `present` is not the znode whose ACL was read; else empty. The servers
     /// compare the version of the ACL alone, and a new znode can have the same.
     QString whyNotFor(const tree::Znode* present) const;
-    /// Lets the user ask for the same ACL for all znodes below this one.
-    void offerAllBelow();
+    /// Lets the user ask for the same ACL for the `count` znodes below this one.
+    void offerAllBelow(int count);
     bool isForAllBelow() const;
 
 signals:
@@ -46,7 +46,7 @@ signals:
     void signOutAsked();
 
 public slots:
-    /// Asks first if the ACL locks this window out.
+    /// Asks first if the ACL locks this window out, or is for all znodes below.
     void accept() override;
     void reject() override;
 
@@ -86,6 +86,7 @@ private:
     QLabel* m_hint;
     QLabel* m_refusal;
     QCheckBox* m_below;
+    int m_belowCount = 0;
     QPushButton* m_save;
 };
 

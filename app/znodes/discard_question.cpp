@@ -11,8 +11,9 @@ void askToDiscard(QWidget& dialog, const QString& question, const QString& words
     auto* box =
         new QMessageBox(QMessageBox::Question, question, question, QMessageBox::Discard | QMessageBox::Cancel, &dialog);
     box->setInformativeText(words);
-    box->button(QMessageBox::Discard)->setText(QCoreApplication::translate("DiscardQuestion", "&Discard"));
-    box->button(QMessageBox::Cancel)->setText(QCoreApplication::translate("DiscardQuestion", "&Keep editing"));
+    // Discard has no letter of its own: in a question a bare letter presses its button, also one meant for the text.
+    box->button(QMessageBox::Discard)->setText(QCoreApplication::translate("DiscardQuestion", "Discard"));
+    box->button(QMessageBox::Cancel)->setText(QCoreApplication::translate("DiscardQuestion", "Keep editing"));
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setDefaultButton(QMessageBox::Cancel);
     QObject::connect(box, &QDialog::finished, &dialog, [discard](int button) {

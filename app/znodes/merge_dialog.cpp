@@ -52,7 +52,12 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
         askToDiscard(*this, tr("Discard your text?"), tr("Their version takes its place."),
                      [this] { finish(Choice::TakeTheirs); });
     });
-    connect(overwrite, &QPushButton::clicked, this, [this] { leaveEdits([this] { finish(Choice::Overwrite); }); });
+    connect(overwrite, &QPushButton::clicked, this, [this] {
+        if (!isEdited()) return finish(Choice::Overwrite);
+        askToDiscard(*this, tr("Discard their changes, and what you typed here?"),
+                     tr("Your text from before the merge is saved over theirs."),
+                     [this] { finish(Choice::Overwrite); });
+    });
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, &MergeDialog::followMine);
@@ -124,12 +129,13 @@ void MergeDialog::keyPressEvent(QKeyEvent* event) {
 }
 
 void MergeDialog::reject() {
-    leaveEdits([this] { QDialog::reject(); });
+    if (!isEdited()) return QDialog::reject();
+    askToDiscard(*this, tr("Discard the merge?"), tr("You have edited the merged text."),
+                 [this] { QDialog::reject(); });
 }
 
-void MergeDialog::leaveEdits(const std::function<void()>& then) {
-    if (m_mine->isReadOnly() || m_mine->text() == m_merged) return then();
-    askToDiscard(*this, tr("Discard the merge?"), tr("You have edited the merged text."), then);
+bool MergeDialog::isEdited() const {
+    return !m_mine->isReadOnly() && m_mine->text() != m_merged;
 }
 
 void MergeDialog::finish(Choice choice) {

@@ -5,7 +5,6 @@
 
 #include <QDialog>
 #include <QTimer>
-#include <functional>
 #include <string>
 
 #include "app/znodes/data_format.h"
@@ -49,8 +48,7 @@ private:
     void merge();
     void followMine();
     bool canSave() const;
-    /// Calls `then`, after a question if the user has edited the merged text.
-    void leaveEdits(const std::function<void()>& then);
+    bool isEdited() const;
     void finish(Choice choice);
 
     MergeSides m_sides;

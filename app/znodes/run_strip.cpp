@@ -22,7 +22,7 @@ RunStrip::RunStrip(WriteRun& run, QWidget* parent)
       m_bar(new QProgressBar(this)),
       m_stop(new QPushButton(tr("Stop"), this)) {
     m_words->setObjectName(u"runWords"_s);
-    m_words->setWordWrap(true);
+    m_words->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_bar->setObjectName(u"runBar"_s);
     m_bar->setFormat(tr("%v of %m"));
     m_stop->setObjectName(u"runStop"_s);
@@ -49,6 +49,7 @@ void RunStrip::tell(const QString& sentence) {
 
 void RunStrip::refresh() {
     setVisible(m_run.running() || m_told.isActive());
+    m_words->setWordWrap(!m_run.running());  // a label that wraps can push the bar and Stop out of a low panel
     m_bar->setVisible(m_run.running());
     m_stop->setVisible(m_run.running());
     if (!m_run.running()) return;

@@ -3,6 +3,7 @@
 #include <QAction>
 #include <QHeaderView>
 #include <QLabel>
+#include <QResizeEvent>
 #include <QScrollBar>
 #include <QStackedWidget>
 #include <QTreeView>
@@ -101,6 +102,10 @@ void TreePage::makeResults() {
 void TreePage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     fitColumns();
+    const int lost = event->oldSize().height() - height();
+    const QRect row = lost > 0 ? m_view->visualRect(m_view->currentIndex()) : QRect();
+    const bool wasInSight = row.isValid() && row.top() >= 0 && row.top() < m_view->viewport()->height() + lost;
+    if (wasInSight) m_view->scrollTo(m_view->currentIndex());
 }
 
 /// Names come first where room is short: the data of the chosen znode stand below the tree in any case.

@@ -1,11 +1,18 @@
 #include "app/znodes/unsaved_line.h"
 
+#include <QMenu>
 #include <QResizeEvent>
 #include <algorithm>
 
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString MoreLink = u"more"_s;  ///< no path, as those begin with a slash
+
+}  // namespace
 
 std::vector<std::string> joined(std::vector<std::string> first, const std::vector<std::string>& more) {
     for (const std::string& path : more)
@@ -30,7 +37,8 @@ UnsavedLine::UnsavedLine(QWidget* parent) : QLabel(parent) {
     setObjectName(u"znodeUnsaved"_s);
     setTextFormat(Qt::RichText);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    connect(this, &QLabel::linkActivated, this, [this](const QString& path) { emit chosen(path.toStdString()); });
+    connect(this, &QLabel::linkActivated, this,
+            [this](const QString& link) { link == MoreLink ? offerAll() : emit chosen(link.toStdString()); });
     hide();
 }
 
@@ -40,6 +48,14 @@ void UnsavedLine::setPaths(const std::vector<std::string>& paths) {
     setToolTip(pathsInWords(paths).toHtmlEscaped());
     showPaths();
     setVisible(!paths.empty());
+}
+
+void UnsavedLine::offerAll() {
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (const std::string& path : m_paths)
+        menu->addAction(pathsInWords({path}).replace(u'&', u"&&"_s), this, [this, path] { emit chosen(path); });
+    menu->popup(mapToGlobal(rect().topLeft()));
 }
 
 void UnsavedLine::resizeEvent(QResizeEvent* event) {
@@ -57,17 +73,16 @@ void UnsavedLine::showPaths() {
     const QString rest = more > 0 ? tr("%n more", nullptr, more) : QString();
     const int room = width() - fontMetrics().horizontalAdvance(line + u", "_s + rest);
     const int share = room / static_cast<int>(count) - fontMetrics().horizontalAdvance(u", "_s);
-    const auto link = [this](std::size_t i, const QString& words) {
-        return u"<a href=\"%1\">%2</a>"_s.arg(QString::fromStdString(m_paths[i]).toHtmlEscaped(),
-                                              words.toHtmlEscaped());
+    const auto link = [](const QString& target, const QString& words) {
+        return u"<a href=\"%1\">%2</a>"_s.arg(target.toHtmlEscaped(), words.toHtmlEscaped());
     };
     QStringList links;
     for (std::size_t i = 0; i < count; ++i) {
         const QString path = QString::fromStdString(m_paths[i]);
         const QString words = fontMetrics().elidedText(path, Qt::ElideMiddle, std::max(share, 0));
-        links << link(i, words);
+        links << link(path, words);
     }
-    if (more > 0) links << link(count, rest);
+    if (more > 0) links << link(MoreLink, rest);
     setText(line.arg(links.join(u", "_s)));
 }
 

@@ -29,6 +29,7 @@ protected:
 
 private:
     void showPaths();
+    void offerAll();
 
     std::vector<std::string> m_paths;
 };

@@ -26,6 +26,12 @@ void WriteRun::start(const QString& title, std::vector<command::ClientRequest> r
     sendNext();
 }
 
+QString WriteRun::withRest(const QString& unsaved) const {
+    if (!running()) return unsaved;
+    const QString rest = tr("the rest of \"%1\"").arg(m_title);
+    return unsaved.isEmpty() ? rest : tr("%1, and %2").arg(unsaved, rest);
+}
+
 void WriteRun::sendNext() {
     m_ask(m_requests[m_next++]);
     emit changed();
@@ -40,7 +46,8 @@ bool WriteRun::awaits(const command::ClientRequest& request) const {
 
 void WriteRun::refused(const command::ClientRequest& request, const QString& why) {
     if (!awaits(request)) return;
-    stop(false, tr("%1: refused at step %2 of %3, %4.").arg(m_title).arg(m_next).arg(m_requests.size()).arg(why));
+    const QString reason = request.path.empty() ? why : tr("at %1: %2").arg(QString::fromStdString(request.path), why);
+    stop(false, tr("%1: refused at step %2 of %3, %4.").arg(m_title).arg(m_next).arg(m_requests.size()).arg(reason));
 }
 
 void WriteRun::answered(const RequestAnswer& answer) {

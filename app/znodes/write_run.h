@@ -34,6 +34,8 @@ public:
 
     bool running() const { return m_next > 0; }
     const QString& title() const { return m_title; }
+    /// `unsaved`, a list in words of what an end of the window would lose, with the rest of a series that is running.
+    QString withRest(const QString& unsaved) const;
     int done() const { return static_cast<int>(m_next) - 1; }
     int total() const { return static_cast<int>(m_requests.size()); }
 

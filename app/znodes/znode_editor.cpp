@@ -14,7 +14,6 @@
 #include "app/models/window_client.h"
 #include "app/znodes/aside.h"
 #include "app/znodes/discard_question.h"
-#include "app/znodes/merge_dialog.h"
 #include "app/znodes/text_find.h"
 #include "engine/tree/acl_text.h"
 
@@ -275,7 +274,9 @@ void ZnodeEditor::showGone() {
     m_saving.reset();
     m_next.reset();
     if (isDirty()) {
-        say(tr("This znode was deleted. Your text is kept."), Offer::Create);
+        const QString acl = m_acls.contains(m_path) ? tr("Created again, it has the ACL that was seen last.")
+                                                    : tr("Created again, it is open to all.");
+        say(tr("This znode was deleted. Your text is kept. %1").arg(acl), Offer::Create);
     } else {
         say(tr("This znode is gone on the chosen node."));
     }
@@ -440,17 +441,24 @@ void ZnodeEditor::save() {
     if (isAnother()) return sayChanged();
     const bool isSlowToCheck = !m_text->isChecked() && m_text->view().format == DataFormat::Xml;
     if (isSlowToCheck && !m_saving && !m_mayBreak) return holdSave(*bytes);
-    const bool isBroken = m_text->mistake().has_value();
-    if (isBroken && !m_mayBreak) return warnOfMistake();
-    // A double click is one press: nobody has read the warning in between.
-    if (isBroken && m_warned.elapsed() < QApplication::doubleClickInterval()) return;
+    if (isHeldBackAsBroken()) return;
     if (!m_saving) return saveAgainst(*bytes, *m_base);
     m_next = bytes;
     say(tr("Your last changes are saved next."));
 }
 
+/// Whether the text has a syntax error of which the user has not been warned yet. Gives that warning.
+bool ZnodeEditor::isHeldBackAsBroken() {
+    if (!m_text->mistake()) return false;
+    // A double click is one press: nobody has read the warning in between.
+    if (m_mayBreak) return m_warned.elapsed() < QApplication::doubleClickInterval();
+    warnOfMistake();
+    return true;
+}
+
 void ZnodeEditor::warnOfMistake() {
-    say(tr("The text has a syntax error, see below. Save again to save it all the same."));
+    say(tr("The text has a syntax error, see below. Save again to save it all the same."),
+        m_latest ? Offer::None : Offer::Create);
     m_mayBreak = true;
     m_warned.start();
 }
@@ -507,7 +515,7 @@ void ZnodeEditor::askToDiscardText(const QString& words, const std::function<voi
 
 void ZnodeEditor::createAgain() {
     const std::optional<std::string> bytes = m_text->bytes();
-    if (!bytes || m_latest) return;
+    if (!bytes || m_latest || isHeldBackAsBroken()) return;
     m_saving = bytes;
     saySent();
     const auto acl = m_acls.find(m_path);
@@ -519,37 +527,6 @@ void ZnodeEditor::saveAgainst(const std::string& bytes, const tree::Znode& base)
     saySent();
     refreshState();
     emit saveRequested(m_path, bytes, base.version, base.czxid);
-}
-
-void ZnodeEditor::openMerge() {
-    const std::optional<std::string> mine = m_text->bytes();
-    if (!mine || !m_base || !m_latest) return;
-    const tree::Znode theirs = *m_latest;
-    MergeDialog dialog(QString::fromStdString(m_path),
-                       {bytesOf(*m_base), *mine, bytesOf(theirs), m_base->version, theirs.version}, m_text->view(),
-                       this);
-    const std::string path = m_path;
-    connect(this, &ZnodeEditor::stateChanged, &dialog, [&] {
-        if (const QString why = whyOutdated(theirs); !why.isEmpty()) dialog.sayOutdated(why);
-    });
-    if (dialog.exec() != QDialog::Accepted || path != m_path) return;
-    if (dialog.choice() == MergeDialog::Choice::TakeTheirs) return showAgain();
-    m_base = theirs;
-    m_saving.reset();
-    // No undo leads back to the text before the merge, which would now be saved over theirs without a question.
-    m_text->showBytes(dialog.bytes(), viewFor(dialog.bytes(), m_text->view().format));
-    if (!m_latest) return showGone();
-    refreshState();
-    if (!whyOutdated(theirs).isEmpty()) return sayChanged();
-    say({});
-    save();
-}
-
-QString ZnodeEditor::whyOutdated(const tree::Znode& theirs) const {
-    if (!m_latest) return tr("The znode has been deleted since.");
-    if (m_latest->czxid != theirs.czxid) return tr("The znode has been deleted and created again since.");
-    return m_latest->mzxid == theirs.mzxid ? QString()
-                                           : tr("Somebody has saved version %1 since.").arg(m_latest->version);
 }
 
 void ZnodeEditor::refreshState() {

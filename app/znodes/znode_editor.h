@@ -149,6 +149,7 @@ private:
     bool isTooLong() const;
     /// What has happened to the znode since it was `theirs`, as a sentence; empty: nothing.
     QString whyOutdated(const tree::Znode& theirs) const;
+    bool isHeldBackAsBroken();
     void warnOfMistake();
     void holdSave(const std::string& bytes);
     void releaseSave();

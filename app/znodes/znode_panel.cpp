@@ -287,7 +287,7 @@ void ZnodePanel::takeTextsOf(ZnodePanel& before) {
 }
 
 QString ZnodePanel::unsavedTexts() const {
-    return pathsInWords(joined(m_editor->unsavedNow(), m_actions->dialogs().paths()));
+    return m_run.withRest(pathsInWords(joined(m_editor->unsavedNow(), m_actions->dialogs().paths())));
 }
 
 void ZnodePanel::setReadOnly(const QString& why) {
@@ -338,6 +338,8 @@ void ZnodePanel::refreshTrees() {
     const NodeId other = m_replicas->other();
     const tree::Tree& here = m_index.node(wanted).tree;
     const auto there = other ? std::optional(m_index.node(other).tree) : std::nullopt;
+    for (const std::string& path : m_editor->unsaved())
+        if (const tree::Znode* znode = here.find(path)) m_editor->noteAcl(path, znode->acl);
     const std::string edited = m_editor->isInUse() ? m_editor->path() : std::string();
     // The tree would choose the parent of a deleted znode, and so take the text from under the user's hands.
     if (!edited.empty() && !here.find(edited) && !(there && there->find(edited))) m_tree->chooseNone();

@@ -45,7 +45,8 @@ public:
     void setTheme(const Theme& theme);
     /// Takes over the unsaved texts of a panel that is about to be deleted.
     void takeTextsOf(ZnodePanel& before);
-    /// The znodes for which text was typed that is not known to be saved, in words; empty: none.
+    /// The znodes for which text was typed that is not known to be saved, and a series of writes that is under way, in
+    /// words; empty: none.
     QString unsavedTexts() const;
     /// `why`: reason that nothing can be written, as a sentence; empty: writing is possible.
     void setReadOnly(const QString& why);

@@ -2,6 +2,23 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
+    <name>AclDialog</name>
+    <message numerus="yes">
+        <source>The %n znode(s) below will lose the ACLs that they have, also stricter ones. They are changed one after the other, up to the first refusal, and nothing takes that back.</source>
+        <translation>
+            <numerusform>The %n znode below will lose the ACL that it has, also a stricter one, and nothing takes that back.</numerusform>
+            <numerusform>The %n znodes below will lose the ACLs that they have, also stricter ones. They are changed one after the other, up to the first refusal, and nothing takes that back.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Replace the ACLs of the %n znode(s) &amp;below it, too</source>
+        <translation>
+            <numerusform>Replace the ACL of the %n znode &amp;below it, too</numerusform>
+            <numerusform>Replace the ACLs of the %n znodes &amp;below it, too</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>AddressBar</name>
     <message numerus="yes">
         <source>%n program(s) connected</source>

@@ -160,10 +160,6 @@
         <translation>⚠ %1 的密码不对：任何密码都能登录，但 ACL 中是另一个。</translation>
     </message>
     <message>
-        <source>Replace the ACLs of all znodes &amp;below it, too</source>
-        <translation>同时替换其下所有 znode 的 ACL(&amp;B)</translation>
-    </message>
-    <message>
         <source>Only those whom the ACL names will get at this znode, and this window is not signed in as one of them. A mistyped password cannot be corrected afterwards.</source>
         <translation>只有 ACL 写明的用户才能访问这个 znode，而本窗口没有以其中任何一个登录。密码如果输错，事后无法更正。</translation>
     </message>
@@ -190,6 +186,22 @@
     <message>
         <source>the znode was deleted and created again meanwhile</source>
         <translation>这个 znode 在此期间被删除并重新创建</translation>
+    </message>
+    <message numerus="yes">
+        <source>The %n znode(s) below will lose the ACLs that they have, also stricter ones. They are changed one after the other, up to the first refusal, and nothing takes that back.</source>
+        <translation>
+            <numerusform>其下的 %n 个 znode 将失去现有的 ACL，包括更严格的。它们会被逐个更改，遇到第一次拒绝即停止，且无法撤销。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Replace the ACLs below?</source>
+        <translation>替换其下的 ACL？</translation>
+    </message>
+    <message numerus="yes">
+        <source>Replace the ACLs of the %n znode(s) &amp;below it, too</source>
+        <translation>
+            <numerusform>同时替换其下 %n 个 znode 的 ACL(&amp;B)</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -268,16 +280,16 @@
         <translation>⚠ 允许修改</translation>
     </message>
     <message>
-        <source>Discard the text?</source>
-        <translation>放弃文本？</translation>
+        <source>Not saved</source>
+        <translation>未保存</translation>
     </message>
     <message>
-        <source>&amp;Discard</source>
-        <translation>放弃(&amp;D)</translation>
+        <source>Close the window for %1? This is not saved yet, and will be lost: %2</source>
+        <translation>关闭 %1 的窗口？以下内容尚未保存，将会丢失：%2</translation>
     </message>
     <message>
-        <source>Close the window for %1? Text that you typed there is not saved: %2</source>
-        <translation>关闭 %1 的窗口？你在其中输入的文本尚未保存：%2</translation>
+        <source>Discard</source>
+        <translation>放弃</translation>
     </message>
 </context>
 <context>
@@ -4265,12 +4277,12 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
 <context>
     <name>DiscardQuestion</name>
     <message>
-        <source>&amp;Discard</source>
-        <translation>放弃(&amp;D)</translation>
+        <source>Discard</source>
+        <translation>放弃</translation>
     </message>
     <message>
-        <source>&amp;Keep editing</source>
-        <translation>继续编辑(&amp;K)</translation>
+        <source>Keep editing</source>
+        <translation>继续编辑</translation>
     </message>
 </context>
 <context>
@@ -7391,6 +7403,14 @@ token (czxid) %4</source>
     <message>
         <source>Saves your text as it was before the merge, without any of their changes</source>
         <translation>保存合并之前你的文本，不含对方的任何更改</translation>
+    </message>
+    <message>
+        <source>Discard their changes, and what you typed here?</source>
+        <translation>放弃对方的更改以及你在此输入的内容？</translation>
+    </message>
+    <message>
+        <source>Your text from before the merge is saved over theirs.</source>
+        <translation>将用你合并之前的文本覆盖对方的。</translation>
     </message>
 </context>
 <context>
@@ -12320,14 +12340,6 @@ token (czxid) %4</source>
         <translation>当前运行继续，另一个集群在旁边开始</translation>
     </message>
     <message>
-        <source>Discard the text?</source>
-        <translation>放弃文本？</translation>
-    </message>
-    <message>
-        <source>&amp;Discard</source>
-        <translation>放弃(&amp;D)</translation>
-    </message>
-    <message>
         <source>This run will be lost. It can be saved as a scenario file that plays to this very moment.</source>
         <translation>本次运行将会丢失。可以先把它保存为场景文件，重放即可回到此刻。</translation>
     </message>
@@ -12347,15 +12359,19 @@ token (czxid) %4</source>
         <source>&amp;End the servers</source>
         <translation>结束服务器(&amp;E)</translation>
     </message>
-    <message>
-        <source>Text that you typed is not saved: %1</source>
-        <translation>你输入的文本尚未保存：%1</translation>
-    </message>
     <message numerus="yes">
         <source>%n program(s) still connected: %1.</source>
         <translation>
             <numerusform>仍有 %n 个程序连接着：%1。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>If you leave this ensemble, this is lost, as it is not saved yet: %1</source>
+        <translation>如果离开这个集群，以下尚未保存的内容将会丢失：%1</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>放弃</translation>
     </message>
 </context>
 <context>
@@ -15002,6 +15018,18 @@ token (czxid) %4</source>
         <source>somebody else has changed it meanwhile</source>
         <translation>别人已在此期间修改了它</translation>
     </message>
+    <message>
+        <source>the rest of &quot;%1&quot;</source>
+        <translation>“%1”的剩余部分</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <translation>%1，以及%2</translation>
+    </message>
+    <message>
+        <source>at %1: %2</source>
+        <translation>在 %1：%2</translation>
+    </message>
 </context>
 <context>
     <name>Writer</name>
@@ -15414,10 +15442,6 @@ token (czxid) %4</source>
         <translation>每行一个值或元素；未改动的部分按原样保存</translation>
     </message>
     <message>
-        <source>This znode was deleted. Your text is kept.</source>
-        <translation>此 znode 已被删除。你的文本已保留。</translation>
-    </message>
-    <message>
         <source>Saved as version %1.</source>
         <translation>已保存为版本 %1。</translation>
     </message>
@@ -15560,6 +15584,18 @@ token (czxid) %4</source>
     <message>
         <source>Version %1 has the text that you had sent, without your later changes.</source>
         <translation>版本 %1 是你发出的文本，不含你之后的更改。</translation>
+    </message>
+    <message>
+        <source>Created again, it has the ACL that was seen last.</source>
+        <translation>重新创建后，它使用最后看到的 ACL。</translation>
+    </message>
+    <message>
+        <source>Created again, it is open to all.</source>
+        <translation>重新创建后，它对所有人开放。</translation>
+    </message>
+    <message>
+        <source>This znode was deleted. Your text is kept. %1</source>
+        <translation>此 znode 已被删除。你的文本已保留。%1</translation>
     </message>
 </context>
 <context>

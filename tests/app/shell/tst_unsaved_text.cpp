@@ -183,7 +183,7 @@ private:
     }
     QAbstractButton* discardButton() const {
         for (QAbstractButton* each : question()->buttons())
-            if (each->text() == u"&Discard"_s) return each;
+            if (each->text() == u"Discard"_s) return each;
         qFatal("no button to discard the text");
     }
     void discard() {

@@ -247,6 +247,22 @@ private slots:
         QVERIFY2(b.last().contains(u"ip:127.0.0.1:cdrwa"_s), qPrintable(b.last()));
     }
 
+    void broken_json_is_not_created_again_unwarned_and_no_letter_discards_it() {
+        Bench b;
+        b.e.create("/a", "{}");
+        b.settle();
+        b.choose("/a");
+        QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"oops"_s);
+        b.e.remove("/a");
+        b.settle();
+        b.find<QPushButton>("znodeCreateAgain")->click();
+        QVERIFY(b.e.commands.filter(u"create"_s).isEmpty());
+        QVERIFY(b.find<QPushButton>("znodeCreateAgain")->isVisible());
+        b.find<QPushButton>("znodeDiscard")->click();
+        for (const QAbstractButton* button : b.panel.findChild<QMessageBox*>()->buttons())
+            QVERIFY(button->shortcut().isEmpty());
+    }
+
     void a_hit_in_a_large_closed_folder_stays_in_sight() {
         Bench b;
         const auto path = [](int number) { return "/queue/item-" + std::to_string(100'000 + number); };
@@ -276,7 +292,12 @@ private slots:
             in<QTableWidget>(d, "aclTable")->item(0, 5)->setCheckState(Qt::Unchecked);
             in<QAbstractButton>(d, "aclBelow")->click();
             in<QPushButton>(d, "aclSave")->click();
+            const auto* question = d.findChild<QMessageBox*>();
+            QVERIFY(question && question->text().contains(u"The 2 znode"_s));
+            question->button(QMessageBox::Save)->click();
         });
+        b.e.flush();
+        QVERIFY(b.panel.unsavedTexts().contains(u"the rest of"_s));
         b.settle();
         const auto set = [](const QString& path) {
             return u"client window: setacl %1 world:anyone:cdra 0"_s.arg(path);
