@@ -274,6 +274,7 @@ void Server::feed(const node::Input& input) {
     const std::chrono::microseconds taken((now() - at).us);
     if (std::holds_alternative<zab::Input>(input) || taken > Slice) m_turns.spend(taken);
     m_turns.hold(m_replica.preparesCommit());
+    m_turns.hurry(m_replica.delaysWrites());
     if (m_replica.hasChores()) m_turns.soon();
     noteStatus();
     flushSoon();

@@ -12,9 +12,13 @@ void Turns::hold(bool on) {
     if (!on) {
         m_holdBegin.reset();
     } else if (!m_holdBegin) {
-        m_holdBegin = m_roundBegin = m_calls.now();
+        m_holdBegin = m_calls.now();
     }
     m_isHeld = on && m_calls.now() - *m_holdBegin < m_longestHold;
+}
+
+void Turns::hurry(bool on) {
+    if (on != m_roundBegin.has_value()) m_roundBegin = on ? std::optional(m_calls.now()) : std::nullopt;
 }
 
 void Turns::spend(Clock::duration time) {
@@ -40,14 +44,14 @@ void Turns::take() {
     m_calls.flush();
     m_isPlanned = false;
     const Clock::time_point begin = m_calls.now();
-    const Clock::time_point end = m_holdBegin ? begin + (begin - m_roundBegin) : begin;
+    const Clock::time_point end = begin + (begin - m_roundBegin.value_or(begin));
     work();
-    while (m_holdBegin) {
+    while (m_roundBegin) {
         m_calls.flush();  // sending is most of the work for events, so it counts for this turn
         if (m_calls.now() >= end) break;
         work();
     }
-    m_roundBegin = m_calls.now();
+    if (m_roundBegin) m_roundBegin = m_calls.now();
 }
 
 void Turns::work() {

@@ -34,9 +34,12 @@ public:
     bool hasTime() const { return m_spent <= Slice; }
     /// Whether packets and reports of the disk may be passed on now.
     bool isOpen() const { return hasTime() && !m_isHeld; }
-    /// While `on`, they wait for the chores (node::Replica::preparesCommit()), and a turn lasts as long as the round
-    /// before it, so that busy clients at most double the wait. After `longestHold` they pass although it is still on.
+    /// While `on`, they wait for the chores (node::Replica::preparesCommit()). After `longestHold` they pass although
+    /// it is still on.
     void hold(bool on);
+    /// While `on`, a turn lasts as long as the round before it, so that busy clients at most double the time of the
+    /// work.
+    void hurry(bool on);
     /// Counts time against the turn.
     void spend(Clock::duration time);
     /// Ends the turn with a round of the event loop, unless it has used up its time.
@@ -53,9 +56,10 @@ private:
     Calls m_calls;
     Clock::duration m_spent{};
     std::optional<Clock::time_point> m_holdBegin;  ///< nullopt: the hold is off
-    Clock::time_point m_roundBegin;                ///< end of the last turn, or m_holdBegin if that is later
-    bool m_isHeld = false;                         ///< the hold is on, and younger than m_longestHold
-    bool m_isPlanned = false;                      ///< m_timer runs. Invariant: true if !hasTime()
+    /// End of the last turn, or beginning of the hurry if that is later; nullopt: there is no hurry.
+    std::optional<Clock::time_point> m_roundBegin;
+    bool m_isHeld = false;     ///< the hold is on, and younger than m_longestHold
+    bool m_isPlanned = false;  ///< m_timer runs. Invariant: true if !hasTime()
 };
 
 }  // namespace qs::host

@@ -129,6 +129,8 @@ public:
     /// or applying a long one in advance. Until then a driver holds back the inputs that could commit, because that
     /// step would do all the rest.
     bool preparesCommit() const { return m_dueEvents || appliesAhead(); }
+    /// Whether the writes of all clients wait for the chores.
+    bool delaysWrites() const { return m_longWrite.isUnderWay() || preparesCommit(); }
     /// The connection on which the session's client is here; none: it is not.
     ConnectionId connectionOf(SessionId session) const;
     /// Time that the client may be silent: the timeout of its session, or SessionlessTimeout.

@@ -32,6 +32,7 @@ struct Held {
                  {[this] { return doChore(); }, [this] { return passPacket(); }},
                  [this] { return now; }}) {
         turns.hold(true);
+        turns.hurry(true);
         turns.soon();
         loop.run();
     }
@@ -40,6 +41,7 @@ struct Held {
         now += 1ms;
         mostInARow = std::max(mostInARow, ++inARow);
         turns.hold(--chores > 0);
+        turns.hurry(chores > 0);
         return chores > 0;
     }
     bool passPacket() {

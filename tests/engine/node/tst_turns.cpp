@@ -219,6 +219,7 @@ private slots:
         Turns t;
         t.server.holdDisk(true);
         t.ask(1, Turns::creates(2560));
+        QVERIFY(t.server.replica().delaysWrites() && !t.server.replica().preparesCommit());
         int turns = 0;
         for (; t.server.replica().hasChores(); ++turns) {
             t.server.ask(t.other, 2, codec::ExistsRequest{"/0"});
