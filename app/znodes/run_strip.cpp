@@ -53,7 +53,8 @@ void RunStrip::refresh() {
     m_bar->setVisible(m_run.running());
     m_stop->setVisible(m_run.running());
     if (!m_run.running()) return;
-    m_words->setText(tr("%1 (waits for the ensemble's answers)").arg(m_run.title()));
+    m_words->setText(m_run.title());
+    m_bar->setToolTip(tr("%1 (waits for the ensemble's answers)").arg(m_run.title()));
     m_bar->setRange(0, m_run.total());
     m_bar->setValue(m_run.done());
 }
