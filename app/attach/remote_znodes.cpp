@@ -433,19 +433,29 @@ void RemoteZnodes::askToDelete() {
             [reader, progress] { progress->setLabelText(tr("Counting the znodes: %1").arg(reader->count())); });
     connect(reader, &SubtreeReader::finished, this, [this, reader, path = m_path](const QString& problem) {
         reader->deleteLater();
-        if (!m_isAllowed) return;
         if (!problem.isEmpty()) return emit said(problem);
         askToDelete(path, *reader);
     });
 }
 
 void RemoteZnodes::askToDelete(const std::string& path, SubtreeReader& reader) {
-    const WritePlan plan = deletePlan(reader.take(), {path});
+    const bool isLong = static_cast<std::size_t>(reader.count()) > ManyZnodes;
+    m_deletion.make(isLong, [path, read = std::make_shared<tree::Tree::Builder>(reader.take())] {
+        return std::pair(path, deletePlan(std::move(*read).build(Zxid{}).value(), {path}));
+    });
+}
+
+void RemoteZnodes::showDeletion() {
+    std::pair<std::string, WritePlan> made = m_deletion.take();
+    const std::string& path = made.first;
+    WritePlan& plan = made.second;
+    if (!m_isAllowed) return;
     if (plan.deletes == 0) return emit said(tr("%1 cannot be deleted.").arg(spelt(path)));
     auto* dialog = new DeleteDialog({spelt(path)}, plan, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QDialog::accepted, this,
-            [this, path, plan] { m_run.start(tr("Deleting %1").arg(spelt(path)), plan.requests); });
+    connect(dialog, &QDialog::accepted, this, [this, path, requests = std::move(plan.requests)]() mutable {
+        m_run.start(tr("Deleting %1").arg(spelt(path)), std::move(requests));
+    });
     dialog->open();
 }
 

@@ -7,6 +7,8 @@
 
 #include "app/attach/remote_client.h"
 #include "app/znodes/kept_dialogs.h"
+#include "app/znodes/latest_aside.h"
+#include "app/znodes/subtree.h"
 #include "app/znodes/write_run.h"
 #include "engine/command/command.h"
 #include "engine/tree/tree.h"
@@ -76,6 +78,7 @@ private:
     void askToCreate();
     void askToDelete();
     void askToDelete(const std::string& path, SubtreeReader& reader);
+    void showDeletion();
     void askForAcl();
     /// Sends the request of a dialog, and says what became of it. The present ACL is read before a new one is sent.
     void change(const RequestDialog& dialog);
@@ -94,6 +97,7 @@ private:
     QTreeView* m_view;
     RemoteFinder* m_finder;
     UnsavedLine* m_unsaved;  ///< names what is not saved and not in sight
+    LatestAside<std::pair<std::string, WritePlan>> m_deletion{[this] { showDeletion(); }};  ///< a path, and its plan
     KeptDialogs m_dialogs{*this};
     InputWatch m_input{*this};  ///< since m_wanted was set, or the request for a new znode was made
     QTabWidget* m_details = nullptr;

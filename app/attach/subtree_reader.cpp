@@ -33,8 +33,8 @@ SubtreeReader::SubtreeReader(RemoteClient& client, const std::string& path, QObj
     });
 }
 
-tree::Tree SubtreeReader::take() {
-    return std::move(m_tree).build(Zxid{}).value();
+tree::Tree::Builder SubtreeReader::take() {
+    return std::move(m_tree);
 }
 
 }  // namespace qs::app

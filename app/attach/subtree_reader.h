@@ -19,7 +19,7 @@ public:
     int count() const { return m_count; }
     /// The subtree and the znodes above it, without data; an ACL is the open one. Requires: finished() told no problem.
     /// To be called once.
-    tree::Tree take();
+    tree::Tree::Builder take();
 
 private:
     tree::Tree::Builder m_tree;

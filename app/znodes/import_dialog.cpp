@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, const tree::Tree& tree, QWidget* parent)
     : QDialog(parent),
-      m_file(std::move(file)),
+      m_file(std::make_shared<SubtreeFile>(std::move(file))),
       m_tree(tree),
       m_target(new QLineEdit(QString::fromStdString(target), this)),
       m_overwrite(new QCheckBox(tr("&Overwrite the data of znodes that exist"), this)),
@@ -28,8 +28,8 @@ ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, const tr
     m_summary->setObjectName(u"importSummary"_s);
     m_summary->setWordWrap(true);
     auto* from =
-        new QLabel(tr("%n znode(s) of %1, as of zxid %2", nullptr, static_cast<int>(m_file.znodes.size()))
-                       .arg(QString::fromStdString(m_file.root), QString::fromStdString(toString(m_file.zxid))),
+        new QLabel(tr("%n znode(s) of %1, as of zxid %2", nullptr, static_cast<int>(m_file->znodes.size()))
+                       .arg(QString::fromStdString(m_file->root), QString::fromStdString(toString(m_file->zxid))),
                    this);
     from->setWordWrap(true);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
@@ -51,6 +51,10 @@ ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, const tr
     replan();
 }
 
+ImportDialog::~ImportDialog() {
+    freeAside(std::move(m_file));
+}
+
 std::string ImportDialog::target() const {
     return m_target->text().trimmed().toStdString();
 }
@@ -67,21 +71,28 @@ QString ImportDialog::problem() const {
 }
 
 void ImportDialog::replan() {
-    const QString wrong = problem();
+    m_plan.clear();
     const auto ephemerals = m_ephemerals->isChecked() ? EphemeralPolicy::MakePersistent : EphemeralPolicy::LeaveOut;
-    m_plan = wrong.isEmpty() ? createPlan(m_file.znodes, target(), m_tree, {m_overwrite->isChecked(), ephemerals})
-                             : WritePlan();
-    m_import->setEnabled(!m_plan.requests.empty());
-    if (!wrong.isEmpty()) {
-        m_summary->setText(wrong);
-        return;
+    const ImportPolicy policy{m_overwrite->isChecked(), ephemerals};
+    if (problem().isEmpty()) {
+        m_plan.make(m_file->znodes.size() > ManyZnodes, [file = m_file, to = target(), tree = m_tree, policy] {
+            return createPlan(file->znodes, to, tree, policy);
+        });
     }
+    showPlan();
+}
+
+void ImportDialog::showPlan() {
+    const QString wrong = problem();
+    const std::optional<WritePlan>& plan = m_plan.result();
+    m_import->setEnabled(plan && !plan->requests.empty());
+    if (!plan) return m_summary->setText(wrong.isEmpty() ? tr("Going through the znodes…") : wrong);
     m_summary->setText(tr("Creates %1, overwrites %2, leaves %3 as they are; %n request(s), and it stops at the first "
                           "refusal.",
-                          nullptr, static_cast<int>(m_plan.requests.size()))
-                           .arg(m_plan.creates)
-                           .arg(m_plan.sets)
-                           .arg(m_plan.leftOut));
+                          nullptr, static_cast<int>(plan->requests.size()))
+                           .arg(plan->creates)
+                           .arg(plan->sets)
+                           .arg(plan->leftOut));
 }
 
 }  // namespace qs::app

@@ -4,6 +4,7 @@
 
 #include <QDialog>
 
+#include "app/znodes/latest_aside.h"
 #include "app/znodes/subtree_file.h"
 
 class QCheckBox;
@@ -19,17 +20,20 @@ public:
     /// `target`: the proposed path. `tree`: the present tree, to see which znodes exist. The dialog works on a copy, as
     /// the replica goes on changing.
     ImportDialog(SubtreeFile file, const std::string& target, const tree::Tree& tree, QWidget* parent = nullptr);
+    ~ImportDialog() override;
 
     std::string target() const;
-    const WritePlan& plan() const { return m_plan; }
+    /// Requires: the dialog was accepted.
+    WritePlan takePlan() { return m_plan.take(); }
 
 private:
     void replan();
+    void showPlan();
     QString problem() const;
 
-    SubtreeFile m_file;
+    std::shared_ptr<const SubtreeFile> m_file;
     tree::Tree m_tree;
-    WritePlan m_plan;
+    LatestAside<WritePlan> m_plan{[this] { showPlan(); }};
     QLineEdit* m_target;
     QCheckBox* m_overwrite;
     QCheckBox* m_ephemerals;

@@ -100,6 +100,10 @@ CreateMode modeOf(tree::ZnodeKind kind) {
 
 }  // namespace
 
+bool hasManyBelow(const tree::Tree& tree, const std::string& path) {
+    return static_cast<std::size_t>(tree.descendants(path)) > ManyZnodes;
+}
+
 std::vector<SubtreeZnode> subtreeOf(const tree::Tree& tree, const std::string& path) {
     std::vector<SubtreeZnode> out;
     collect(tree, path, path, out);

@@ -19,6 +19,11 @@ struct SubtreeZnode {
     std::int32_t version = 0;
 };
 
+/// Number of znodes above which a copy or a plan takes longer than a key may take.
+inline constexpr std::size_t ManyZnodes = 5'000;
+/// Whether more than ManyZnodes are below the path. Takes no walk over the children of a znode.
+bool hasManyBelow(const tree::Tree& tree, const std::string& path);
+
 /// The znode at `path` and its descendants, parents first; empty if there is no such znode. /zookeeper is left out, as
 /// it belongs to the server.
 std::vector<SubtreeZnode> subtreeOf(const tree::Tree& tree, const std::string& path);

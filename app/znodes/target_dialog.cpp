@@ -56,27 +56,34 @@ QString TargetDialog::problem() const {
 }
 
 void TargetDialog::replan() {
+    m_plan.clear();
+    const bool moves = m_purpose == Purpose::Move;
+    if (problem().isEmpty()) {
+        m_plan.make(hasManyBelow(m_tree, m_path), [moves, tree = m_tree, path = m_path, to = target()] {
+            return moves ? movePlan(tree, path, to)
+                         : createPlan(subtreeOf(tree, path), to, tree, {false, EphemeralPolicy::MakePersistent});
+        });
+    }
+    showPlan();
+}
+
+void TargetDialog::showPlan() {
     const QString wrong = problem();
     const bool moves = m_purpose == Purpose::Move;
-    m_plan = {};
-    if (wrong.isEmpty()) {
-        m_plan =
-            moves ? movePlan(m_tree, m_path, target())
-                  : createPlan(subtreeOf(m_tree, m_path), target(), m_tree, {false, EphemeralPolicy::MakePersistent});
-    }
-    m_go->setEnabled(!m_plan.requests.empty());
-    if (!wrong.isEmpty()) {
-        m_hint->setText(wrong);
-    } else if (m_plan.requests.empty()) {
+    const std::optional<WritePlan>& plan = m_plan.result();
+    m_go->setEnabled(plan && !plan->requests.empty());
+    if (!plan) {
+        m_hint->setText(wrong.isEmpty() ? tr("Going through the znodes…") : wrong);
+    } else if (plan->requests.empty()) {
         m_hint->setText(
             tr("Cannot be moved at once: a move creates no ephemerals, containers, TTL znodes or ACLs, and at most 250 "
                "znodes. Duplicate it and delete the old one."));
     } else {
-        m_hint->setText(
-            moves ? tr("%n znode(s) will move in one multi: all or nothing, with new zxids and versions.", nullptr,
-                       m_plan.creates)
-                  : tr("%n znode(s) will be created; ephemerals become persistent.", nullptr, m_plan.creates));
-        m_go->setToolTip(WindowClient::text(m_plan.requests.front()));
+        m_hint->setText(moves
+                            ? tr("%n znode(s) will move in one multi: all or nothing, with new zxids and versions.",
+                                 nullptr, plan->creates)
+                            : tr("%n znode(s) will be created; ephemerals become persistent.", nullptr, plan->creates));
+        m_go->setToolTip(WindowClient::text(plan->requests.front()));
     }
 }
 

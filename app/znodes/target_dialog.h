@@ -4,6 +4,7 @@
 
 #include <QDialog>
 
+#include "app/znodes/latest_aside.h"
 #include "app/znodes/subtree.h"
 
 class QLabel;
@@ -20,16 +21,18 @@ public:
     TargetDialog(Purpose purpose, const std::string& path, const tree::Tree& tree, QWidget* parent = nullptr);
 
     std::string target() const;
-    const WritePlan& plan() const { return m_plan; }
+    /// Requires: the dialog was accepted.
+    WritePlan takePlan() { return m_plan.take(); }
 
 private:
     void replan();
+    void showPlan();
     QString problem() const;
 
     Purpose m_purpose;
     std::string m_path;
     tree::Tree m_tree;
-    WritePlan m_plan;
+    LatestAside<WritePlan> m_plan{[this] { showPlan(); }};
     QLineEdit* m_target;
     QLabel* m_hint;
     QPushButton* m_go;

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/models/znode_text.h"
+#include "app/znodes/aside.h"
 
 namespace qs::app {
 
@@ -76,7 +77,7 @@ void WriteRun::cancel() {
 
 void WriteRun::stop(bool ok, const QString& sentence) {
     m_next = 0;
-    m_requests.clear();
+    freeAside(std::exchange(m_requests, {}));
     emit changed();
     emit finished(ok, sentence);
 }

@@ -11,6 +11,7 @@
 #include "app/models/znode_text.h"
 #include "app/widgets/file_dialog.h"
 #include "app/znodes/acl_dialog.h"
+#include "app/znodes/await_aside.h"
 #include "app/znodes/create_znode_dialog.h"
 #include "app/znodes/data_format.h"
 #include "app/znodes/delete_dialog.h"
@@ -27,6 +28,13 @@ namespace {
 /// Largest file that importFrom() takes, as it reads the file as a whole.
 constexpr qint64 MostFileBytes = 256 * 1024 * 1024;
 const QString SubtreeMime = u"application/x-quorumscope-znodes"_s;
+constexpr qsizetype LongFileBytes = 256 * 1024;  ///< size above which reading a file takes longer than a key may take
+
+/// The content of an exported file, and its number of znodes.
+std::pair<QByteArray, int> exportOf(const tree::Tree& tree, const std::string& path) {
+    const SubtreeFile subtree{path, tree.lastZxid(), subtreeOf(tree, path)};
+    return {writeSubtree(subtree), static_cast<int>(subtree.znodes.size())};
+}
 
 }  // namespace
 
@@ -202,18 +210,21 @@ QStringList ZnodeActions::highlighted() const {
 
 void ZnodeActions::deleteChosen() {
     if (!canDelete()) return;
-    WritePlan plan = deletePlan(m_tree(), m_paths);
     const QStringList paths = highlighted();
-    DeleteDialog dialog(paths, plan, m_window);
-    if (dialog.exec() != QDialog::Accepted) return;
-    m_run.start(tr("Deleting %1").arg(paths.join(u", "_s)), std::move(plan.requests));
+    const auto isLarge = [this](const std::string& path) { return hasManyBelow(m_tree(), path); };
+    auto plan = awaitAside(m_window, m_paths.size() > ManyZnodes || std::ranges::any_of(m_paths, isLarge),
+                           [tree = m_tree(), all = m_paths] { return deletePlan(tree, all); });
+    if (!plan) return;
+    DeleteDialog dialog(paths, *plan, m_window);
+    if (dialog.exec() != QDialog::Accepted) return freeAside(std::move(plan));
+    m_run.start(tr("Deleting %1").arg(paths.join(u", "_s)), std::move(plan->requests));
 }
 
 void ZnodeActions::duplicate() {
     TargetDialog dialog(TargetDialog::Purpose::Duplicate, m_path, m_tree(), m_window);
     if (dialog.exec() != QDialog::Accepted) return;
     emit awaited(dialog.target());
-    m_run.start(tr("Duplicating %1").arg(QString::fromStdString(m_path)), dialog.plan().requests);
+    m_run.start(tr("Duplicating %1").arg(QString::fromStdString(m_path)), dialog.takePlan().requests);
 }
 
 void ZnodeActions::move() {
@@ -226,7 +237,7 @@ void ZnodeActions::move() {
             if (ok) emit moved(from, to);
         },
         Qt::SingleShotConnection);
-    m_run.start(tr("Moving %1").arg(QString::fromStdString(m_path)), dialog.plan().requests);
+    m_run.start(tr("Moving %1").arg(QString::fromStdString(m_path)), dialog.takePlan().requests);
 }
 
 QStringList ZnodeActions::identities() const {
@@ -272,9 +283,16 @@ void ZnodeActions::finishAcl(const RequestDialog& dialog) {
     if (!access) return;
     const std::string path = access->request().path;
     if (!access->isForAllBelow()) return emit said(tr("The ACL of %1 is saved.").arg(QString::fromStdString(path)));
+    m_aclsBelow.make(hasManyBelow(m_tree(), path), [path, tree = m_tree(), acl = access->acl()] {
+        return std::pair(path, aclRequestsBelow(tree, path, acl));
+    });
+}
+
+void ZnodeActions::setAclsBelow() {
+    auto [path, requests] = m_aclsBelow.take();
     const QString title = tr("Setting the ACLs below %1").arg(QString::fromStdString(path));
     if (m_run.running()) return emit said(tr("%1: not begun, because this is under way: %2").arg(title, m_run.title()));
-    m_run.start(title, aclRequestsBelow(m_tree(), path, access->acl()));
+    m_run.start(title, std::move(requests));
 }
 
 /// Copies the data as text, or as hex if it is binary. The clipboard also gets the raw bytes.
@@ -319,18 +337,21 @@ void ZnodeActions::readDataFile() {
 
 /// Puts the content of an exported file on the clipboard, from which the window of another ensemble can take it.
 void ZnodeActions::copySubtree() {
-    const SubtreeFile subtree{m_path, m_tree().lastZxid(), subtreeOf(m_tree(), m_path)};
-    if (subtree.znodes.empty()) return;
+    const auto copy = awaitAside(m_window, hasManyBelow(m_tree(), m_path),
+                                 [tree = m_tree(), path = m_path] { return exportOf(tree, path); });
+    if (!copy || copy->second == 0) return;
     auto* mime = new QMimeData;
-    mime->setData(SubtreeMime, writeSubtree(subtree));
+    mime->setData(SubtreeMime, copy->first);
     QGuiApplication::clipboard()->setMimeData(mime);
-    emit said(tr("%n znode(s) are on the clipboard; paste them in the window of any ensemble.", nullptr,
-                 static_cast<int>(subtree.znodes.size())));
+    emit said(tr("%n znode(s) are on the clipboard; paste them in the window of any ensemble.", nullptr, copy->second));
 }
 
 void ZnodeActions::pasteSubtree() {
     const QMimeData* mime = QGuiApplication::clipboard()->mimeData();
-    auto subtree = readSubtree(mime ? mime->data(SubtreeMime) : QByteArray());
+    const QByteArray bytes = mime ? mime->data(SubtreeMime) : QByteArray();
+    auto read = awaitAside(m_window, bytes.size() > LongFileBytes, [bytes] { return readSubtree(bytes); });
+    if (!read) return;
+    auto& subtree = *read;
     if (!subtree) {
         QMessageBox::information(m_window, tr("Nothing to paste"),
                                  tr("Choose a znode, here or in the window of another ensemble, and \"Copy with all "
@@ -351,13 +372,19 @@ void ZnodeActions::askExport() {
 }
 
 void ZnodeActions::exportTo(const QString& file) {
-    const SubtreeFile subtree{m_path, m_tree().lastZxid(), subtreeOf(m_tree(), m_path)};
-    QSaveFile out(file);
-    if (!out.open(QIODevice::WriteOnly) || out.write(writeSubtree(subtree)) < 0 || !out.commit()) {
-        QMessageBox::warning(m_window, tr("Not exported"), tr("%1: %2").arg(file, out.errorString()));
-        return;
-    }
-    emit said(tr("%n znode(s) exported to %1.", nullptr, static_cast<int>(subtree.znodes.size())).arg(file));
+    const bool isLong = hasManyBelow(m_tree(), m_path);
+    const auto content =
+        awaitAside(m_window, isLong, [tree = m_tree(), path = m_path] { return exportOf(tree, path); });
+    if (!content) return;
+    const auto problem = awaitAside(m_window, isLong, [file, bytes = content->first] {
+        QSaveFile out(file);
+        const bool isWritten = out.open(QIODevice::WriteOnly) && out.write(bytes) >= 0 && out.commit();
+        return isWritten ? QString() : out.errorString();
+    });
+    if (!problem) return emit said(tr("%1 may be written all the same.").arg(file));
+    if (!problem->isEmpty())
+        return void(QMessageBox::warning(m_window, tr("Not exported"), tr("%1: %2").arg(file, *problem)));
+    emit said(tr("%n znode(s) exported to %1.", nullptr, content->second).arg(file));
 }
 
 void ZnodeActions::askImport() {
@@ -372,7 +399,12 @@ void ZnodeActions::importFrom(const QString& file) {
         QMessageBox::warning(m_window, tr("Not imported"), tr("%1: %2").arg(file, why));
         return;
     }
-    auto subtree = readSubtree(in.readAll());
+    auto read = awaitAside(m_window, in.size() > LongFileBytes, [file] {
+        QFile again(file);
+        return readSubtree(again.open(QIODevice::ReadOnly) ? again.readAll() : QByteArray());
+    });
+    if (!read) return;
+    auto& subtree = *read;
     if (!subtree) {
         const QString why = QString::fromStdString(subtree.error().message());
         QMessageBox::warning(m_window, tr("Not imported"), tr("%1: %2").arg(file, why));
@@ -386,7 +418,7 @@ void ZnodeActions::importInto(const std::string& target, SubtreeFile subtree) {
     ImportDialog dialog(std::move(subtree), target, m_tree(), m_window);
     if (dialog.exec() != QDialog::Accepted) return;
     emit awaited(dialog.target());
-    m_run.start(tr("Importing into %1").arg(QString::fromStdString(dialog.target())), dialog.plan().requests);
+    m_run.start(tr("Importing into %1").arg(QString::fromStdString(dialog.target())), dialog.takePlan().requests);
 }
 
 }  // namespace qs::app

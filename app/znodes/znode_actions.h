@@ -12,6 +12,7 @@
 
 #include "app/models/window_client.h"
 #include "app/znodes/kept_dialogs.h"
+#include "app/znodes/latest_aside.h"
 #include "app/znodes/subtree_file.h"
 #include "app/znodes/write_run.h"
 #include "engine/tree/tree.h"
@@ -85,6 +86,7 @@ private:
     void connectUsers(const AclDialog& dialog);
     void send(const RequestDialog& dialog);
     void finishAcl(const RequestDialog& dialog);
+    void setAclsBelow();
     void copyData();
     void writeDataFile();
     void readDataFile();
@@ -102,6 +104,8 @@ private:
     std::function<const tree::Tree&()> m_tree;
     QWidget* m_window;
     KeptDialogs m_dialogs;
+    /// A path, and the requests that give its ACL to the znodes below it.
+    LatestAside<std::pair<std::string, std::vector<command::ClientRequest>>> m_aclsBelow{[this] { setAclsBelow(); }};
     QStringList m_identities;  ///< those of the client m_signedIn, as addIdentity() lists them
     std::string m_signedIn;    ///< a client of the window; its users go with its session
     std::string m_path;

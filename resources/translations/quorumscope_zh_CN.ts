@@ -293,6 +293,13 @@
     </message>
 </context>
 <context>
+    <name>AwaitAside</name>
+    <message>
+        <source>Going through the znodes…</source>
+        <translation>正在遍历 znode…</translation>
+    </message>
+</context>
+<context>
     <name>BallotGrid</name>
     <message>
         <source>Votes of the acceptors, by ballot</source>
@@ -5573,6 +5580,10 @@ The last two entries in the menu of Cut move them.</source>
     <message>
         <source>From</source>
         <translation>来源</translation>
+    </message>
+    <message>
+        <source>Going through the znodes…</source>
+        <translation>正在遍历 znode…</translation>
     </message>
 </context>
 <context>
@@ -13757,6 +13768,10 @@ token (czxid) %4</source>
             <numerusform>将创建 %n 个 znode；临时节点变为持久节点。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Going through the znodes…</source>
+        <translation>正在遍历 znode…</translation>
+    </message>
 </context>
 <context>
     <name>TaskCard</name>
@@ -15349,6 +15364,10 @@ token (czxid) %4</source>
     <message>
         <source>The ACL of %1 is saved.</source>
         <translation>%1 的 ACL 已保存。</translation>
+    </message>
+    <message>
+        <source>%1 may be written all the same.</source>
+        <translation>%1 仍可能被写出。</translation>
     </message>
 </context>
 <context>

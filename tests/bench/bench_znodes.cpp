@@ -6,8 +6,10 @@
 #include <QClipboard>
 #include <QComboBox>
 #include <QElapsedTimer>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QTemporaryDir>
 #include <QTest>
 #include <QThread>
 #include <QToolButton>
@@ -19,6 +21,7 @@
 #include "app/attach/remote_znodes.h"
 #include "app/znodes/merge_dialog.h"
 #include "app/znodes/side_by_side.h"
+#include "app/znodes/znode_actions.h"
 #include "app/znodes/znode_editor.h"
 #include "app/znodes/znode_panel.h"
 #include "app/znodes/znode_search.h"
@@ -453,6 +456,53 @@ private slots:
             "entering the value", [text] { text->setFocus(); }, [text] { return text->blockCount() > 1000; });
         QVERIFY(text->toPlainText().endsWith(u"}\n]"_s));
         QVERIFY2(typist.takeMostBlocks() <= 40'000, "no deed may cost something for each line of a value");
+    }
+
+    /// Each deed opens its dialogs, which run event loops of their own, so a timer measures the turns.
+    void deedsOnThreeHundredThousandChildren() {
+        Bench b(300'000, "订单-");
+        const auto measure = [&b](const char* title, const char* field, const std::function<void()>& deed) {
+            double last = test::cpuMs();
+            double longest = 0;
+            auto blocks = test::allocated;
+            std::uint64_t most = 0;
+            int keys = 0;
+            const auto note = [&] {
+                longest = std::max(longest, test::cpuMs() - std::exchange(last, test::cpuMs()));
+                most = std::max(most, (test::allocated - blocks).blocks);
+                blocks = test::allocated;
+            };
+            QTimer turns;
+            connect(&turns, &QTimer::timeout, [&] {
+                note();
+                QWidget* dialog = QApplication::activeModalWidget();
+                auto* edit = dialog ? dialog->findChild<QLineEdit*>(QLatin1String(field)) : nullptr;
+                if (!edit || edit->objectName().isEmpty()) return;
+                if (++keys <= 3) return send(edit, '1');
+                const auto isWorking = [](const QLabel* label) { return label->text().startsWith(u"Going"_s); };
+                if (std::ranges::none_of(dialog->findChildren<QLabel*>(), isWorking)) dialog->close();
+            });
+            turns.start(1);
+            deed();
+            note();
+            qInfo("%-12s longest turn %.1f ms, %llu allocations", title, longest,
+                  static_cast<unsigned long long>(most));
+            QVERIFY2(most <= 40'000, "no turn may cost what all children cost");
+            QVERIFY(keys > 3 || *field == 0);
+        };
+        const auto trigger = [&b](const char* name) {
+            return [action = b.panel.findChild<QAction*>(QLatin1String(name))] { action->trigger(); };
+        };
+        auto* actions = b.panel.findChild<ZnodeActions*>();
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"all.json"_s);
+        measure("delete", "deleteCount", trigger("znodeDelete"));
+        measure("duplicate", "targetPath", trigger("znodeDuplicate"));
+        measure("move", "targetPath", trigger("znodeMove"));
+        measure("copy", "", trigger("znodeCopyTree"));
+        measure("paste", "importTarget", trigger("znodePasteTree"));
+        measure("export", "", [&] { actions->exportTo(file); });
+        measure("import", "importTarget", [&] { actions->importFrom(file); });
     }
 
     void keysWhileTwoReplicasAreCompared() {
