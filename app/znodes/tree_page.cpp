@@ -8,6 +8,8 @@
 #include <QStackedWidget>
 #include <QTreeView>
 #include <QVBoxLayout>
+#include <algorithm>
+#include <functional>
 
 #include "app/widgets/type.h"
 #include "app/znodes/find_bar.h"
@@ -25,6 +27,34 @@ constexpr int WidthWithData = 320;  ///< least width of the page, to be scaled, 
 constexpr int LeastWidth = 220;     ///< in pixels: room for names at the fourth level
 constexpr int LeastRows = 3;        ///< the header among them
 
+/// Most rows that one deed highlights. Qt goes through all highlighted cells at each change of the layout.
+constexpr int MostHighlighted = 1000;
+
+/// Requires: all rows have one height.
+class LimitedView : public QTreeView {
+public:
+    LimitedView(std::function<void()> refused, QWidget* parent) : QTreeView(parent), m_refused(std::move(refused)) {}
+
+    void selectAll() override {
+        const int pixelsPerStep = verticalScrollMode() == ScrollPerItem ? rowPixels() : 1;
+        const int height = verticalScrollBar()->maximum() * pixelsPerStep + viewport()->height();
+        isTooHigh(height) ? m_refused() : QTreeView::selectAll();
+    }
+
+protected:
+    void setSelection(const QRect& rect, QItemSelectionModel::SelectionFlags command) override {
+        if (!isTooHigh(rect.normalized().height())) return QTreeView::setSelection(rect, command);
+        selectionModel()->select(currentIndex(), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+        m_refused();
+    }
+
+private:
+    int rowPixels() const { return std::max(1, rowHeight(model()->index(0, 0))); }
+    bool isTooHigh(int pixels) const { return pixels / rowPixels() > MostHighlighted; }
+
+    std::function<void()> m_refused;
+};
+
 }  // namespace
 
 TreePage::TreePage(QWidget* parent)
@@ -33,7 +63,7 @@ TreePage::TreePage(QWidget* parent)
       m_search(new SubtreeSearch(this)),
       m_find(new FindBar(this)),
       m_stack(new QStackedWidget(this)),
-      m_view(new QTreeView(m_stack)),
+      m_view(new LimitedView([this] { sayTooMany(); }, m_stack)),
       m_results(makeHitList(*m_search, m_stack)),
       m_empty(new QLabel(m_stack)) {
     makeView();
@@ -86,6 +116,11 @@ void TreePage::makeView() {
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &TreePage::pathChanged);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TreePage::pathChanged);
     connect(m_view, &QTreeView::activated, this, &TreePage::activated);
+}
+
+void TreePage::sayTooMany() {
+    emit said(tr("At most %1 znodes can be highlighted at once. For all children, choose their parent.")
+                  .arg(MostHighlighted));
 }
 
 void TreePage::makeResults() {

@@ -53,12 +53,15 @@ signals:
     void pathChanged();
     /// The user has pressed Enter in the tree, or double-clicked a row.
     void activated();
+    /// One sentence for the status line.
+    void said(const QString& sentence);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     void makeView();
+    void sayTooMany();
     void makeResults();
     void fitColumns();
     void find();

@@ -209,6 +209,7 @@ void ZnodePanel::connectTree() {
     connect(&m_tree->model(), &ZnodeTreeModel::compared, this, &ZnodePanel::showDifferences);
     connect(m_tree, &TreePage::pathChanged, this, &ZnodePanel::showChosen);
     connect(m_tree, &TreePage::activated, this, &ZnodePanel::compareData);
+    connect(m_tree, &TreePage::said, this, &ZnodePanel::said);
     connect(m_path, &PathBar::entered, this, &ZnodePanel::goTo);
     connect(m_unsaved, &UnsavedLine::chosen, this, [this](const std::string& path) {
         if (!m_actions->dialogs().reopen(path)) goTo(path);

@@ -14643,6 +14643,10 @@ token (czxid) %4</source>
             <numerusform>共 %n 个子节点，显示 %1 个</numerusform>
         </translation>
     </message>
+    <message>
+        <source>At most %1 znodes can be highlighted at once. For all children, choose their parent.</source>
+        <translation>一次最多可选中 %1 个 znode。要处理所有子节点，请选择它们的父节点。</translation>
+    </message>
 </context>
 <context>
     <name>TxnWords</name>

@@ -289,6 +289,10 @@ private slots:
         QVERIFY(b.view->model()->rowCount(folder) >= 300'000);
         typist.press("arrows and pages", b.view,
                      {Key_Down, Key_PageDown, Key_End, Key_PageUp, Key_Up, Key_Home, Key_Down, Key_Down});
+        typist.press("highlighting all", b.view, {Key_A}, Qt::ControlModifier);
+        typist.press("highlighting pages, and the rest", b.view, {Key_PageDown, Key_PageDown, Key_End, Key_Home},
+                     Qt::ShiftModifier);
+        typist.press("back into the folder", b.view, {Key_Down, Key_Down});
         QTest::keyClick(b.view, Key_F, Qt::ControlModifier);
         auto* filter = b.panel.findChild<QLineEdit*>(u"znodeFind"_s);
         typist.press("typing in the filter", filter, {u'单', '-', '1', '2', '3', '4'});

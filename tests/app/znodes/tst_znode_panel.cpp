@@ -320,6 +320,19 @@ private slots:
         QCOMPARE(b.tree->visualRect(b.tree->currentIndex()), before);
     }
 
+    void all_rows_are_highlighted_unless_they_are_very_many() {
+        Bench b;
+        for (const int count : {500, 1500}) {
+            for (int i = count == 500 ? 0 : 500; i < count; ++i)
+                b.e.create("/" + std::to_string(i));
+            b.settle();
+            b.tree->clearSelection();
+            b.tree->selectAll();
+            QCOMPARE(b.tree->selectionModel()->selectedRows().size(), count == 500 ? 502 : 0);
+            QCOMPARE(b.lastSaid().startsWith(u"At most"_s), count > 500);
+        }
+    }
+
     void the_menu_asks_for_a_hidden_panel() {
         Bench b;
         b.settle();
