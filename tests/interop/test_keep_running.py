@@ -69,6 +69,11 @@ class KeepRunning(unittest.TestCase):
         zk = client("127.0.0.1:%d" % self.port)
         zk.create("/kept", b"while nobody looks")
         trace = os.path.join(self.folder, "seen.trace")
+        simulator = os.path.join(os.path.dirname(PROGRAM), "quorumscope-sim")
+
+        def written():
+            return subprocess.run([simulator, "trace", trace], stdout=subprocess.PIPE, text=True, check=False).stdout
+
         with self.taken_up("--trace", trace) as local:
             local.serving()
             self.assertEqual(local.ok("status").count("serving"), len(SERVERS))
@@ -76,14 +81,14 @@ class KeepRunning(unittest.TestCase):
             require(lambda: "3 down" in local.ok("status"), "the server is down")
             local.ok("restart 3")
             require(lambda: local.ok("status").count("serving") == len(SERVERS), "all serve again")
+            # The keeper holds records back for some 20 ms to order them, and all of the above can be over sooner.
+            require(lambda: "/kept" in written(), "the trace has caught up")
         self.assertEqual(len(set(before) & set(servers_of(self.folder))), len(SERVERS) - 1, "the others went on")
         self.assertEqual(zk.get("/kept")[0], b"while nobody looks")
         stop(zk)
-        simulator = os.path.join(os.path.dirname(PROGRAM), "quorumscope-sim")
         checked = subprocess.run([simulator, "check", trace], stdout=subprocess.PIPE, text=True, check=False)
         self.assertEqual(checked.returncode, 0, checked.stdout)
-        written = subprocess.run([simulator, "trace", trace], stdout=subprocess.PIPE, text=True, check=False).stdout
-        self.assertIn("/kept", written, "what happened before it was taken up is in the trace")
+        self.assertIn("/kept", written(), "what happened before it was taken up is in the trace")
         with open(os.path.join(self.folder, "1", "zoo.cfg"), encoding="utf-8") as config:
             self.assertIn("maxSessionTimeout=44000", config.read())
         self.end()
