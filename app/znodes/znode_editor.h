@@ -147,7 +147,7 @@ private:
     void createAgain();
     std::size_t length() const;
     bool isTooLong() const;
-    /// What has happened to the znode since it was `theirs`, as a sentence; empty: nothing.
+    /// The reason that `theirs` is no longer the state of the znode, as a sentence; empty: it still is.
     QString whyOutdated(const tree::Znode& theirs) const;
     bool isHeldBackAsBroken();
     void warnOfMistake();
