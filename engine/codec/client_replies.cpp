@@ -20,6 +20,11 @@ ReplyHeader readHeader(Reader& r) {
 
 }  // namespace
 
+void writeFrameHead(Writer& w, std::size_t length, const ReplyHeader& header) {
+    w.i32(static_cast<std::int32_t>(length));
+    writeHeader(w, header);
+}
+
 void writeReplyBody(Writer& w, std::int32_t opcode, const ReplyBody& body) {
     switch (static_cast<Opcode>(opcode)) {
         case Opcode::Create:
@@ -90,19 +95,14 @@ void writeReplyBody(Writer& w, std::int32_t opcode, const ReplyBody& body) {
 
 std::string encodeReply(const ReplyHeader& header, std::int32_t opcode, const ReplyBody& body) {
     constexpr std::size_t FrameAndStat = 4 + 16 + 4 + 68;
-    std::size_t names = 0;
-    for (const std::string& each : body.children)
-        names += 4 + each.size();
     Writer w;
-    w.reserve(FrameAndStat + body.path.size() + body.data.size() + names);
-    w.i32(0);  // replaced below: frame() would move the bytes of a long answer
-    writeHeader(w, header);
+    w.reserve(FrameAndStat + body.path.size() + body.data.size());
+    writeFrameHead(w, 0, header);  // frame() would move the bytes of a long answer
     if (header.error == tree::ErrorCode::Ok) writeReplyBody(w, opcode, body);
-    std::string out = w.take();
     Writer length;
-    length.i32(static_cast<std::int32_t>(out.size() - LengthSize));
-    length.bytes().copy(out.data(), LengthSize);
-    return out;
+    length.i32(static_cast<std::int32_t>(w.bytes().size() - LengthSize));
+    w.overwrite(0, length);
+    return w.take();
 }
 
 Result<ReplyHeader> decodeReplyHeader(std::string_view payload) {

@@ -32,6 +32,8 @@ public:
     void stat(const tree::Stat& v);
     /// Adds bytes that are already encoded.
     void raw(std::string_view v) { m_out += v; }
+    /// Replaces the bytes from `offset` on by those of `other`. Requires: there are as many.
+    void overwrite(std::size_t offset, const Writer& other) { other.m_out.copy(&m_out[offset], other.m_out.size()); }
     const std::string& bytes() const { return m_out; }
     /// Reserves memory for that many bytes in all.
     void reserve(std::size_t bytes) { m_out.reserve(bytes); }

@@ -6,12 +6,6 @@ namespace qs::codec {
 
 namespace {
 
-struct MultiHeader {
-    std::int32_t opcode = -1;
-    bool done = true;
-    std::int32_t error = -1;
-};
-
 MultiHeader readMultiHeader(Reader& r) {
     MultiHeader out;
     out.opcode = r.i32();
@@ -20,13 +14,13 @@ MultiHeader readMultiHeader(Reader& r) {
     return out;
 }
 
+}  // namespace
+
 void writeMultiHeader(Writer& w, const MultiHeader& h) {
     w.i32(h.opcode);
     w.boolean(h.done);
     w.i32(h.error);
 }
-
-}  // namespace
 
 tree::CreateRequest readCreate(Reader& r, tree::CreateForm form) {
     tree::CreateRequest out;
@@ -192,16 +186,19 @@ void write(Writer& w, const MultiReadRequest& r) {
     writeMultiHeader(w, {});
 }
 
-void writeResults(Writer& w, const std::vector<ReplyBody::Part>& parts) {
-    for (const auto& part : parts) {
-        const auto error = static_cast<std::int32_t>(part.error);
-        writeMultiHeader(w, {part.failed ? -1 : part.opcode, false, error});
-        if (part.failed) {
-            w.i32(error);
-        } else {
-            writeReplyBody(w, part.opcode, part.body);
-        }
+void writeResult(Writer& w, const ReplyBody::Part& part) {
+    const auto error = static_cast<std::int32_t>(part.error);
+    writeMultiHeader(w, {part.failed ? -1 : part.opcode, false, error});
+    if (part.failed) {
+        w.i32(error);
+    } else {
+        writeReplyBody(w, part.opcode, part.body);
     }
+}
+
+void writeResults(Writer& w, const std::vector<ReplyBody::Part>& parts) {
+    for (const auto& part : parts)
+        writeResult(w, part);
     writeMultiHeader(w, {});
 }
 

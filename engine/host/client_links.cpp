@@ -212,6 +212,7 @@ void ClientLinks::giveTurns(const std::vector<ConnectionId>& clients) {
         const auto it = m_links.find(connection);
         if (it == m_links.end()) continue;
         it->second.turnIsOver = true;
+        it->second.readsLong = m_replica.readsLong(connection);
         resumeLater(connection);
     }
 }
@@ -370,7 +371,8 @@ void ClientLinks::flush() {
 /// Whether nothing more is read from the client although it lives: it takes its answers, or waits behind a crowd or for
 /// its turn.
 bool ClientLinks::isUnheard(const Link& link) {
-    return link.waiting.size() > MostWaiting && (link.eager || link.isDue() || link.stream->unsent() != link.unsent);
+    return link.waiting.size() > MostWaiting &&
+           (link.eager || link.readsLong || link.isDue() || link.stream->unsent() != link.unsent);
 }
 
 /// Closes connections whose client has been silent for longer than its session allows, or has begun no session in time.

@@ -60,6 +60,7 @@ private:
         bool slow = false;          ///< the requests wait until the client has taken its answers
         bool eager = false;         ///< the requests wait, because earlier ones wait for the leader while crowded()
         bool turnIsOver = false;    ///< the replica has requests that wait for a ClientTurn
+        bool readsLong = false;     ///< they wait for the chores before that; see node::Replica::readsLong()
         bool ended = false;         ///< the client has closed the connection; its last requests are still carried out
         bool queued = false;        ///< the connection is in m_resumed
         std::string waiting = {};   ///< bytes that the replica gets later
@@ -72,7 +73,9 @@ private:
         Time slowSince = {};        ///< when `slow` last became true
         bool held() const { return slow || eager || turnIsOver || isCut; }
         /// Whether resume() has something to do for the client.
-        bool isDue() const { return !slow && !eager && !isCut && (turnIsOver || ended || !waiting.empty()); }
+        bool isDue() const {
+            return !slow && !eager && !isCut && !readsLong && (turnIsOver || ended || !waiting.empty());
+        }
     };
     /// A fault between a client and this server, and the connections that it concerns. A connection that was given up
     /// stays among them, because its end must not pass a cut.

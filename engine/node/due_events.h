@@ -16,14 +16,15 @@ namespace qs::node {
 struct DueEvents {
     /// The part of one connection.
     struct Share {
-        std::size_t fired = 0;   ///< number of changes that the connection has gone through ahead of the others
-        std::string frames;      ///< events that are made and not sent
-        bool isFlooded = false;  ///< an event found no room, so the connection is closed behind `frames`
+        std::size_t fired = 0;  ///< number of changes that the connection has gone through ahead of the others
+        std::vector<std::uint32_t> events;  ///< indexes in DueEvents::frames of the events that are made and not sent
+        bool isFlooded = false;             ///< an event found no room, so the connection is closed behind `events`
     };
 
     std::vector<tree::Change> changes;
     std::size_t fired = 0;  ///< number of changes that have fired the watches of all connections
     bool gathers = false;   ///< each connection gets all its further events in one effect, which costs far less
+    std::vector<std::string> frames = {};  ///< the gathered events, each once for all its connections
     std::map<ConnectionId, Share> shares = {};
     /// The state right after the transaction; nullopt while it is being delivered.
     std::optional<View> view = {};

@@ -80,7 +80,7 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
 }
 
 bool Replica::hasChores() const {
-    return mustQueue() || !m_expired.empty() || m_scan || !m_watches.isSwept() || preparesCommit();
+    return mustQueue() || !m_expired.empty() || m_scan || !m_watches.isSwept() || preparesCommit() || hasLongReads();
 }
 
 /// Whether the next transaction to commit is long, and the chores have not applied it in advance yet.
@@ -93,6 +93,8 @@ bool Replica::appliesAhead() const {
 
 void Replica::doChores(Effects& out) {
     m_watches.sweep(m_config.turn);
+    if (hasLongReads()) goOnWithLongRead(out);
+    m_worked = 0;  // the other chores have a turn of their own
     if (m_dueEvents) return sendDueEvents(Pace::InTurns, out);
     if (appliesAhead()) {
         m_peer.applyAhead(changesInTurn());

@@ -16,6 +16,7 @@
 #include "engine/codec/client_protocol.h"
 #include "engine/node/due_events.h"
 #include "engine/node/leader_queue.h"
+#include "engine/node/long_read.h"
 #include "engine/node/long_write.h"
 #include "engine/node/session_tracker.h"
 #include "engine/node/statistics.h"
@@ -119,9 +120,12 @@ public:
     bool awaitsLeader(ConnectionId connection) const;
     /// Connections whose turn has ended in the last step, with requests that wait for a ClientTurn.
     const std::vector<ConnectionId>& turnsOver() const { return m_turnsOver; }
-    /// Whether work that was too much for one step waits for a ClientTurn without a connection: a long transaction and
-    /// the requests behind it, watch events, sessions that have expired, a scan for containers, watches of closed
-    /// connections.
+    /// Whether the requests of the connection wait for the chores, which answer a long read. A ClientTurn for it has no
+    /// effect until turnsOver() names it again.
+    bool readsLong(ConnectionId connection) const;
+    /// Whether work that was too much for one step waits for a ClientTurn without a connection: long reads, a long
+    /// transaction and the requests behind it, watch events, sessions that have expired, a scan for containers, watches
+    /// of closed connections.
     bool hasChores() const;
     /// Whether the transaction has more changes than one turn should make.
     bool isLong(const tree::Txn& txn) const { return m_peer.core().tree().takesMore(txn, changesInTurn()); }
@@ -148,15 +152,16 @@ private:
         VirtualTime since;
         bool forwarded = false;  ///< the request is a write or sync, which needs a leader
         bool done = false;       ///< forwarded requests: `reply` holds the answer
-        std::string reply;       ///< the answer as a whole frame
+        std::string reply;       ///< the frame of the answer, or its last piece
         tree::ErrorCode error = tree::ErrorCode::Ok;
         Zxid zxid;
-        std::uint64_t content = 0;  ///< hash of the answer, for the trace
-        std::uint32_t doubt = 0;    ///< number of the last SentSync that judges this write, see doubtWrite(); 0: none
-        std::size_t bytes = 0;      ///< share in outstandingBytes()
-        bool isHeld = false;        ///< forwarded requests: it is in Connection::held
-        std::size_t work = 0;       ///< other requests: share in Connection::readWork
-        std::size_t restored = 0;   ///< setWatches: number of watches that earlier turns have restored
+        std::uint64_t content = 0;   ///< hash of the answer, for the trace
+        std::uint32_t doubt = 0;     ///< number of the last SentSync that judges this write, see doubtWrite(); 0: none
+        std::size_t bytes = 0;       ///< share in outstandingBytes()
+        bool isHeld = false;         ///< forwarded requests: it is in Connection::held
+        std::size_t work = 0;        ///< other requests: share in Connection::readWork
+        std::size_t sentBefore = 0;  ///< bytes of the answer that have left before `reply`, see LongRead
+        std::size_t restored = 0;    ///< setWatches: number of watches that earlier turns have restored
     };
     enum class Stage : std::uint8_t { Fresh, Opening, Revalidating, Up };
     struct Connection {
@@ -177,6 +182,7 @@ private:
         std::size_t underWay = 0;        ///< number of writes and syncs in `queue` that are not held
         std::list<zab::Request> held;    ///< the other ones, which wait for the reads before them; see pump()
         bool turnIsOver = false;         ///< no request is read and no read is answered until the next ClientTurn
+        bool readsLong = false;          ///< see readsLong(). Invariant: if true, `turnIsOver` is, and `underWay` is 0
         std::int64_t establishedMs = 0;  ///< wall clock when the connection opened, in ms since 1970
         VirtualTime lastHeard;
         VirtualTime sessionAskedAt;
@@ -264,7 +270,9 @@ private:
     void enqueue(ConnectionId id, codec::ClientFrame&& frame, std::size_t frameSize, Effects& out);
     void forward(ConnectionId id, zab::Request&& request, Effects& out);
     void forwardHeld(ConnectionId id, Effects& out);
-    bool isMuchToRead(std::size_t work) const { return work / 8 > m_config.turn; }
+    /// Work up to which reads are made in one step.
+    std::size_t readTurn() const { return std::min(m_config.turn, SIZE_MAX / 8) * 8; }
+    bool isMuchToRead(std::size_t work) const { return work > readTurn(); }
     void submit(zab::Request&& request, Effects& out);
     void pump(ConnectionId id, Effects& out);
     void resolveWrite(ConnectionId id, const tree::TxnPtr& txn, const tree::Outcome& outcome, Effects& out);
@@ -272,6 +280,7 @@ private:
     void resolveSync(Effects& out);
     void judgeWrite(ConnectionId id, std::uint32_t doubt, Effects& out);
     void answer(Waiting& w, const codec::ReplyHeader& header, const codec::ReplyBody& body) const;
+    void replyToFirst(ConnectionId id, Effects& out);
     void reply(ConnectionId id, Waiting&& w, Effects& out);
     void sendTo(ConnectionId id, std::string bytes, Effects& out);
     void touch(const Connection& c);
@@ -282,19 +291,23 @@ private:
     std::size_t workFor(const codec::Request& read) const;
     tree::ErrorCode readZnode(ConnectionId id, const std::string& path, codec::ReplyBody& body,
                               bool withData = false) const;
-    tree::ErrorCode listChildren(const std::string& path, std::size_t room, codec::ReplyBody& body) const;
     tree::ErrorCode exists(ConnectionId id, const codec::ExistsRequest& r, codec::ReplyBody& body, Effects& out);
     tree::ErrorCode getData(ConnectionId id, const codec::GetDataRequest& r, codec::ReplyBody& body, Effects& out);
-    tree::ErrorCode getChildren(ConnectionId id, const codec::GetChildrenRequest& r, codec::ReplyBody& body,
-                                Effects& out);
     tree::ErrorCode getAcl(ConnectionId id, const codec::GetAclRequest& r, codec::ReplyBody& body) const;
-    tree::ErrorCode multiRead(ConnectionId id, const codec::MultiReadRequest& r, codec::ReplyBody& body) const;
-    tree::ErrorCode countDescendants(ConnectionId id, const std::string& path, codec::ReplyBody& body);
     tree::ErrorCode addWatch(ConnectionId id, const codec::AddWatchRequest& r, Effects& out);
     tree::ErrorCode removeWatches(ConnectionId id, const codec::RemoveWatchesRequest& r, Effects& out);
-    tree::ErrorCode ephemeralsBelow(SessionId session, const std::string& prefix, codec::ReplyBody& body);
     tree::Identities whoIs(ConnectionId id) const;
     bool may(ConnectionId id, const tree::AclList& acl, tree::Perm perm) const;
+
+    // replica_listings.cpp: reads whose work grows with the tree
+    bool list(ConnectionId id, Waiting& w, Effects& out);
+    void goOn(Listing& listing, ConnectionId id, const tree::Tree& seen, std::size_t most);
+    void watchChildren(ConnectionId id, const Listing& listing, Effects& out);
+    bool hasLongReads() const { return m_longRead || !m_longReaders.empty(); }
+    void beginLongRead(Listing&& listing, Effects& out);
+    void admitLongReader(std::size_t most, Effects& out);
+    void goOnWithLongRead(Effects& out);
+    void endLongRead(Effects& out);
 
     // replica_watches.cpp: registration of watches, and their events
     void fireWatches(std::vector<tree::Change>&& changes, Effects& out);
@@ -302,6 +315,7 @@ private:
     void finishDueEvents(Effects& out);
     bool catchUp(ConnectionId id, Pace pace, Effects& out);
     void sendShare(ConnectionId id, Effects& out);
+    void sendEvents(ConnectionId id, std::string frames, Effects& out);
     void fire(const tree::Change& change, const tree::Audience& audience, Effects& out);
     void deliver(const tree::Firing& firing, Effects& out);
     bool hasRoomFor(ConnectionId id, std::size_t pathSize);
@@ -384,6 +398,8 @@ private:
     std::vector<ConnectionId> m_turnsOver;  ///< see turnsOver()
     std::size_t m_deliveredApart = 0;       ///< transactions delivered since shareTrees() last rebuilt m_speculative
     std::list<PendingSync> m_pendingSyncs;  ///< leader: syncs that wait for a commit, oldest first
+    std::optional<LongRead> m_longRead;
+    std::list<ConnectionId> m_longReaders;  ///< connections whose long read has not begun, the next one first
     LongWrite m_longWrite;
     LeaderQueue m_queued;
     Zxid m_lastLong;                 ///< the last long transaction that was logged

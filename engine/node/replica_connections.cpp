@@ -39,7 +39,7 @@ void Replica::readFrames(ConnectionId id, Effects& out) {
 
 void Replica::takeTurn(ConnectionId id, Effects& out) {
     const auto it = m_connections.find(id);
-    if (it == m_connections.end()) return;
+    if (it == m_connections.end() || it->second.readsLong) return;
     it->second.turnIsOver = false;
     pump(id, out);
     readFrames(id, out);
@@ -198,6 +198,8 @@ void Replica::dropConnection(ConnectionId id, Text why, Effects& out) {
     m_outstanding -= it->second.queue.size();
     for (const Waiting& each : it->second.queue)
         m_outstandingBytes -= each.bytes;
+    if (it->second.readsLong) m_longReaders.remove(id);
+    if (m_longRead && m_longRead->connection == id) m_longRead.reset();
     m_connections.erase(it);
     if (m_dueEvents) m_dueEvents->shares.erase(id);
     m_watches.remove(id);

@@ -15,24 +15,15 @@ std::optional<tree::WatcherType> watcherType(std::int32_t type) {
     return static_cast<tree::WatcherType>(type);
 }
 
-/// Work for looking at one znode, in the unit of ReplicaConfig::turn.
-constexpr std::size_t LookAtZnode = 64;
-
-std::size_t sizeOf(const codec::ReplyBody& body) {
-    std::size_t out = body.data.size();
-    for (const std::string& child : body.children)
-        out += child.size();
-    return out;
-}
-
 }  // namespace
 
+/// Requires: the request is neither forwarded nor one that a Listing answers.
 void Replica::answerLocally(ConnectionId id, Waiting& w, Effects& out) {
     codec::ReplyBody body;
     codec::ReplyHeader header{w.frame.xid, servedZxid(), ErrorCode::Ok};
     const SessionId session = m_connections.at(id).session;
     const auto ok = [](const auto&...) { return ErrorCode::Ok; };
-    const auto stays = [](const auto&) {
+    const auto elsewhere = [](const auto&) {
         QS_CHECK(false);
         return ErrorCode::Ok;
     };
@@ -41,10 +32,10 @@ void Replica::answerLocally(ConnectionId id, Waiting& w, Effects& out) {
                        [&](const codec::ExistsRequest& r) { return exists(id, r, body, out); },
                        [&](const codec::GetDataRequest& r) { return getData(id, r, body, out); },
                        [&](const codec::GetAclRequest& r) { return getAcl(id, r, body); },
-                       [&](const codec::GetChildrenRequest& r) { return getChildren(id, r, body, out); },
-                       [&](const codec::MultiReadRequest& r) { return multiRead(id, r, body); },
-                       [&](const codec::GetAllChildrenNumberRequest& r) { return countDescendants(id, r.path, body); },
-                       [&](const codec::GetEphemeralsRequest& r) { return ephemeralsBelow(session, r.path, body); },
+                       [&](const codec::GetChildrenRequest& r) { return elsewhere(r); },
+                       [&](const codec::MultiReadRequest& r) { return elsewhere(r); },
+                       [&](const codec::GetAllChildrenNumberRequest& r) { return elsewhere(r); },
+                       [&](const codec::GetEphemeralsRequest& r) { return elsewhere(r); },
                        [&](const codec::WhoAmIRequest&) {
                            body.identities = whoIs(id);
                            return ErrorCode::Ok;
@@ -77,15 +68,15 @@ void Replica::answerLocally(ConnectionId id, Waiting& w, Effects& out) {
                            emitEvent(out, trace::Noted{}, say<Phrase::UnreadableRequest>(r.problem));
                            return ErrorCode::MarshallingError;
                        },
-                       [&](const tree::ReconfigRequest& r) { return stays(r); },
-                       [&](const codec::SyncRequest& r) { return stays(r); },
-                       [&](const tree::CreateRequest& r) { return stays(r); },
-                       [&](const tree::DeleteRequest& r) { return stays(r); },
-                       [&](const tree::SetDataRequest& r) { return stays(r); },
-                       [&](const tree::SetAclRequest& r) { return stays(r); },
-                       [&](const tree::MultiRequest& r) { return stays(r); },
-                       [&](const tree::DeleteContainerRequest& r) { return stays(r); },
-                       [&](const tree::CloseSessionRequest& r) { return stays(r); },
+                       [&](const tree::ReconfigRequest& r) { return elsewhere(r); },
+                       [&](const codec::SyncRequest& r) { return elsewhere(r); },
+                       [&](const tree::CreateRequest& r) { return elsewhere(r); },
+                       [&](const tree::DeleteRequest& r) { return elsewhere(r); },
+                       [&](const tree::SetDataRequest& r) { return elsewhere(r); },
+                       [&](const tree::SetAclRequest& r) { return elsewhere(r); },
+                       [&](const tree::MultiRequest& r) { return elsewhere(r); },
+                       [&](const tree::DeleteContainerRequest& r) { return elsewhere(r); },
+                       [&](const tree::CloseSessionRequest& r) { return elsewhere(r); },
                    },
                    w.frame.request);
     answer(w, header, body);
@@ -145,34 +136,6 @@ ErrorCode Replica::getData(ConnectionId id, const codec::GetDataRequest& r, code
     return code;
 }
 
-ErrorCode Replica::getChildren(ConnectionId id, const codec::GetChildrenRequest& r, codec::ReplyBody& body,
-                               Effects& out) {
-    const ErrorCode code = readZnode(id, r.path, body);
-    if (code != ErrorCode::Ok) return code;
-    const ErrorCode listed = listChildren(r.path, m_config.longestAnswer(), body);
-    if (r.watch && listed == ErrorCode::Ok) watch(id, tree::WatchKind::ChildWatch, r.path, out);
-    return listed;
-}
-
-/// Errors: MarshallingError if the names of the children take more than `room` bytes.
-ErrorCode Replica::listChildren(const std::string& path, std::size_t room, codec::ReplyBody& body) const {
-    std::size_t size = 0;
-    std::size_t count = 0;
-    tree().forEachChild(path, [&](std::string_view name, const tree::Znode&) {
-        size += name.size();
-        ++count;
-        return size <= room;
-    });
-    m_worked += count * LookAtZnode;
-    if (size > room) return ErrorCode::MarshallingError;
-    body.children.reserve(count);
-    tree().forEachChild(path, [&](std::string_view name, const tree::Znode&) {
-        body.children.emplace_back(name);
-        return true;
-    });
-    return ErrorCode::Ok;
-}
-
 /// Permission READ or ADMIN shows the ACL; only ADMIN shows the digest hashes in it.
 ErrorCode Replica::getAcl(ConnectionId id, const codec::GetAclRequest& r, codec::ReplyBody& body) const {
     const tree::Znode* node = tree().find(r.path);
@@ -183,38 +146,6 @@ ErrorCode Replica::getAcl(ConnectionId id, const codec::GetAclRequest& r, codec:
     body.acl = *node->acl;
     if (!admin) body.acl = tree::maskDigests(body.acl);
     return ErrorCode::Ok;
-}
-
-/// A part that fails does not affect the others. Errors: MarshallingError if the answer would be too long.
-ErrorCode Replica::multiRead(ConnectionId id, const codec::MultiReadRequest& r, codec::ReplyBody& body) const {
-    std::size_t size = 0;
-    for (const auto& request : r.parts) {
-        const bool children = std::holds_alternative<codec::GetChildrenRequest>(request);
-        const std::string& path = std::visit([](const auto& p) -> const std::string& { return p.path; }, request);
-        codec::ReplyBody::Part part;
-        part.opcode = static_cast<std::int32_t>(children ? codec::Opcode::GetChildren : codec::Opcode::GetData);
-        part.error = readZnode(id, path, part.body, !children);
-        part.failed = part.error != ErrorCode::Ok;
-        const std::size_t room = m_config.longestAnswer() - size;
-        if (!part.failed && children && listChildren(path, room, part.body) != ErrorCode::Ok) {
-            m_worked += size;
-            return ErrorCode::MarshallingError;
-        }
-        size += sizeOf(part.body) + part.body.children.size() * LookAtZnode;  // a short name takes memory, too
-        if (size > m_config.longestAnswer()) {
-            m_worked += size;
-            return ErrorCode::MarshallingError;
-        }
-        body.parts.push_back(std::move(part));
-    }
-    return ErrorCode::Ok;
-}
-
-ErrorCode Replica::countDescendants(ConnectionId id, const std::string& path, codec::ReplyBody& body) {
-    const ErrorCode code = readZnode(id, path, body);
-    if (code == ErrorCode::Ok) body.number = tree().descendants(path);
-    m_worked += static_cast<std::size_t>(body.number) * LookAtZnode;
-    return code;
 }
 
 ErrorCode Replica::addWatch(ConnectionId id, const codec::AddWatchRequest& r, Effects& out) {
@@ -229,14 +160,6 @@ ErrorCode Replica::removeWatches(ConnectionId id, const codec::RemoveWatchesRequ
     if (!m_watches.remove(id, r.path, *type)) return ErrorCode::NoWatcher;
     emitEvent(out, trace::WatchRemoved{id, m_connections.at(id).session, *type, {}}, r.path);
     return ErrorCode::Ok;
-}
-
-/// Errors: MarshallingError if the answer would be too long.
-ErrorCode Replica::ephemeralsBelow(SessionId session, const std::string& prefix, codec::ReplyBody& body) {
-    body.children = tree().ephemeralsOf(session);
-    m_worked += body.children.size() * LookAtZnode + sizeOf(body);
-    std::erase_if(body.children, [&](const std::string& path) { return !path.starts_with(prefix); });
-    return sizeOf(body) > m_config.longestAnswer() ? ErrorCode::MarshallingError : ErrorCode::Ok;
 }
 
 /// The identities of the connection. A digest identity is cut to its user name, so that the hash does not leave the

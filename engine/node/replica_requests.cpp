@@ -221,17 +221,27 @@ void Replica::pump(ConnectionId id, Effects& out) {
                 return closeConnection(id, say<Phrase::TooMuchBeforeWrite>(), out);
             const std::size_t before = m_worked;
             if (!restoreWatches(id, head, out)) continue;
-            answerLocally(id, head, out);
+            if (!Listing::answers(head.frame.request)) {
+                answerLocally(id, head, out);
+            } else if (!list(id, head, out)) {
+                return;
+            }
             m_worked += head.reply.size();
             read += m_worked - before;
-            c.readWork -= head.work;
         }
-        Waiting answered = std::move(it->second.queue.front());
-        it->second.queue.pop_front();
-        --m_outstanding;
-        m_outstandingBytes -= answered.bytes;
-        reply(id, std::move(answered), out);
+        replyToFirst(id, out);
     }
+}
+
+/// Takes the first request out of the queue, and sends its answer. Requires: it has one.
+void Replica::replyToFirst(ConnectionId id, Effects& out) {
+    Connection& c = m_connections.at(id);
+    Waiting answered = std::move(c.queue.front());
+    c.queue.pop_front();
+    c.readWork -= answered.work;
+    --m_outstanding;
+    m_outstandingBytes -= answered.bytes;
+    reply(id, std::move(answered), out);
 }
 
 void Replica::answer(Waiting& w, const codec::ReplyHeader& header, const codec::ReplyBody& body) const {
@@ -243,7 +253,7 @@ void Replica::answer(Waiting& w, const codec::ReplyHeader& header, const codec::
 }
 
 void Replica::reply(ConnectionId id, Waiting&& w, Effects& out) {
-    const std::size_t size = w.reply.size() - codec::LengthSize;
+    const std::size_t size = w.sentBefore + w.reply.size() - codec::LengthSize;
     m_statistics.responseSizes.add(size);
     sendTo(id, std::move(w.reply), out);
     if (tellsOf(w.frame, w.forwarded)) {

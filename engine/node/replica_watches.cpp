@@ -84,11 +84,26 @@ bool Replica::catchUp(ConnectionId id, Pace pace, Effects& out) {
 void Replica::sendShare(ConnectionId id, Effects& out) {
     constexpr std::size_t Send = 1024;  // work for a call of the system
     DueEvents::Share& share = m_dueEvents->shares.at(id);
-    if (!share.frames.empty()) {
-        m_worked += Send + share.frames.size();
-        out.push_back(ClientSend{id, std::exchange(share.frames, {}), true});
+    if (!share.events.empty()) {
+        std::size_t size = 0;
+        for (const std::uint32_t each : share.events)
+            size += m_dueEvents->frames[each].size();
+        std::string frames;
+        frames.reserve(size);
+        for (const std::uint32_t each : std::exchange(share.events, {}))
+            frames += m_dueEvents->frames[each];
+        m_worked += Send + size;
+        sendEvents(id, std::move(frames), out);
     }
     if (share.isFlooded) closeConnection(id, say<Phrase::TooManyEvents>(), out);
+}
+
+void Replica::sendEvents(ConnectionId id, std::string frames, Effects& out) {
+    if (m_longRead && m_longRead->connection == id) {
+        m_longRead->events += frames;
+    } else {
+        out.push_back(ClientSend{id, std::move(frames), true});
+    }
 }
 
 void Replica::fire(const tree::Change& change, const tree::Audience& audience, Effects& out) {
@@ -114,6 +129,7 @@ void Replica::deliver(const tree::Firing& firing, Effects& out) {
     const std::string frame = codec::encodeWatcherEvent(event);
     const bool isOpen = firing.readable == tree::openAcl();
     m_worked += firing.connections.size() * frame.size();
+    if (m_dueEvents->gathers) m_dueEvents->frames.push_back(frame);
     for (const ConnectionId id : firing.connections) {
         if (!hasRoomFor(id, event.path.size())) {
             m_dueEvents->shares[id].isFlooded = true;
@@ -123,9 +139,9 @@ void Replica::deliver(const tree::Firing& firing, Effects& out) {
         if (!isOpen && !may(id, firing.readable, tree::Perm::Read) && !QS_MUTANT(EventsIgnoreAcl)) continue;
         noteEvent(id, event, frame.size(), out);
         if (m_dueEvents->gathers) {
-            m_dueEvents->shares[id].frames += frame;
+            m_dueEvents->shares[id].events.push_back(static_cast<std::uint32_t>(m_dueEvents->frames.size() - 1));
         } else {
-            out.push_back(ClientSend{id, frame, true});
+            sendEvents(id, frame, out);
         }
     }
 }

@@ -144,9 +144,10 @@ std::vector<std::string> Tree::children(std::string_view path) const {
     return out;
 }
 
-void Tree::forEachChild(std::string_view path, const std::function<bool(std::string_view, const Znode&)>& f) const {
+void Tree::forEachChild(std::string_view path, const std::function<bool(std::string_view, const Znode&)>& f,
+                        std::string_view from) const {
     const std::string start = childrenStart(path);
-    m_nodes.forEachFrom(start, [&](std::string_view key, const Znode& node) {
+    m_nodes.forEachFrom(start + std::string(from), [&](std::string_view key, const Znode& node) {
         if (key == path) return true;  // the root sorts before its own children
         const bool isChild = key.starts_with(start) && key.find('/', start.size()) == std::string_view::npos;
         return isChild && f(key.substr(start.size()), node);
@@ -155,12 +156,18 @@ void Tree::forEachChild(std::string_view path, const std::function<bool(std::str
 
 std::vector<std::string> Tree::ephemeralsOf(SessionId session, std::size_t most) const {
     std::vector<std::string> out;
-    m_ephemerals.forEachFrom(std::make_pair(session, std::string()), [&](const auto& key, bool) {
-        if (key.first != session || out.size() == most) return false;
-        out.push_back(key.second);
+    forEachEphemeral(session, {}, [&](const std::string& path) {
+        if (out.size() == most) return false;
+        out.push_back(path);
         return true;
     });
     return out;
+}
+
+void Tree::forEachEphemeral(SessionId session, const std::string& from,
+                            const std::function<bool(const std::string&)>& f) const {
+    m_ephemerals.forEachFrom(std::make_pair(session, from),
+                             [&](const auto& key, bool) { return key.first == session && f(key.second); });
 }
 
 Tree::Outlived Tree::outlived(std::int64_t nowMs, std::string_view from, std::size_t most) const {
@@ -194,13 +201,19 @@ void Tree::forEachBelow(std::string_view path, const std::function<void(const Zn
 }
 
 std::int32_t Tree::descendants(std::string_view path) const {
+    return countDescendants(path, {}, [](std::string_view) { return true; }).znodes;
+}
+
+Tree::Counted Tree::countDescendants(std::string_view path, std::string from,
+                                     const std::function<bool(std::string_view)>& goesOn) const {
     constexpr int Few = 16;  // children up to which it is faster to pass them than to find their parent
     const Znode* top = find(path);
-    if (!top) return 0;
-    if (path == "/") return static_cast<std::int32_t>(size()) - 1;
-    std::int32_t count = top->childCount;
+    if (!top) return {};
+    if (path == "/") return {static_cast<std::int32_t>(size()) - 1, {}};
     const std::string below = childrenStart(path);
-    std::string from = below + "/";  // before all znodes whose parent is below `path`
+    Counted out{from.empty() ? top->childCount : 0, {}};
+    if (from.empty()) from = below + "/";  // before all znodes whose parent is below `path`
+    bool hasTime = true;
     while (!from.empty()) {
         std::string_view parent;
         int passed = 0;
@@ -209,15 +222,20 @@ std::int32_t Tree::descendants(std::string_view path) const {
             const std::string_view own = parentPath(key);
             if (!own.starts_with(below)) return false;
             passed = own == parent ? passed + 1 : 1;
+            if (passed == 1 && !hasTime) {
+                out.next = key;
+                return false;
+            }
+            hasTime = goesOn(key);
             parent = own;
-            ++count;
+            ++out.znodes;
             if (passed < Few) return true;
-            count += find(own)->childCount - Few;
+            out.znodes += find(own)->childCount - Few;
             from = std::string(own) + std::string("\0/", 2);  // behind the last of its children
             return false;
         });
     }
-    return count;
+    return out;
 }
 
 Outcome Tree::apply(const Txn& txn) {

@@ -131,8 +131,9 @@ public:
     const Znode* find(std::string_view path) const { return m_nodes.find(path); }
     /// Names of the children in path order; empty when the znode is missing or has none.
     std::vector<std::string> children(std::string_view path) const;
-    /// Calls f(name, znode) per child in path order until f returns false.
-    void forEachChild(std::string_view path, const std::function<bool(std::string_view, const Znode&)>& f) const;
+    /// Calls f(name, znode) per child in path order, from the name `from` on, until f returns false.
+    void forEachChild(std::string_view path, const std::function<bool(std::string_view, const Znode&)>& f,
+                      std::string_view from = {}) const;
     /// Number of znodes, "/" included.
     std::size_t size() const { return m_nodes.size(); }
     /// Bytes of all paths and data, as mntr's zk_approximate_data_size counts them.
@@ -141,6 +142,9 @@ public:
     const PersistentMap<SessionId, SessionInfo>& sessions() const { return m_sessions; }
     /// Paths of the session's ephemerals in path order; the first `most` of them.
     std::vector<std::string> ephemeralsOf(SessionId session, std::size_t most = SIZE_MAX) const;
+    /// Calls f(path) for the session's ephemerals in the order of their bytes, from `from` on, until f returns false.
+    void forEachEphemeral(SessionId session, const std::string& from,
+                          const std::function<bool(const std::string&)>& f) const;
     std::size_t ephemeralCount() const { return m_ephemerals.size(); }
     struct Outlived {
         std::vector<std::string> paths;  ///< sorted by their bytes
@@ -152,6 +156,14 @@ public:
     Outlived outlived(std::int64_t nowMs, std::string_view from = {}, std::size_t most = SIZE_MAX) const;
     /// Number of znodes below `path`, at any depth; 0 when there is no znode at `path`.
     std::int32_t descendants(std::string_view path) const;
+    struct Counted {
+        std::int32_t znodes = 0;
+        std::string next;  ///< path at which the count goes on; empty: it is complete
+    };
+    /// A share of descendants(). `from`: Counted::next of the share before; empty: this is the first one. Calls
+    /// goesOn(path) for each znode that it looks at, and ends within a few znodes once that returns false.
+    Counted countDescendants(std::string_view path, std::string from,
+                             const std::function<bool(std::string_view)>& goesOn) const;
 
     /// The nearest path with a quota, from `path` upwards; empty when there is none.
     std::string quotaAbove(std::string_view path) const;

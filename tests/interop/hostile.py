@@ -179,6 +179,31 @@ def long_names(_servers, port):
     return lambda: again(port, packet(1, GET_CHILDREN, watch("/n")))
 
 
+def many_names(_servers, port):
+    many(port, 1000000)
+    return lambda: again(port, packet(1, GET_CHILDREN, watch("/many", True)))
+
+
+def nested_counts(_servers, port):
+    many(port, 500000)
+    session = Session(port, TIMEOUT_MS)
+    for first in range(0, 500000, 1000):
+        session.ask("multi", MULTI, multi(*[(CREATE, create("/many/%d/a" % each))
+                                            for each in range(first, first + 1000)]))
+    return lambda: again(port, packet(1, COUNT, text("/many")))
+
+
+def together(connections, port, data, answers=1):
+    """Does again() on several connections."""
+    for _ in range(connections):
+        threading.Thread(target=again, args=(port, data, answers)).start()
+
+
+def crowd_of_lists(_servers, port):
+    many(port, 12000)
+    return lambda: together(200, port, packet(5, GET_CHILDREN, watch("/many")), 5)
+
+
 def long_data(_servers, port):
     Session(port, TIMEOUT_MS).ask("create", CREATE, create("/data"))
     return lambda: again(port, packet(1, SET_DATA, set_data("/data", bytes(MB))))
@@ -237,7 +262,7 @@ def one_shot_events(_servers, port):
     return lambda: watched(port, 49, packet(1, SET_WATCHES, set_watches(1 << 60, paths, [], [])), changes)
 
 
-def events_among_reads(_servers, port):
+def events_among_reads(_servers, port, writers=0):
     many(port, 100000)
     path = "/" + "x" * 2000
     Session(port, TIMEOUT_MS).ask("create", CREATE, create(path))
@@ -247,14 +272,18 @@ def events_among_reads(_servers, port):
         each.ask("addWatch", ADD_WATCH, number(path, 0))
 
     def forever():
-        for _ in range(2):
-            threading.Thread(target=again, args=(port, packet(30, GET_CHILDREN, watch("/many")), 30)).start()
+        together(2, port, packet(30, GET_CHILDREN, watch("/many")), 30)
+        together(writers, port, packet(1, SET_DATA, set_data("/many", b"")))
         writer = Session(port, 10000)
         while watchers:
             time.sleep(1)
             writer.link.sendall(changes)
             writer.read()
     return forever
+
+
+def events_among_writes(servers, port):
+    return events_among_reads(servers, port, 2)
 
 
 def deep(port, depth):
@@ -304,6 +333,9 @@ ROWS = {  # name: (what the hostile client does, kinds of servers, the one that 
     "joins": ("an empty server joins an ensemble with 390 MB, and again", "ooo", "leader", joins),
     "silent": ("260 silent connections to the quorum port", "ooo", "leader", silent),
     "children": ("getChildren of 6,000 names of 4 KB", "o", "alone", long_names),
+    "million": ("getChildren of 1,000,000 names", "o", "alone", many_names),
+    "nested": ("getAllChildrenNumber over 500,000 parents", "o", "alone", nested_counts),
+    "lists": ("200 connections list 12,000 children", "o", "alone", crowd_of_lists),
     "data": ("a write of 1 MB", "o", "alone", long_data),
     "data3": ("a write of 1 MB, three servers", "ooo", "leader", long_data),
     "refused": ("a write of 1 MB that is refused", "o", "alone", long_refusals),
@@ -315,6 +347,7 @@ ROWS = {  # name: (what the hostile client does, kinds of servers, the one that 
     "crowd": ("20 multis of 250 changes that 900 connections watch", "o", "alone", events_of_a_crowd),
     "once": ("a multi that fires 5,000 one-shot watches of each of 49 connections", "o", "alone", one_shot_events),
     "busy": ("100 MB of events while two connections list 100,000 children", "ooo", "leader", events_among_reads),
+    "busier": ("the same while two more write", "ooo", "leader", events_among_writes),
     "syncs": ("55 watchers with two syncs each behind a multi on a deep znode", "o", "alone", syncs_behind_events),
     "ancestors": ("multis on a znode whose 200 ancestors 300 connections watch", "o", "alone", watched_ancestors),
 }

@@ -62,15 +62,16 @@ class Turns(unittest.TestCase):
         other.close()
 
     def test_counting(self):
-        """600 times the number of znodes below one with 50,000 children. A write of another client comes after these
-        requests, and is done before their last answer."""
+        """600 times the number of znodes below one with 5,000 children that have one each. A write of another client
+        comes after these requests, and is done before their last answer."""
         servers = self.servers("o", settings="maxSessionTimeout=60000\nforceSync=no")  # the write waits for no disk
         zk = client(servers.hosts())
         write(zk, "/many", b"")
-        for first in range(0, 50000, 1000):
+        for first in range(0, 5000, 1000):
             many = zk.transaction()
             for each in range(first, first + 1000):
                 many.create("/many/%d" % each, b"")
+                many.create("/many/%d/a" % each, b"")
             many.commit()
         stop(zk)
         greedy, other = Session(servers.port(1), 60000), Session(servers.port(1), 60000)
@@ -81,6 +82,23 @@ class Turns(unittest.TestCase):
         states = [struct.unpack(">iq", greedy.read()[:12]) for _ in range(600)]
         self.assertEqual([xid for xid, _ in states], list(range(1000, 1600)))
         self.assertLess(states[0][1], states[-1][1], "the zxids of the first and of the last answer")
+
+    def test_a_long_list(self):
+        """A write of another client comes right after the request. The list is without it, and before its event."""
+        servers = self.servers("o", settings="maxSessionTimeout=60000\nforceSync=no")
+        reader, other = Session(servers.port(1), 60000), Session(servers.port(1), 60000)
+        other.ask("create", CREATE, create("/many"))
+        for first in range(0, 200000, 10000):
+            other.ask("multi", MULTI, multi(*[(CREATE, create("/many/%d" % each))
+                                              for each in range(first, first + 10000)]))
+        servers.freeze(1)
+        reader.link.sendall(packet(1, CHILDREN, watch("/many", True)) + packet(1, CHILDREN, watch("/many")))
+        other.frame(struct.pack(">ii", 1, CREATE) + create("/many/new"))
+        servers.thaw(1)
+        first = reader.read()
+        self.assertEqual(struct.unpack(">iqii", first[:20])[::3], (1000, 200000))
+        other.read()
+        self.assertEqual(sorted(struct.unpack(">i", reader.read()[:4])[0] for _ in range(2)), [-1, 1000])
 
     def test_answers_that_nobody_reads(self):
         servers = self.servers("o")

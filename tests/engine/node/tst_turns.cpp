@@ -107,7 +107,7 @@ private slots:
         Turns t;
         t.server.ask(t.other, 2, Turns::creates(2000));
         t.doChores();
-        t.ask(10, codec::GetAllChildrenNumberRequest{"/"});
+        t.ask(10, codec::GetChildrenRequest{"/"});
         QCOMPARE(t.answered(t.greedy), std::size_t{1});
     }
 
@@ -179,14 +179,14 @@ private slots:
         QVERIFY(t.answers(t.greedy).back().error == tree::ErrorCode::MarshallingError);
     }
 
-    void ephemeralsThatAreLeftOutAreWork() {
+    void ephemeralsThatAreLeftOutAreNotLookedAt() {
         Turns t;
         const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::Ephemeral);
         for (char name = 'a'; name < 'f'; ++name)
             t.server.ask(t.greedy, 1,
                          tree::CreateRequest{"/" + std::string(16'000, name), {}, *tree::openAcl(), ephemeral});
         t.ask(10, codec::GetEphemeralsRequest{"/none"});
-        QCOMPARE(t.answered(t.greedy), std::size_t{5 + 1});
+        QCOMPARE(t.answered(t.greedy), std::size_t{5 + 10});
     }
 
     void shortWritesCountAsWhatTheyBecome() {

@@ -230,7 +230,7 @@ private slots:
         QCOMPARE(s.tree.descendants("/none"), 0);
     }
 
-    /// Against a count of all znodes one by one. Some names sort before the slash.
+    /// Against a count of all znodes one by one, at once and in shares. Some names sort before the slash.
     void znodesBelowAreCounted() {
         Server s;
         Rng rng(1);
@@ -245,6 +245,12 @@ private slots:
             std::int32_t below = 0;
             s.tree.forEach([&](std::string_view path, const Znode&) { below += path.starts_with(top + "/"); });
             QVERIFY2(s.tree.descendants(top) == below, top.c_str());
+            Tree::Counted share;
+            do {
+                share = s.tree.countDescendants(top, share.next, [&](std::string_view) { return rng.chance(2, 3); });
+                below -= share.znodes;
+            } while (!share.next.empty());
+            QVERIFY2(below == 0, top.c_str());
         }
     }
 

@@ -1,0 +1,111 @@
+#include <utility>
+
+#include "engine/base/phrases.h"
+#include "engine/node/replica.h"
+
+namespace qs::node {
+
+bool Replica::readsLong(ConnectionId connection) const {
+    const auto it = m_connections.find(connection);
+    return it != m_connections.end() && it->second.readsLong;
+}
+
+/// Answers the first request of the connection, or returns false and leaves it to the chores. Two reads are answered
+/// at once whatever they cost: one with a write under way behind it (see pump()), and one that the trace records,
+/// because the checks need its content before the next transaction.
+bool Replica::list(ConnectionId id, Waiting& w, Effects& out) {
+    Connection& c = m_connections.at(id);
+    const bool isTraced = tellsOf(w.frame, false);
+    Listing listing;
+    goOn(listing, id, tree(), c.underWay > 0 || isTraced ? SIZE_MAX : readTurn());
+    if (!listing.isDone()) {
+        c.readsLong = c.turnIsOver = true;
+        m_turnsOver.push_back(id);
+        m_longReaders.push_back(id);
+        if (!m_longRead && m_longReaders.size() == 1) beginLongRead(std::move(listing), out);
+        return false;
+    }
+    watchChildren(id, listing, out);
+    w.error = listing.error();
+    w.zxid = servedZxid();
+    w.reply = std::move(std::move(listing).frame(w.frame.xid, w.zxid).front());
+    if (isTraced && w.error == tree::ErrorCode::Ok) {
+        const std::string_view payload = std::string_view(w.reply).substr(codec::LengthSize);
+        w.content = codec::contentHash(w.frame.opcode, codec::decodeReplyBody(payload, w.frame.opcode).value());
+    }
+    return true;
+}
+
+/// Goes on with the answer to the first request of the connection, for about `most` work.
+void Replica::goOn(Listing& listing, ConnectionId id, const tree::Tree& seen, std::size_t most) {
+    const Connection& c = m_connections.at(id);
+    const auto mayRead = [this, id](const tree::AclList& acl) { return may(id, acl, tree::Perm::Read); };
+    const std::size_t work =
+        listing.goOn({c.queue.front().frame.request, seen, c.session, mayRead, m_config.longestAnswer()}, most);
+    m_worked += work;
+}
+
+/// Sets the watch that the first request of the connection asks for. A list that proves too long in a later turn keeps
+/// it, as any list does in ZooKeeper.
+void Replica::watchChildren(ConnectionId id, const Listing& listing, Effects& out) {
+    const auto* r = std::get_if<codec::GetChildrenRequest>(&m_connections.at(id).queue.front().frame.request);
+    if (r && r->watch && listing.error() == tree::ErrorCode::Ok) watch(id, tree::WatchKind::ChildWatch, r->path, out);
+}
+
+/// Begins the read of the first of m_longReaders. Requires: `listing` has had a turn on the present tree, and the
+/// connection has got its events up to that.
+void Replica::beginLongRead(Listing&& listing, Effects& out) {
+    const ConnectionId id = m_longReaders.front();
+    m_longReaders.pop_front();
+    watchChildren(id, listing, out);
+    m_longRead = LongRead{id, {tree(), servedZxid()}, std::move(listing)};
+}
+
+/// Gives the first of m_longReaders its due events, and then the first turn of its read.
+void Replica::admitLongReader(std::size_t most, Effects& out) {
+    const ConnectionId id = m_longReaders.front();
+    m_connections.at(id).turnIsOver = false;
+    if (m_dueEvents && (!catchUp(id, Pace::InTurns, out) || !m_connections.contains(id))) return;
+    m_connections.at(id).turnIsOver = true;
+    Listing listing;
+    goOn(listing, id, tree(), most);
+    beginLongRead(std::move(listing), out);
+}
+
+/// Does one turn of the long reads; a short one while writes wait for the other chores.
+void Replica::goOnWithLongRead(Effects& out) {
+    constexpr std::size_t MostEvents = std::size_t{8} << 20U;  // bytes
+    const std::size_t most = delaysWrites() ? m_config.turn : readTurn();
+    if (!m_longRead) return admitLongReader(most, out);
+    LongRead& read = *m_longRead;
+    const ConnectionId id = read.connection;
+    if (read.events.size() > MostEvents) return closeConnection(id, say<Phrase::TooManyEventsBehindRead>(), out);
+    if (!read.listing.isDone()) return goOn(read.listing, id, read.view.tree, most);
+    Waiting& w = m_connections.at(id).queue.front();
+    if (read.pieces.empty()) {
+        w.error = read.listing.error();
+        w.zxid = read.view.zxid;
+        read.pieces = std::move(read.listing).frame(w.frame.xid, w.zxid);
+    }
+    for (; read.pieces.size() > 1; read.pieces.pop_front()) {
+        if (m_worked >= most) return;
+        m_worked += read.pieces.front().size();
+        w.sentBefore += read.pieces.front().size();
+        out.push_back(ClientSend{id, std::move(read.pieces.front()), false});
+    }
+    w.reply = std::move(read.pieces.front());
+    endLongRead(out);
+}
+
+/// Sends the last piece of the answer and the events behind it, and asks for the connection's next turn.
+void Replica::endLongRead(Effects& out) {
+    const ConnectionId id = m_longRead->connection;
+    std::string events = std::move(m_longRead->events);
+    m_longRead.reset();
+    m_connections.at(id).readsLong = false;
+    m_turnsOver.push_back(id);
+    replyToFirst(id, out);
+    if (!events.empty() && m_connections.contains(id)) sendEvents(id, std::move(events), out);
+}
+
+}  // namespace qs::node
