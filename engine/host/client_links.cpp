@@ -112,12 +112,6 @@ void ClientLinks::noteOwed(Link& link, std::size_t bytes) {
     link.owed = bytes;
 }
 
-void ClientLinks::pass(const node::Input& input) {
-    const Time begin = std::chrono::steady_clock::now();
-    m_onInput(input);
-    m_worked += std::chrono::steady_clock::now() - begin;
-}
-
 /// Whether more requests are unanswered than globalOutstandingLimit (0: no limit) or MostOutstanding allows.
 bool ClientLinks::crowded() const {
     if (m_replica.outstandingBytes() > MostOutstanding) return true;
@@ -201,9 +195,15 @@ void ClientLinks::hear(ConnectionId connection, std::string_view bytes) {
 
 /// Passes requests of a client on. If they crowd the leader, the next ones wait.
 void ClientLinks::passFor(ConnectionId connection, const node::Input& input) {
-    pass(input);
+    const Time begin = std::chrono::steady_clock::now();
+    m_onInput(input);
+    const auto taken = std::chrono::steady_clock::now() - begin;
+    m_worked += taken;
+    const auto it = m_links.find(connection);
+    if (it == m_links.end()) return;
+    it->second.cost.note(taken);
     if (!crowded() || !m_replica.awaitsLeader(connection)) return;
-    m_links.at(connection).eager = true;
+    it->second.eager = true;
     m_eager.insert(connection);
 }
 
@@ -222,7 +222,7 @@ void ClientLinks::giveTurns(const std::vector<ConnectionId>& clients) {
 void ClientLinks::resumeLater(ConnectionId connection) {
     const auto it = m_links.find(connection);
     if (it == m_links.end() || !it->second.isDue() || std::exchange(it->second.queued, true)) return;
-    m_resumed.push_back(connection);
+    m_resumed.push(connection, it->second.cost);
     resumeSoon();
 }
 
@@ -238,8 +238,7 @@ void ClientLinks::resumeSoon() {
 
 void ClientLinks::resume() {
     for (std::size_t left = m_resumed.size(); left > 0 && m_worked <= Slice; --left) {
-        const ConnectionId connection = m_resumed.front();
-        m_resumed.pop_front();
+        const ConnectionId connection = m_resumed.pop();
         const auto it = m_links.find(connection);
         if (it == m_links.end()) continue;
         it->second.queued = false;

@@ -12,6 +12,7 @@
 
 #include "engine/config/zoo_config.h"
 #include "engine/control/order.h"
+#include "engine/host/fair_queue.h"
 #include "engine/host/stream.h"
 #include "engine/node/replica.h"
 
@@ -32,8 +33,8 @@ public:
     void flush();
     /// Gives these clients their next ClientTurn soon, or as soon as they have taken their answers.
     void giveTurns(const std::vector<ConnectionId>& clients);
-    /// Goes on with the connections that are due, each once at most. Those for which the Slice has no more time wait
-    /// for the next round of the event loop.
+    /// Goes on with the connections that are due. Those for which the Slice has no more time wait for the next round
+    /// of the event loop.
     void resume();
     /// Breaks the connection of the session, if there is one.
     void drop(SessionId session);
@@ -71,6 +72,7 @@ private:
         std::string greeting = {};  ///< first bytes of a connection whose session is not known yet
         bool isCut = false;         ///< the client is cut off from this server: its requests wait
         Time slowSince = {};        ///< when `slow` last became true
+        FairQueue::Cost cost = {};
         bool held() const { return slow || eager || turnIsOver || isCut; }
         /// Whether resume() has something to do for the client.
         bool isDue() const {
@@ -100,7 +102,6 @@ private:
     void limitLeaving();
     void limitLeavingFiles();
     void hear(ConnectionId connection, std::string_view bytes);
-    void pass(const node::Input& input);
     void passFor(ConnectionId connection, const node::Input& input);
     bool crowded() const;
     void resumeLater(ConnectionId connection);
@@ -118,7 +119,7 @@ private:
     Time m_lastRound;
     asio::steady_timer m_resuming;
     bool m_resumesSoon = false;                      ///< m_resuming runs
-    std::deque<ConnectionId> m_resumed;              ///< connections that are due, the next one first
+    FairQueue m_resumed;                             ///< connections that are due
     std::chrono::steady_clock::duration m_worked{};  ///< time that the replica has taken for clients since flush()
     std::size_t m_owed = 0;  ///< bytes of answers that clients have not taken, as of the last answer to each
     std::deque<std::weak_ptr<Stream>> m_leaving;  ///< connections that close once the client has taken the rest
