@@ -24,7 +24,7 @@ struct DueEvents {
     std::vector<tree::Change> changes;
     std::size_t fired = 0;  ///< number of changes that have fired the watches of all connections
     bool gathers = false;   ///< each connection gets all its further events in one effect, which costs far less
-    std::vector<std::string> frames = {};  ///< the gathered events, each once for all its connections
+    std::vector<std::string> frames = {};  ///< the gathered events; connections that got one together share it
     std::map<ConnectionId, Share> shares = {};
     /// The state right after the transaction; nullopt while it is being delivered.
     std::optional<View> view = {};

@@ -22,6 +22,12 @@ bool Listing::answers(const codec::Request& request) {
            std::holds_alternative<codec::MultiReadRequest>(request);
 }
 
+std::size_t Listing::leastWork(const codec::Request& request, const tree::Tree& tree) {
+    const auto* list = std::get_if<codec::GetChildrenRequest>(&request);
+    const tree::Znode* parent = list ? tree.find(list->path) : nullptr;
+    return parent ? LookAtZnode * static_cast<std::size_t>(parent->childCount) : 0;
+}
+
 std::size_t Listing::goOn(const Task& task, std::size_t most) {
     m_worked = 0;
     m_most = most;

@@ -25,6 +25,8 @@ public:
     };
 
     static bool answers(const codec::Request& request);
+    /// Work that the answer takes at least, unless it is an error.
+    static std::size_t leastWork(const codec::Request& request, const tree::Tree& tree);
 
     /// Goes on until the answer is complete, or about `most` work is done. Returns the work that it has done, in the
     /// unit of ReplicaConfig::turn. Requires: !isDone().
@@ -58,9 +60,9 @@ private:
     std::optional<std::string> m_next;  ///< name or path with which an unfinished list or count goes on
     std::size_t m_parts = 0;            ///< multiRead: number of parts that are complete
     std::int32_t m_count = 0;           ///< getAllChildrenNumber: znodes so far
-    std::size_t m_size = 0;             ///< bytes so far that count against Task::longest
-    std::size_t m_worked = 0;           ///< work in the present call of goOn()
-    std::size_t m_most = 0;             ///< limit for m_worked
+    std::size_t m_size = 0;    ///< bytes of data and names so far. Invariant: above Task::longest only with an error
+    std::size_t m_worked = 0;  ///< work in the present call of goOn()
+    std::size_t m_most = 0;    ///< limit for m_worked
 };
 
 }  // namespace qs::node

@@ -93,7 +93,7 @@ bool Replica::appliesAhead() const {
 
 void Replica::doChores(Effects& out) {
     m_watches.sweep(m_config.turn);
-    if (hasLongReads()) goOnWithLongRead(out);
+    doLongReads(out);
     m_worked = 0;  // the other chores have a turn of their own
     if (m_dueEvents) return sendDueEvents(Pace::InTurns, out);
     if (appliesAhead()) {

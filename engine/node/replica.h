@@ -130,9 +130,9 @@ public:
     /// Whether the transaction has more changes than one turn should make.
     bool isLong(const tree::Txn& txn) const { return m_peer.core().tree().takesMore(txn, changesInTurn()); }
     /// Whether the chores have work that must be done before the next commit: the watch events of the last transaction,
-    /// or applying a long one in advance. Until then a driver holds back the inputs that could commit, because that
-    /// step would do all the rest.
-    bool preparesCommit() const { return m_dueEvents || appliesAhead(); }
+    /// applying a long one in advance, or a long read with many events behind it. Until then a driver holds back the
+    /// inputs that could commit, because that step would do all the rest, or add to the events.
+    bool preparesCommit() const { return m_dueEvents || appliesAhead() || longReadHoldsMuch(); }
     /// Whether the writes of all clients wait for the chores.
     bool delaysWrites() const { return m_longWrite.isUnderWay() || preparesCommit(); }
     /// The connection on which the session's client is here; none: it is not.
@@ -306,7 +306,9 @@ private:
     bool hasLongReads() const { return m_longRead || !m_longReaders.empty(); }
     void beginLongRead(Listing&& listing, Effects& out);
     void admitLongReader(std::size_t most, Effects& out);
-    void goOnWithLongRead(Effects& out);
+    bool longReadHoldsMuch() const;
+    void doLongReads(Effects& out);
+    void sendPiece(Effects& out);
     void endLongRead(Effects& out);
 
     // replica_watches.cpp: registration of watches, and their events

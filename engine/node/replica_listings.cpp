@@ -1,6 +1,5 @@
 #include <utility>
 
-#include "engine/base/phrases.h"
 #include "engine/node/replica.h"
 
 namespace qs::node {
@@ -10,19 +9,21 @@ bool Replica::readsLong(ConnectionId connection) const {
     return it != m_connections.end() && it->second.readsLong;
 }
 
-/// Answers the first request of the connection, or returns false and leaves it to the chores. Two reads are answered
-/// at once whatever they cost: one with a write under way behind it (see pump()), and one that the trace records,
-/// because the checks need its content before the next transaction.
+/// Answers the first request of the connection, or returns false and leaves it to the chores. Two kinds of read are
+/// answered in one step whatever they cost: one with a write under way behind it (see pump()), and one that the trace
+/// records, because the checks need its content before the next transaction.
 bool Replica::list(ConnectionId id, Waiting& w, Effects& out) {
     Connection& c = m_connections.at(id);
     const bool isTraced = tellsOf(w.frame, false);
+    const std::size_t most = c.underWay > 0 || isTraced ? SIZE_MAX : readTurn();
+    const bool mustWait = hasLongReads();
     Listing listing;
-    goOn(listing, id, tree(), c.underWay > 0 || isTraced ? SIZE_MAX : readTurn());
+    if (!mustWait || Listing::leastWork(w.frame.request, tree()) <= most) goOn(listing, id, tree(), most);
     if (!listing.isDone()) {
         c.readsLong = c.turnIsOver = true;
         m_turnsOver.push_back(id);
         m_longReaders.push_back(id);
-        if (!m_longRead && m_longReaders.size() == 1) beginLongRead(std::move(listing), out);
+        if (!mustWait) beginLongRead(std::move(listing), out);
         return false;
     }
     watchChildren(id, listing, out);
@@ -72,29 +73,46 @@ void Replica::admitLongReader(std::size_t most, Effects& out) {
     beginLongRead(std::move(listing), out);
 }
 
-/// Does one turn of the long reads; a short one while writes wait for the other chores.
-void Replica::goOnWithLongRead(Effects& out) {
-    constexpr std::size_t MostEvents = std::size_t{8} << 20U;  // bytes
-    const std::size_t most = delaysWrites() ? m_config.turn : readTurn();
-    if (!m_longRead) return admitLongReader(most, out);
+/// Whether so many events wait behind the long read that no more transactions should commit before its end.
+bool Replica::longReadHoldsMuch() const {
+    constexpr std::size_t ManyBytes = std::size_t{4} << 20U;
+    return m_longRead && m_longRead->events.size() > ManyBytes;
+}
+
+/// Does one turn of the long reads; a short one while writes wait for other chores.
+void Replica::doLongReads(Effects& out) {
+    while (hasLongReads()) {
+        const std::size_t turn = delaysWrites() && !longReadHoldsMuch() ? m_config.turn : readTurn();
+        if (m_worked >= turn) return;
+        if (!m_longRead) {
+            admitLongReader(turn - m_worked, out);
+        } else if (!m_longRead->listing.isDone()) {
+            goOn(m_longRead->listing, m_longRead->connection, m_longRead->view.tree, turn - m_worked);
+        } else {
+            sendPiece(out);
+        }
+    }
+}
+
+/// Requires: the listing of the long read is done.
+void Replica::sendPiece(Effects& out) {
     LongRead& read = *m_longRead;
     const ConnectionId id = read.connection;
-    if (read.events.size() > MostEvents) return closeConnection(id, say<Phrase::TooManyEventsBehindRead>(), out);
-    if (!read.listing.isDone()) return goOn(read.listing, id, read.view.tree, most);
     Waiting& w = m_connections.at(id).queue.front();
     if (read.pieces.empty()) {
         w.error = read.listing.error();
         w.zxid = read.view.zxid;
         read.pieces = std::move(read.listing).frame(w.frame.xid, w.zxid);
     }
-    for (; read.pieces.size() > 1; read.pieces.pop_front()) {
-        if (m_worked >= most) return;
-        m_worked += read.pieces.front().size();
-        w.sentBefore += read.pieces.front().size();
-        out.push_back(ClientSend{id, std::move(read.pieces.front()), false});
+    std::string piece = std::move(read.pieces.front());
+    read.pieces.pop_front();
+    m_worked += piece.size();
+    if (read.pieces.empty()) {
+        w.reply = std::move(piece);
+        return endLongRead(out);
     }
-    w.reply = std::move(read.pieces.front());
-    endLongRead(out);
+    w.sentBefore += piece.size();
+    out.push_back(ClientSend{id, std::move(piece), false});
 }
 
 /// Sends the last piece of the answer and the events behind it, and asks for the connection's next turn.

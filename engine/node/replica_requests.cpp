@@ -223,10 +223,10 @@ void Replica::pump(ConnectionId id, Effects& out) {
             if (!restoreWatches(id, head, out)) continue;
             if (!Listing::answers(head.frame.request)) {
                 answerLocally(id, head, out);
+                m_worked += head.reply.size();
             } else if (!list(id, head, out)) {
                 return;
             }
-            m_worked += head.reply.size();
             read += m_worked - before;
         }
         replyToFirst(id, out);

@@ -10414,10 +10414,6 @@ token (czxid) %4</source>
         <source>exit status %1</source>
         <translation>退出状态 %1</translation>
     </message>
-    <message>
-        <source>too many events wait behind a long read of the client</source>
-        <translation>在客户端的一次长读取之后等待的事件过多</translation>
-    </message>
 </context>
 <context>
     <name>PlotView</name>

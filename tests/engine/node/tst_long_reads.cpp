@@ -199,7 +199,7 @@ private slots:
         QCOMPARE(server.replica().outstanding(), std::size_t{0});
     }
 
-    void theEventsBehindALongReadHaveALimit() {
+    void manyEventsBehindALongReadHoldBackCommits() {
         Listed server;
         const std::string path = "/" + std::string(10'000, 'x');
         server.write(create(path));
@@ -207,12 +207,31 @@ private slots:
         server.ask(server.reader, 1, codec::AddWatchRequest{path, 0});
         server.finish(server.reader);
         server.begin(codec::MultiReadRequest{{100, watchedList}});
-        int writes = 0;
-        for (; !server.closed(server.reader) && writes < 200; ++writes) {
-            server.write(tree::MultiRequest{{10, tree::SetDataRequest{path, {}}}});
-            server.feed(ClientTurn{});
-        }
-        QVERIFY2(writes > 80 && writes < 90, qPrintable(QString::number(writes)));
+        const std::size_t before = server.received(server.reader).size();
+        std::size_t writes = 0;
+        for (; !server.replica().preparesCommit() && writes < 1000; ++writes)
+            server.write(tree::SetDataRequest{path, {}});
+        QVERIFY(writes > 400 && writes < 450);
+        server.finish(server.reader);
+        QVERIFY(server.received(server.reader).size() - before > writes * path.size());
+        QVERIFY(!server.closed(server.reader));
+    }
+
+    /// The lists are no longer than they seemed when the second write was forwarded.
+    void listsOfLongNamesBeforeAWriteAreAnswered() {
+        Listed server(16 * Turn);
+        server.write(create("/long"));
+        for (char name = 'a'; name <= 'z'; ++name)
+            server.write(create("/long/" + std::string(10'000, name)));
+        server.finish(server.reader);
+        server.holdDisk(true);
+        server.ask(server.reader, 1, tree::SetDataRequest{"/", {}});
+        for (int i = 0; i < 7; ++i)
+            server.ask(server.reader, 2, codec::GetChildrenRequest{"/long"});
+        server.ask(server.reader, 3, tree::SetDataRequest{"/", {}});
+        server.holdDisk(false);
+        server.finish(server.reader);
+        QCOMPARE(codec::decodeReplyHeader(server.last(server.reader))->xid, 3);
     }
 
     void aReadThatTheTraceRecordsIsAnsweredAtOnce() {
