@@ -10,6 +10,7 @@
 #include <charconv>
 #include <functional>
 #include <tuple>
+#include <utility>
 
 #include "engine/base/rng.h"
 
@@ -108,6 +109,31 @@ std::vector<std::uint64_t> indexOf(const std::vector<Acl>& list) {
     return out;
 }
 
+/// Removes the entries from the index that grant nothing besides earlier ones for the same identity or network. A list
+/// can name one identity thousands of times, with bits that are no permissions or with other texts for its network.
+void dropRedundant(std::vector<std::uint64_t>& index, const std::vector<Acl>& list) {
+    using Named = std::tuple<std::string_view, std::string_view, Address, Address>;
+    std::map<Named, std::int32_t> granted;  // to those of the present key
+    std::uint64_t key = 0;
+    std::size_t kept = 0;
+    for (std::size_t at = 0; at < index.size(); ++at) {
+        const bool isFirst = std::exchange(key, index[at] | Position) != (index[at] | Position);
+        const bool isLast = at + 1 == index.size() || index[at + 1] > key;
+        if (isFirst) granted.clear();
+        if (!isFirst || !isLast) {
+            const Acl& entry = list[index[at] & Position];
+            const auto network = entry.scheme == "ip"sv ? parseNetwork(entry.id) : std::nullopt;
+            std::int32_t& perms =
+                granted[network ? Named{entry.scheme, {}, network->address & network->mask, network->mask}
+                                : Named{entry.scheme, entry.id, 0, 0}];
+            if (!isFirst && (entry.perms & AllPerms & ~perms) == 0) continue;
+            perms |= entry.perms;
+        }
+        index[kept++] = index[at];
+    }
+    index.resize(kept);
+}
+
 /// Whether a list with an index grants the permission. An address is looked up as each of the 33 networks around it.
 bool indexGrants(const AclEntries& list, Perm perm, const Identities& who) {
     const auto grantsTo = [&](const Identity& w, std::uint64_t key) {
@@ -165,7 +191,9 @@ void dropRepeated(std::vector<Acl>& list) {
 }  // namespace
 
 AclEntries::AclEntries(std::vector<Acl> entries) : vector(std::move(entries)) {
-    if (size() >= Indexed) index = indexOf(*this);
+    if (size() < Indexed) return;
+    index = indexOf(*this);
+    dropRedundant(index, *this);
 }
 
 const AclList& unknownAcl() {

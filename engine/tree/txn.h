@@ -56,8 +56,8 @@ inline constexpr std::int32_t AllPerms = 31;
 /// The entries of an ACL. A long list has an index, so that a check need not look at all of them (acl.cpp).
 struct AclEntries : std::vector<Acl> {
     explicit AclEntries(std::vector<Acl> entries);
-    /// For each entry a hash of the identity or network that it names in the upper 32 bits, and its position in the
-    /// lower ones. Sorted. Empty: the list is short.
+    /// For each entry that matters a hash of the identity or network that it names in the upper 32 bits, and its
+    /// position in the lower ones. Sorted. A short list has none.
     std::vector<std::uint64_t> index;
 };
 using AclList = Shared<AclEntries>;     ///< shared between znodes; never null in a znode

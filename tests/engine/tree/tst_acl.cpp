@@ -197,6 +197,20 @@ private slots:
         }
     }
 
+    void oneIdentityHasFewEntriesInTheIndex() {
+        std::vector<Acl> acl;
+        for (int i = 0; i < 250; ++i) {
+            acl.push_back({32 * i, "world", "anyone"});
+            acl.push_back({2, "ip", "127.0.0." + std::to_string(i) + "/8"});
+        }
+        acl.push_back({33, "world", "anyone"});
+        acl.push_back({4, "ip", "127.9.9.9/8"});
+        const AclList one = list(acl);
+        QCOMPARE(one->index.size(), std::size_t{4});
+        for (const Perm perm : {Perm::Read, Perm::Write, Perm::Create, Perm::Delete})
+            QCOMPARE(qs::tree::permits(one, perm, Local), perm != Perm::Delete);
+    }
+
     void aLongListIsNotLookedThrough() {
         std::vector<Acl> acl;
         for (int i = 0; i < 1000; ++i)
