@@ -1,50 +1,37 @@
-// The order in which connections get their turns. A connection waits in proportion to the time that its turns take, so
-// a client that asks for little passes a crowd that asks for much, and nobody waits for ever.
-// Source: Demers, Keshav, Shenker, "Analysis and Simulation of a Fair Queueing Algorithm" (1989). The length of a turn
-// is not known before it, so the mean of the connection's last ones stands in.
+// The order in which connections get their turns. A connection waits in proportion to the work that its turn is
+// expected to take, so one that asks for little passes a crowd that asks for much, and nobody waits for ever.
+// Source: Demers, Keshav, Shenker, "Analysis and Simulation of a Fair Queueing Algorithm" (1989).
 #pragma once
 
-#include <chrono>
+#include <cstdint>
 #include <map>
 
 #include "engine/base/ids.h"
 
-namespace qs::host {
+namespace qs {
 
 class FairQueue {
 public:
-    using Duration = std::chrono::steady_clock::duration;
+    /// Any unit will do that is small against a turn.
+    using Work = std::uint64_t;
 
-    /// The moving mean of the turns of one connection.
-    class Cost {
-    public:
-        void note(Duration turn);
-        Duration mean() const { return m_mean; }
-
-    private:
-        /// Limits for the time that a turn counts. Their ratio is the most turns that one connection can have while
-        /// another one waits.
-        static constexpr Duration Least = std::chrono::microseconds(8);
-        static constexpr Duration Most = std::chrono::microseconds(512);
-
-        Duration m_mean = Least;
-    };
-
-    /// Requires: the connection is not in the queue.
-    void push(ConnectionId connection, Cost cost);
+    /// The connection is next once the others have been charged `expected` each. Requires: it is not in the queue.
+    void push(ConnectionId connection, Work expected) { m_waiting.emplace(m_served + expected, connection); }
     /// Requires: !empty().
-    ConnectionId pop();
+    ConnectionId front() const { return m_waiting.begin()->second; }
+    /// Removes front(), and returns it.
+    ConnectionId pop() { return m_waiting.extract(m_waiting.begin()).mapped(); }
+    void remove(ConnectionId connection) {
+        std::erase_if(m_waiting, [connection](const auto& each) { return each.second == connection; });
+    }
+    /// Counts work that was done for a connection after its pop().
+    void charge(Work done) { m_served += 1 + done / (1 + m_waiting.size()); }
     bool empty() const { return m_waiting.empty(); }
     std::size_t size() const { return m_waiting.size(); }
 
 private:
-    struct Entry {
-        ConnectionId connection;
-        Duration cost;
-    };
-
-    std::multimap<Duration, Entry> m_waiting;  ///< by the value of m_served at which the turn is earned
-    Duration m_served{};  ///< time that each connection would have got so far, if all were served side by side
+    std::multimap<Work, ConnectionId> m_waiting;  ///< by the value of m_served at which the turn is earned
+    Work m_served = 0;  ///< work that each connection would have got so far, if all were served side by side
 };
 
-}  // namespace qs::host
+}  // namespace qs

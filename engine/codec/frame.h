@@ -37,6 +37,8 @@ public:
     bool broken() const { return m_broken; }
     /// Bytes received that next() has not returned yet. In a broken stream they begin with the invalid length.
     const std::string& buffered() const;
+    /// The length of buffered(), in constant time.
+    std::size_t bufferedSize() const { return m_buffer.size() - m_handedOut; }
 
 private:
     std::size_t m_maxFrame = MaxFrame;

@@ -35,6 +35,13 @@ constexpr std::size_t MostOutstanding = std::size_t{16} << 20U;
 /// Limit for the bytes of requests that wait in memory, and for those that come before a session is granted. Above it,
 /// nothing more is read from the client.
 constexpr std::size_t MostWaiting = std::size_t{64} << 10U;
+/// Limits for the time that a client's turn counts in the order of turns. The system may pause the process during one.
+constexpr std::chrono::nanoseconds ShortestTurn = std::chrono::microseconds(8);
+constexpr std::chrono::nanoseconds LongestTurn = std::chrono::microseconds(512);
+
+FairQueue::Work workOf(std::chrono::nanoseconds turn) {
+    return static_cast<FairQueue::Work>(std::clamp(turn, ShortestTurn, LongestTurn).count());
+}
 
 }  // namespace
 
@@ -184,6 +191,7 @@ void ClientLinks::hear(ConnectionId connection, std::string_view bytes) {
     } else if ((link.early += bytes.size()) > MostWaiting) {
         link.stream->hold(true);
     }
+    if (awaitsRoom(connection)) holdEager(connection, link);
     if (link.held() || !link.waiting.empty() || m_worked > Slice) {
         link.waiting += bytes;
         if (link.waiting.size() > MostWaiting) link.stream->hold(true);
@@ -201,10 +209,27 @@ void ClientLinks::passFor(ConnectionId connection, const node::Input& input) {
     m_worked += taken;
     const auto it = m_links.find(connection);
     if (it == m_links.end()) return;
-    it->second.cost.note(taken);
-    if (!crowded() || !m_replica.awaitsLeader(connection)) return;
-    it->second.eager = true;
-    m_eager.insert(connection);
+    Link& link = it->second;
+    constexpr int MostTurns = 16;
+    link.turnsInMean = std::min(link.turnsInMean + 1, MostTurns);
+    link.usualTurn += (std::min<std::chrono::nanoseconds>(taken, LongestTurn) - link.usualTurn) / link.turnsInMean;
+    if (crowded() && m_replica.awaitsLeader(connection)) holdEager(connection, link);
+}
+
+/// Whether the rest of a long request waits until the writes under way are fewer. Decoded, it can take ten times its
+/// length, so not every connection may add one to a crowd.
+bool ClientLinks::awaitsRoom(ConnectionId connection) const {
+    return m_replica.bytesUnderWay() > MostOutstanding && m_replica.unreadBytes(connection) > MostWaiting;
+}
+
+void ClientLinks::holdEager(ConnectionId connection, Link& link) {
+    if (!std::exchange(link.eager, true)) m_eager.push_back(connection);
+}
+
+std::chrono::nanoseconds ClientLinks::expectedTurn(ConnectionId connection, const Link& link) const {
+    const std::size_t bytes = m_replica.unreadBytes(connection) + link.waiting.size();
+    const std::chrono::nanoseconds decoding(bytes);  // a byte takes at least 1 ns
+    return std::max(link.usualTurn, decoding);
 }
 
 void ClientLinks::giveTurns(const std::vector<ConnectionId>& clients) {
@@ -222,7 +247,7 @@ void ClientLinks::giveTurns(const std::vector<ConnectionId>& clients) {
 void ClientLinks::resumeLater(ConnectionId connection) {
     const auto it = m_links.find(connection);
     if (it == m_links.end() || !it->second.isDue() || std::exchange(it->second.queued, true)) return;
-    m_resumed.push(connection, it->second.cost);
+    m_resumed.push(connection, workOf(expectedTurn(connection, it->second)));
     resumeSoon();
 }
 
@@ -242,7 +267,9 @@ void ClientLinks::resume() {
         const auto it = m_links.find(connection);
         if (it == m_links.end()) continue;
         it->second.queued = false;
+        const auto before = m_worked;
         if (it->second.isDue()) goOn(connection, it->second);
+        m_resumed.charge(workOf(m_worked - before));
         resumeLater(connection);
     }
     if (!m_resumed.empty()) resumeSoon();
@@ -267,8 +294,8 @@ void ClientLinks::forget(ConnectionId connection) {
     const auto count = m_ofAddress.find(it->second.stream->address());
     if (count != m_ofAddress.end() && --count->second == 0) m_ofAddress.erase(count);
     noteOwed(it->second, 0);
+    if (it->second.eager) std::erase(m_eager, connection);
     m_links.erase(it);
-    m_eager.erase(connection);
 }
 
 void ClientLinks::send(node::ClientSend&& what) {
@@ -360,7 +387,7 @@ void ClientLinks::flush() {
     const bool room = !crowded();
     // A client whose next request is a read goes on in any case: it may be the crowd itself.
     std::erase_if(m_eager, [&](ConnectionId connection) {
-        if (!room && m_replica.awaitsLeader(connection)) return false;
+        if ((!room && m_replica.awaitsLeader(connection)) || awaitsRoom(connection)) return false;
         m_links.at(connection).eager = false;
         resumeLater(connection);
         return true;

@@ -7,12 +7,11 @@
 #include <deque>
 #include <functional>
 #include <map>
-#include <set>
 #include <vector>
 
+#include "engine/base/fair_queue.h"
 #include "engine/config/zoo_config.h"
 #include "engine/control/order.h"
-#include "engine/host/fair_queue.h"
 #include "engine/host/stream.h"
 #include "engine/node/replica.h"
 
@@ -59,7 +58,7 @@ private:
         Time heard;                 ///< when the client last sent something; before the first answer, when it connected
         bool answered = false;      ///< the server has sent something, so the handshake is over
         bool slow = false;          ///< the requests wait until the client has taken its answers
-        bool eager = false;         ///< the requests wait, because earlier ones wait for the leader while crowded()
+        bool eager = false;         ///< the requests wait, because of a crowd: see passFor() and awaitsRoom()
         bool turnIsOver = false;    ///< the replica has requests that wait for a ClientTurn
         bool readsLong = false;     ///< they wait for the chores before that; see node::Replica::readsLong()
         bool ended = false;         ///< the client has closed the connection; its last requests are still carried out
@@ -72,7 +71,9 @@ private:
         std::string greeting = {};  ///< first bytes of a connection whose session is not known yet
         bool isCut = false;         ///< the client is cut off from this server: its requests wait
         Time slowSince = {};        ///< when `slow` last became true
-        FairQueue::Cost cost = {};
+        /// Moving mean of the time that the replica takes for an input. A newcomer waits behind known modest clients.
+        std::chrono::nanoseconds usualTurn = std::chrono::microseconds(64);
+        int turnsInMean = 1;  ///< weight of `usualTurn` against the next turn
         bool held() const { return slow || eager || turnIsOver || isCut; }
         /// Whether resume() has something to do for the client.
         bool isDue() const {
@@ -104,6 +105,9 @@ private:
     void hear(ConnectionId connection, std::string_view bytes);
     void passFor(ConnectionId connection, const node::Input& input);
     bool crowded() const;
+    bool awaitsRoom(ConnectionId connection) const;
+    void holdEager(ConnectionId connection, Link& link);
+    std::chrono::nanoseconds expectedTurn(ConnectionId connection, const Link& link) const;
     void resumeLater(ConnectionId connection);
     void resumeSoon();
     void goOn(ConnectionId connection, Link& link);
@@ -119,7 +123,7 @@ private:
     Time m_lastRound;
     asio::steady_timer m_resuming;
     bool m_resumesSoon = false;                      ///< m_resuming runs
-    FairQueue m_resumed;                             ///< connections that are due
+    FairQueue m_resumed;                             ///< connections that are due; work is time in ns
     std::chrono::steady_clock::duration m_worked{};  ///< time that the replica has taken for clients since flush()
     std::size_t m_owed = 0;  ///< bytes of answers that clients have not taken, as of the last answer to each
     std::deque<std::weak_ptr<Stream>> m_leaving;  ///< connections that close once the client has taken the rest
@@ -128,7 +132,7 @@ private:
     std::map<SessionId, Fault> m_faults;
     std::map<std::string, int> m_ofAddress;  ///< number of connections from each address
     std::vector<StreamPtr> m_unflushed;      ///< streams to be written by flush(), even after close()
-    std::set<ConnectionId> m_eager;
+    std::vector<ConnectionId> m_eager;       ///< connections that are `eager`, the one that has waited longest first
     std::uint32_t m_last = 0;
     Counts m_counts;
     bool m_saidRefusal = false;  ///< the log has a line about a refused connection in this Round

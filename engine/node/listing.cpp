@@ -8,6 +8,9 @@ using tree::ErrorCode;
 
 namespace {
 
+/// Work for finding a znode by its path.
+constexpr std::size_t FindZnode = 4 * LookAtZnode;
+
 ErrorCode refusalOf(const Listing::Task& task, const tree::Znode* znode) {
     if (!znode) return ErrorCode::NoNode;
     return task.mayRead(znode->acl) ? ErrorCode::Ok : ErrorCode::NoAuth;
@@ -22,10 +25,14 @@ bool Listing::answers(const codec::Request& request) {
            std::holds_alternative<codec::MultiReadRequest>(request);
 }
 
-std::size_t Listing::leastWork(const codec::Request& request, const tree::Tree& tree) {
-    const auto* list = std::get_if<codec::GetChildrenRequest>(&request);
-    const tree::Znode* parent = list ? tree.find(list->path) : nullptr;
-    return parent ? LookAtZnode * static_cast<std::size_t>(parent->childCount) : 0;
+std::size_t Listing::expectedWork(const codec::Request& request, const tree::Tree& tree) {
+    if (const auto* list = std::get_if<codec::GetChildrenRequest>(&request)) {
+        const tree::Znode* parent = tree.find(list->path);
+        return parent ? LookAtZnode * static_cast<std::size_t>(parent->childCount) : 0;
+    }
+    if (const auto* multi = std::get_if<codec::MultiReadRequest>(&request)) return FindZnode * multi->parts.size();
+    return LookAtZnode *
+           (std::holds_alternative<codec::GetEphemeralsRequest>(request) ? tree.ephemeralCount() : tree.size());
 }
 
 std::size_t Listing::goOn(const Task& task, std::size_t most) {
@@ -84,11 +91,10 @@ bool Listing::parts(const Task& task, const codec::MultiReadRequest& request) {
 }
 
 bool Listing::part(const Task& task, const codec::MultiReadRequest::Part& request) {
-    constexpr std::size_t Find = 4 * LookAtZnode;  // work
-    constexpr std::size_t Name = 64;               // bytes that each name counts besides its own
+    constexpr std::size_t Name = 64;  // bytes that each name counts besides its own
     const std::string& path = std::visit([](const auto& each) -> const std::string& { return each.path; }, request);
     if (m_next) return names(task, path, Name);
-    m_worked += Find + path.size();
+    m_worked += FindZnode + path.size();
     const tree::Znode* znode = task.tree.find(path);
     codec::ReplyBody::Part result;
     result.error = refusalOf(task, znode);

@@ -25,8 +25,8 @@ public:
     };
 
     static bool answers(const codec::Request& request);
-    /// Work that the answer takes at least, unless it is an error.
-    static std::size_t leastWork(const codec::Request& request, const tree::Tree& tree);
+    /// A guess, in constant time, at the work for the answer besides its bytes. For getChildren it is exact.
+    static std::size_t expectedWork(const codec::Request& request, const tree::Tree& tree);
 
     /// Goes on until the answer is complete, or about `most` work is done. Returns the work that it has done, in the
     /// unit of ReplicaConfig::turn. Requires: !isDone().

@@ -1,17 +1,25 @@
 #include "engine/node/long_write.h"
 
+#include <algorithm>
 #include <utility>
+
+#include "engine/base/overload.h"
 
 namespace qs::node {
 
 bool LongWrite::takesMore(const zab::Request& request, std::size_t changes) {
-    const auto length = [](const auto& r) -> std::size_t {
-        if constexpr (requires { r.parts; }) return r.parts.size();
-        if constexpr (requires { r.acl; }) return r.acl.size();
-        return 1;
-    };
+    const auto ofPart = overload{[](const tree::CreateRequest& r) { return tree::changesToCreate(r.path); },
+                                 [](const auto& r) { return tree::changesFor(r.path); }};
     const auto* write = std::get_if<tree::WriteRequest>(&request.op);
-    return write && std::visit(length, *write) > changes;
+    std::size_t sum = 0;
+    if (const auto* multi = std::get_if<tree::MultiRequest>(write)) {
+        return std::ranges::any_of(multi->parts,
+                                   [&](const auto& part) { return (sum += std::visit(ofPart, part)) > changes; });
+    }
+    if (const auto* create = std::get_if<tree::CreateRequest>(write))
+        return create->acl.size() > changes || (tree::isQuotaStats(create->path) && ofPart(*create) > changes);
+    const auto* setAcl = std::get_if<tree::SetAclRequest>(write);
+    return setAcl && setAcl->acl.size() > changes;
 }
 
 LongWrite::Done LongWrite::goOn(tree::Tree& speculative, const tree::Rules& rules, std::size_t changes) {

@@ -27,7 +27,8 @@ public:
     /// The result of a turn; std::monostate: more turns are needed.
     using Done = std::variant<std::monostate, Validated, Applied>;
 
-    /// Whether the request is a write whose validation goes through more than `changes` parts or ACL entries.
+    /// Whether the request is a write with more than `changes` ACL entries, or whose parts or new quota are work for
+    /// more changes (see tree::changesFor()).
     static bool takesMore(const zab::Request& request, std::size_t changes);
 
     bool isUnderWay() const { return !std::holds_alternative<std::monostate>(m_stage); }
@@ -37,7 +38,7 @@ public:
     void apply(const tree::Tree& speculative, const std::shared_ptr<tree::Txn>& txn, std::size_t size) {
         m_stage = Applying{{speculative, txn}, {txn, size}};
     }
-    /// Goes through up to `changes` more parts or ephemerals. `speculative` changes only with the result Applied.
+    /// Goes on for about `changes` changes. `speculative` changes only with the result Applied.
     /// Requires: isUnderWay(), and nobody else has changed `speculative` since.
     Done goOn(tree::Tree& speculative, const tree::Rules& rules, std::size_t changes);
 

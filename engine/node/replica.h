@@ -13,6 +13,7 @@
 #include <variant>
 #include <vector>
 
+#include "engine/base/fair_queue.h"
 #include "engine/codec/client_protocol.h"
 #include "engine/node/due_events.h"
 #include "engine/node/leader_queue.h"
@@ -116,6 +117,10 @@ public:
     std::size_t outstanding() const { return m_outstanding; }
     /// Bytes that these requests take or may become, here and at the other servers.
     std::size_t outstandingBytes() const { return m_outstandingBytes; }
+    /// The share of outstandingBytes() that the leader has got. It shrinks whether or not clients read their answers.
+    std::size_t bytesUnderWay() const { return m_bytesUnderWay; }
+    /// Bytes that the client has sent, and that are no request yet.
+    std::size_t unreadBytes(ConnectionId connection) const;
     /// Whether the answers on this connection wait for the leader.
     bool awaitsLeader(ConnectionId connection) const;
     /// Connections whose turn has ended in the last step, with requests that wait for a ClientTurn.
@@ -240,6 +245,7 @@ private:
     void goOnWithLongWrite(Effects& out);
     void propose(SessionId session, std::int32_t cxid, tree::TxnBody body, Effects& out);
     tree::TxnBody prepare(const zab::Request& request, const tree::WriteRequest& write) const;
+    tree::TxnBody prepareEnd(SessionId session) const;
     void broadcast(const std::shared_ptr<tree::Txn>& txn, std::size_t size, const tree::Outcome& outcome, Effects& out);
     void expireSessions(Effects& out);
     void endExpired(Effects& out);
@@ -393,6 +399,7 @@ private:
     tree::Tree m_speculative;            ///< leader: the tree with all proposals applied, committed or not
     std::size_t m_outstanding = 0;       ///< requests in the queues of all connections
     std::size_t m_outstandingBytes = 0;  ///< Invariant: the sum of Waiting::bytes of these requests
+    std::size_t m_bytesUnderWay = 0;     ///< Invariant: the same for those that are `forwarded` and not `isHeld`
     std::size_t m_eventBytes = 0;        ///< memory for the watch events of one step, see hasRoomFor()
     std::map<ConnectionId, std::size_t> m_excessEventBytes;  ///< shares in the part of m_eventBytes that is too much
     mutable std::map<ConnectionId, tree::Permissions> m_permissions;  ///< what has been looked up in this step
@@ -401,7 +408,7 @@ private:
     std::size_t m_deliveredApart = 0;       ///< transactions delivered since shareTrees() last rebuilt m_speculative
     std::list<PendingSync> m_pendingSyncs;  ///< leader: syncs that wait for a commit, oldest first
     std::optional<LongRead> m_longRead;
-    std::list<ConnectionId> m_longReaders;  ///< connections whose long read has not begun, the next one first
+    FairQueue m_longReaders;  ///< connections whose long read has not begun
     LongWrite m_longWrite;
     LeaderQueue m_queued;
     Zxid m_lastLong;                 ///< the last long transaction that was logged

@@ -171,6 +171,11 @@ bool Replica::awaitsLeader(ConnectionId connection) const {
     return head.forwarded && !head.done;
 }
 
+std::size_t Replica::unreadBytes(ConnectionId connection) const {
+    const auto it = m_connections.find(connection);
+    return it == m_connections.end() ? 0 : it->second.frames.bufferedSize();
+}
+
 VirtualTime Replica::longestSilence(ConnectionId connection) const {
     const auto it = m_connections.find(connection);
     const bool hasSession = it != m_connections.end() && it->second.session;
@@ -196,8 +201,10 @@ void Replica::dropConnection(ConnectionId id, Text why, Effects& out) {
     if (connectionOf(session) == id) m_bySession.erase(session);
     if (it->second.underWay > 0) m_queued.dropWrites(m_config.zab.self, session);  // no limit counts them any more
     m_outstanding -= it->second.queue.size();
-    for (const Waiting& each : it->second.queue)
+    for (const Waiting& each : it->second.queue) {
         m_outstandingBytes -= each.bytes;
+        if (each.forwarded && !each.isHeld) m_bytesUnderWay -= each.bytes;
+    }
     if (it->second.readsLong) m_longReaders.remove(id);
     if (m_longRead && m_longRead->connection == id) m_longRead.reset();
     m_connections.erase(it);

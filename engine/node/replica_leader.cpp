@@ -83,7 +83,19 @@ void Replica::goOnWithLongWrite(Effects& out) {
 tree::TxnBody Replica::prepare(const zab::Request& request, const tree::WriteRequest& write) const {
     const auto* reconfig = std::get_if<tree::ReconfigRequest>(&write);
     if (reconfig && m_config.zab.reconfigEnabled) return prepareReconfig(request.who, *reconfig);
+    if (std::holds_alternative<tree::CloseSessionRequest>(write)) return prepareEnd(request.session);
     return tree::prepare(m_speculative, {request.session, request.who}, write, m_config.rules);
+}
+
+/// Prepares the end of a session. Its ephemerals are not collected if their list is too long to be proposed.
+tree::TxnBody Replica::prepareEnd(SessionId session) const {
+    std::size_t bytes = 0;
+    m_speculative.forEachEphemeral(session, {}, [&](const std::string& path) {
+        bytes += sizeof(std::int32_t) + path.size();
+        return bytes <= m_config.longestTxn();
+    });
+    if (bytes > m_config.longestTxn()) return tree::CloseSessionTxn{};
+    return tree::prepare(m_speculative, {session, {}}, tree::CloseSessionRequest{});
 }
 
 void Replica::propose(SessionId session, std::int32_t cxid, tree::TxnBody body, Effects& out) {
@@ -138,7 +150,7 @@ void Replica::endExpired(Effects& out) {
         if (!m_peer.proposes()) continue;
         ++m_statistics.staleSessionsExpired;
         emitEvent(out, trace::SessionExpired{session});
-        propose(session, 0, tree::prepare(m_speculative, {session, {}}, tree::CloseSessionRequest{}), out);
+        propose(session, 0, prepareEnd(session), out);
     }
 }
 

@@ -18,11 +18,13 @@ bool Replica::list(ConnectionId id, Waiting& w, Effects& out) {
     const std::size_t most = c.underWay > 0 || isTraced ? SIZE_MAX : readTurn();
     const bool mustWait = hasLongReads();
     Listing listing;
-    if (!mustWait || Listing::leastWork(w.frame.request, tree()) <= most) goOn(listing, id, tree(), most);
+    const auto expected = [&] { return Listing::expectedWork(w.frame.request, tree()); };
+    const bool isList = std::holds_alternative<codec::GetChildrenRequest>(w.frame.request);
+    if (!mustWait || !isList || expected() <= most) goOn(listing, id, tree(), most);
     if (!listing.isDone()) {
         c.readsLong = c.turnIsOver = true;
         m_turnsOver.push_back(id);
-        m_longReaders.push_back(id);
+        m_longReaders.push(id, most + expected());
         if (!mustWait) beginLongRead(std::move(listing), out);
         return false;
     }
@@ -56,8 +58,7 @@ void Replica::watchChildren(ConnectionId id, const Listing& listing, Effects& ou
 /// Begins the read of the first of m_longReaders. Requires: `listing` has had a turn on the present tree, and the
 /// connection has got its events up to that.
 void Replica::beginLongRead(Listing&& listing, Effects& out) {
-    const ConnectionId id = m_longReaders.front();
-    m_longReaders.pop_front();
+    const ConnectionId id = m_longReaders.pop();
     watchChildren(id, listing, out);
     m_longRead = LongRead{id, {tree(), servedZxid()}, std::move(listing)};
 }
@@ -83,14 +84,16 @@ bool Replica::longReadHoldsMuch() const {
 void Replica::doLongReads(Effects& out) {
     while (hasLongReads()) {
         const std::size_t turn = delaysWrites() && !longReadHoldsMuch() ? m_config.turn : readTurn();
-        if (m_worked >= turn) return;
+        const std::size_t before = m_worked;
+        if (before >= turn) return;
         if (!m_longRead) {
-            admitLongReader(turn - m_worked, out);
+            admitLongReader(turn - before, out);
         } else if (!m_longRead->listing.isDone()) {
-            goOn(m_longRead->listing, m_longRead->connection, m_longRead->view.tree, turn - m_worked);
+            goOn(m_longRead->listing, m_longRead->connection, m_longRead->view.tree, turn - before);
         } else {
             sendPiece(out);
         }
+        m_longReaders.charge(m_worked - before);
     }
 }
 

@@ -85,15 +85,19 @@ void Replica::answerLocally(ConnectionId id, Waiting& w, Effects& out) {
 /// Estimates the work for a request that this server answers itself, from the tree as it is now.
 std::size_t Replica::workFor(const codec::Request& read) const {
     constexpr std::size_t Any = 512;
-    const auto at = [this](const std::string& path, const auto& work) -> std::size_t {
-        const tree::Znode* node = tree().find(path);
-        return Any + (node ? work(*node) : 0);
-    };
-    if (const auto* r = std::get_if<codec::GetDataRequest>(&read))
-        return at(r->path, [](const tree::Znode& n) { return n.data.size(); });
-    if (const auto* r = std::get_if<codec::GetChildrenRequest>(&read))
-        return at(r->path,
-                  [](const tree::Znode& n) { return 2 * LookAtZnode * static_cast<std::size_t>(n.childCount); });
+    if (const auto* r = std::get_if<codec::GetDataRequest>(&read)) {
+        const tree::Znode* node = tree().find(r->path);
+        return Any + (node ? node->data.size() : 0);
+    }
+    if (const auto* r = std::get_if<codec::GetChildrenRequest>(&read)) {
+        std::size_t work = Any + 2 * Listing::expectedWork(read, tree());
+        if (isMuchToRead(work)) return work;
+        tree().forEachChild(r->path, [&](std::string_view name, const tree::Znode&) {
+            m_worked += LookAtZnode;
+            return !isMuchToRead(work += name.size());
+        });
+        return work;
+    }
     const bool isOfAnyLength =
         std::holds_alternative<codec::MultiReadRequest>(read) || std::holds_alternative<codec::GetAclRequest>(read) ||
         std::holds_alternative<codec::SetWatchesRequest>(read) || std::holds_alternative<codec::WhoAmIRequest>(read) ||
@@ -150,7 +154,9 @@ ErrorCode Replica::getAcl(ConnectionId id, const codec::GetAclRequest& r, codec:
 
 ErrorCode Replica::addWatch(ConnectionId id, const codec::AddWatchRequest& r, Effects& out) {
     if (r.mode != 0 && r.mode != 1) return ErrorCode::MarshallingError;
-    watch(id, r.mode == 0 ? tree::WatchKind::Persistent : tree::WatchKind::PersistentRecursive, r.path, out);
+    const tree::WatchKind kind = r.mode == 0 ? tree::WatchKind::Persistent : tree::WatchKind::PersistentRecursive;
+    if (tree::isTooDeep(kind, r.path)) return ErrorCode::BadArguments;
+    watch(id, kind, r.path, out);
     return ErrorCode::Ok;
 }
 

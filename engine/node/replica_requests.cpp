@@ -128,6 +128,7 @@ void Replica::enqueue(ConnectionId id, codec::ClientFrame&& frame, std::size_t f
         c.held.push_back({session, xid, std::move(*op), c.who});
     } else {
         ++c.underWay;
+        m_bytesUnderWay += frameSize + cost;
         forward(id, {session, xid, std::move(*op), c.who}, out);
     }
     pump(id, out);
@@ -145,7 +146,9 @@ void Replica::forwardHeld(ConnectionId id, Effects& out) {
     std::size_t work = 0;
     for (auto it = c.queue.begin(); it != c.queue.end() && !isMuchToRead(work); ++it) {
         work += it->work;
-        if (std::exchange(it->isHeld, false)) ++count;
+        if (!std::exchange(it->isHeld, false)) continue;
+        ++count;
+        m_bytesUnderWay += it->bytes;
     }
     c.underWay += count;
     std::list<zab::Request> due;  // apart, because a sync can be answered at once, and that changes the connection
@@ -215,6 +218,7 @@ void Replica::pump(ConnectionId id, Effects& out) {
         if (m_dueEvents && (!catchUp(id, Pace::InTurns, out) || !m_connections.contains(id))) return;
         if (head.forwarded) {
             --c.underWay;
+            m_bytesUnderWay -= head.bytes;
         } else {
             if (c.underWay == 0 && turnIsOver(id)) return;
             if (c.underWay > 0 && isMuchToRead(read / 16))

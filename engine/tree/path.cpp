@@ -85,6 +85,17 @@ int PathLess::order(std::string_view a, std::string_view b) {
     return orderFrom<false>(a, b, at);
 }
 
+std::size_t levelsOf(std::string_view path) {
+    return path == "/" ? 0 : static_cast<std::size_t>(std::ranges::count(path, '/'));
+}
+
+std::string_view pathUpTo(std::string_view path, std::size_t levels) {
+    std::size_t end = 0;
+    for (; levels > 0 && end != std::string_view::npos; --levels)
+        end = path.find('/', end + 1);
+    return end == 0 ? "/" : path.substr(0, end);
+}
+
 std::string_view parentPath(std::string_view path) {
     const auto slash = lastSlash(path);
     return slash == 0 ? std::string_view("/") : path.substr(0, slash);

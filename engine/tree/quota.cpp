@@ -1,6 +1,8 @@
 #include "engine/tree/quota.h"
 
+#include <algorithm>
 #include <charconv>
+#include <utility>
 
 #include "engine/tree/tree.h"
 
@@ -39,6 +41,11 @@ std::optional<std::string> quotaRootOf(std::string_view path, std::string_view n
 
 }  // namespace
 
+bool isTooDeepQuota(std::string_view path) {
+    const auto root = quotaRootOf(path, LimitsName);
+    return root && levelsOf(*root) > DeepestQuota;
+}
+
 QuotaNumbers parseQuota(std::string_view text) {
     constexpr std::size_t Longest = 1024;  // any client may write these znodes, and each write below them reads them
     text = text.substr(0, Longest);
@@ -69,7 +76,7 @@ std::string statsPath(std::string_view path) {
 
 std::string Tree::quotaAbove(std::string_view path) const {
     if (m_quotas.empty()) return {};
-    for (;; path = parentPath(path)) {
+    for (path = pathUpTo(path, m_quotaLevels);; path = parentPath(path)) {
         if (m_quotas.find(path)) return std::string(path);
         if (path == "/") return {};
     }
@@ -100,23 +107,35 @@ void Tree::learnQuota(std::string_view path) {
     const auto root = quotaRootOf(path, LimitsName);
     if (root && find(path)) {
         m_quotas.insertOrAssign(*root, true);
+        m_quotaLevels = std::max(m_quotaLevels, levelsOf(*root));
     } else if (root) {
         m_quotas.erase(*root);
     }
 }
 
-/// Gives a new stats znode the usage as counted in the tree.
-void Tree::countUsage(std::string_view path) {
-    const auto root = quotaRootOf(path, StatsName);
-    const Znode* top = root && !m_isTrial && find(path) ? find(*root) : nullptr;
-    if (!top) return;
-    std::int64_t count = 1;
-    std::int64_t bytes = top->data.length();
-    forEachBelow(*root, [&](const Znode& node) {
-        ++count;
-        bytes += node.data.length();
-    });
-    change(path, [&](Znode& n) { n.data = Data(formatQuota(count, bytes)); });
+/// Gives the new stats znodes of a transaction the usage as counted in the tree. Returns whether all have it.
+bool Tree::countUsages(Progress& progress) {
+    constexpr std::size_t InChange = 2048;  // bytes of paths that take as long as a change
+    constexpr std::size_t Each = 64;        // bytes that each znode counts besides its path
+    std::size_t bytesLeft = std::min(progress.changesLeft, SIZE_MAX / InChange) * InChange;
+    auto& [stats, next, znodes, bytes] = progress.usage;
+    for (; !stats.empty(); stats.erase(stats.begin())) {
+        const auto root = quotaRootOf(*stats.begin(), StatsName);
+        const auto* top = root && !m_isTrial && find(*stats.begin()) ? find(*root) : nullptr;
+        if (!top) continue;
+        next =
+            forEachBelow(*root, next, [&bytesLeft, &usage = progress.usage](std::string_view path, const auto& node) {
+                if (bytesLeft == 0) return false;
+                bytesLeft -= std::min(bytesLeft, Each + path.size());
+                ++usage.znodes;
+                usage.bytes += node.data.length();
+                return true;
+            });
+        if (!next.empty()) return false;
+        const Data usage(formatQuota(1 + std::exchange(znodes, 0), top->data.length() + std::exchange(bytes, 0)));
+        change(*stats.begin(), [&usage](auto& n) { n.data = usage; });
+    }
+    return true;
 }
 
 Tree Tree::forTrial() const {

@@ -29,5 +29,14 @@ inline constexpr std::string_view LimitsName = "/zookeeper_limits";
 inline constexpr std::string_view StatsName = "/zookeeper_stats";
 std::string limitsPath(std::string_view path);
 std::string statsPath(std::string_view path);
+/// Whether the path is that of a stats znode.
+inline bool isQuotaStats(std::string_view path) {
+    return path.starts_with(QuotaRoot) && path.ends_with(StatsName);
+}
+
+/// Limit for the levels of the path that a new quota is for. Every write below a quota looks for it on each level.
+inline constexpr std::size_t DeepestQuota = 64;
+/// Whether the path is that of a limits znode for a path of more than DeepestQuota levels.
+bool isTooDeepQuota(std::string_view path);
 
 }  // namespace qs::tree

@@ -15,10 +15,6 @@ bool isSpecial(std::string_view path) {
     return path == "/" || path == "/zookeeper" || path == "/zookeeper/quota" || path == ConfigPath;
 }
 
-bool isQuotaStats(std::string_view path) {
-    return path.starts_with(QuotaRoot) && path.ends_with(StatsName);
-}
-
 /// Suffix of a sequential znode: the counter, padded with zeros to ten characters, as in ZooKeeper. After an overflow
 /// the counter is negative, and its sign counts as a character. The lowest counters then take eleven.
 std::string sequenceSuffix(std::int32_t counter) {
@@ -86,6 +82,7 @@ public:
         if (m_tree.find(path)) return refuse(ErrorCode::NodeExists);
         if (parent->kind == ZnodeKind::Ephemeral) return refuse(ErrorCode::NoChildrenForEphemerals);
         if (overQuota(path, 1, r.data.length())) return refuse(ErrorCode::QuotaExceeded);
+        if (isTooDeepQuota(path)) return refuse(ErrorCode::BadArguments);
         if (isQuotaStats(path) && ++m_shared.newQuotas > MostNewQuotas) return refuse(ErrorCode::BadArguments);
         return CreateTxn{
             path, r.data, makeAcl(std::move(*acl)), mode->kind, oneMore(parent->cversion), ttl ? r.ttlMs : 0};
@@ -179,15 +176,17 @@ private:
 }  // namespace
 
 std::optional<TxnBody> MultiPreparation::goOn(const Caller& caller, const MultiRequest& request, const Rules& rules,
-                                              std::size_t parts) {
+                                              std::size_t changes) {
     m_txn.parts.reserve(request.parts.size());
     while (m_txn.parts.size() < request.parts.size()) {
         if (m_failed) {
             m_txn.parts.emplace_back(ErrorTxn{ErrorCode::RuntimeInconsistency});
             continue;
         }
-        if (parts-- == 0) return std::nullopt;
-        TxnPart one = std::visit(Preparer(m_trial, caller, rules, m_shared), request.parts[m_txn.parts.size()]);
+        if (changes == 0) return std::nullopt;
+        const MultiRequest::Part& part = request.parts[m_txn.parts.size()];
+        changes -= std::min(changes, std::visit([](const auto& each) { return changesFor(each.path); }, part));
+        TxnPart one = std::visit(Preparer(m_trial, caller, rules, m_shared), part);
         m_failed = std::holds_alternative<ErrorTxn>(one);
         if (!m_failed && !std::holds_alternative<CheckTxn>(one)) {
             Txn step;

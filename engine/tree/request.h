@@ -120,10 +120,10 @@ public:
     };
 
     explicit MultiPreparation(const Tree& tree) : m_trial(tree.forTrial()) {}
-    /// Validates up to `parts` more parts. Returns the transaction after the last one. Requires: all other arguments
-    /// are the same in each call.
+    /// Validates more parts, for about `changes` changes (see changesFor()). Returns the transaction after the last
+    /// one. Requires: all other arguments are the same in each call.
     std::optional<TxnBody> goOn(const Caller& caller, const MultiRequest& request, const Rules& rules,
-                                std::size_t parts);
+                                std::size_t changes);
 
 private:
     Tree m_trial;  ///< the tree with the parts so far applied

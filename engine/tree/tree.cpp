@@ -35,6 +35,15 @@ std::int32_t wrappedDifference(std::int32_t a, std::int32_t b) {
     return static_cast<std::int32_t>(static_cast<std::uint32_t>(a) - static_cast<std::uint32_t>(b));
 }
 
+/// The path of a part; empty for an error.
+std::string_view pathOf(const TxnPart& part) {
+    const auto path = [](const auto& each) -> std::string_view {
+        if constexpr (requires { each.path; }) return each.path;
+        return {};
+    };
+    return std::visit(path, part);
+}
+
 }  // namespace
 
 std::uint64_t digestOf(std::string_view path, const Znode& node) {
@@ -185,19 +194,22 @@ Tree::Outlived Tree::outlived(std::int64_t nowMs, std::string_view from, std::si
     return out;
 }
 
-/// Iterates with a list instead of recursion, because clients decide how deep a tree is.
-void Tree::forEachBelow(std::string_view path, const std::function<void(const Znode&)>& f) const {
-    std::vector<std::string> todo{std::string(path)};
-    while (!todo.empty()) {
-        const std::string prefix = childrenStart(todo.back());
-        const std::string parent = std::move(todo.back());
-        todo.pop_back();
-        forEachChild(parent, [&](std::string_view name, const Znode& child) {
-            f(child);
-            if (child.childCount > 0) todo.push_back(prefix + std::string(name));
-            return true;
-        });
-    }
+std::string Tree::forEachBelow(std::string_view path, const std::string& from,
+                               const std::function<bool(std::string_view, const Znode&)>& f) const {
+    const std::string below = childrenStart(path);
+    const std::string deeper = below + "/";  // before all znodes whose parent begins with `below`
+    std::string stop;
+    const auto walk = [&](const std::string& begin, const auto& isItsParent) {
+        m_nodes.forEachFrom(from.empty() ? begin : std::max(begin, from, PathLess()),
+                            [&](std::string_view key, const Znode& node) {
+                                if (!isItsParent(parentPath(key))) return false;
+                                if (key != path && !f(key, node)) stop = key;
+                                return stop.empty();
+                            });
+    };
+    if (path != "/") walk(below, [path](std::string_view parent) { return parent == path; });
+    if (stop.empty()) walk(deeper, [&below](std::string_view parent) { return parent.starts_with(below); });
+    return stop;
 }
 
 std::int32_t Tree::descendants(std::string_view path) const {
@@ -240,41 +252,55 @@ Tree::Counted Tree::countDescendants(std::string_view path, std::string from,
 
 Outcome Tree::apply(const Txn& txn) {
     Outcome out;
-    Share all;
+    Progress all;
     apply(txn, all, out);
     return out;
 }
 
-bool Tree::apply(const Txn& txn, Share& share, Outcome& out) {
-    bool isLast = true;
+bool Tree::apply(const Txn& txn, Progress& progress, Outcome& out) {
+    if (progress.isApplied) return countUsages(progress);
+    progress.isApplied = true;
     std::visit(overload{
-                   [&](const CreateTxn& b) { create(txn, b, out); },
+                   [&](const CreateTxn& b) {
+                       create(txn, b, out);
+                       if (out.code == ErrorCode::Ok && isQuotaStats(b.path)) progress.usage.stats.insert(b.path);
+                   },
                    [&](const DeleteTxn& b) { remove(txn, b.path, out); },
                    [&](const SetDataTxn& b) { setData(txn, b, out); },
                    [&](const SetAclTxn& b) { setAcl(b, out); },
-                   [&](const MultiTxn& b) { isLast = multi(txn, b, share, out); },
+                   [&](const MultiTxn& b) { progress.isApplied = multi(txn, b, progress, out); },
                    [&](const CreateSessionTxn& b) { m_sessions.insertOrAssign(txn.session, {b.timeoutMs}); },
-                   [&](const CloseSessionTxn& b) { isLast = closeSession(txn, b, share, out); },
+                   [&](const CloseSessionTxn& b) { progress.isApplied = closeSession(txn, b, progress, out); },
                    [&](const ErrorTxn& b) { out.code = b.code; },
                    [&](const ReconfigTxn& b) { setData(txn, b.asSetData(), out); },
                },
                txn.body);
     m_lastZxid = txn.zxid;
-    return isLast;
+    return progress.isApplied && (progress.usage.stats.empty() || countUsages(progress));
 }
 
 bool Tree::takesMore(const Txn& txn, std::size_t changes) const {
-    if (const auto* multi = std::get_if<MultiTxn>(&txn.body)) return multi->parts.size() > changes;
+    std::size_t sum = 0;
+    const auto fits = [&](std::size_t more) { return (sum += more) <= changes; };
+    const auto pathFits = [&](const std::string& path) { return fits(changesFor(path)); };
+    if (const auto* create = std::get_if<CreateTxn>(&txn.body))
+        return isQuotaStats(create->path) && !fits(changesToCreate(create->path));
+    if (const auto* multi = std::get_if<MultiTxn>(&txn.body)) {
+        return !std::ranges::all_of(multi->parts, [&](const TxnPart& part) {
+            return fits(std::holds_alternative<CreateTxn>(part) ? changesToCreate(pathOf(part))
+                                                                : changesFor(pathOf(part)));
+        });
+    }
     const auto* close = std::get_if<CloseSessionTxn>(&txn.body);
     if (!close) return false;
-    return (close->paths.empty() ? ephemeralsOf(txn.session, changes + 1).size() : close->paths.size()) > changes;
+    if (!close->paths.empty()) return !std::ranges::all_of(close->paths, pathFits);
+    forEachEphemeral(txn.session, {}, pathFits);
+    return sum > changes;
 }
 
 bool Tree::Application::goOn(std::size_t changes) {
-    if (m_isDone) return true;
-    m_share.most = changes;
-    m_isDone = m_tree.apply(*m_txn, m_share, m_outcome);
-    m_share.first += changes;
+    m_progress.changesLeft = changes;
+    m_isDone = m_isDone || m_tree.apply(*m_txn, m_progress, m_outcome);
     return m_isDone;
 }
 
@@ -319,13 +345,6 @@ void Tree::unindex(std::string_view path, const Znode& node) {
 // --- Kinds of transaction ------------------------------------------------------------------------------------------
 
 namespace {
-
-/// Up to `most` elements from number `first` on.
-template <class T>
-std::span<const T> shareOf(const std::vector<T>& all, std::size_t first, std::size_t most) {
-    const auto rest = std::span(all).subspan(std::min(first, all.size()));
-    return rest.first(std::min(most, rest.size()));
-}
 
 SessionId ownerOf(const Txn& txn, const CreateTxn& body) {
     switch (body.kind) {
@@ -376,7 +395,6 @@ void Tree::create(const Txn& txn, const CreateTxn& body, Outcome& out) {
     out.changes.push_back({ChangeKind::Created, body.path, node.acl, parentAcl});
     put(body.path, std::move(node));
     learnQuota(body.path);
-    if (!std::holds_alternative<MultiTxn>(txn.body)) countUsage(body.path);
     countForQuota(body.path, 1, body.data.length());
 }
 
@@ -437,46 +455,45 @@ void Tree::setAcl(const SetAclTxn& body, Outcome& out) {
     if (!found) out.code = ErrorCode::NoNode;
 }
 
-bool Tree::multi(const Txn& txn, const MultiTxn& body, Share& share, Outcome& out) {
-    if (share.first == 0) share.failed = body.failed();
-    const bool failed = share.failed;
+bool Tree::multi(const Txn& txn, const MultiTxn& body, Progress& progress, Outcome& out) {
+    if (progress.applied == 0) progress.failed = body.failed();
     out.parts.reserve(body.parts.size());
-    out.changes.reserve(failed ? 0 : body.parts.size());
-    for (const TxnPart& part : shareOf(body.parts, share.first, share.most)) {
+    out.changes.reserve(progress.failed ? 0 : body.parts.size());
+    while (progress.applied < body.parts.size()) {
+        if (progress.changesLeft == 0) return false;
+        const TxnPart& part = body.parts[progress.applied++];
+        const std::string_view path = pathOf(part);
+        progress.spend(path);
         Outcome& one = out.parts.emplace_back();
         if (const auto* error = std::get_if<ErrorTxn>(&part)) one.code = error->code;
-        if (failed && !QS_MUTANT(MultiHalfApplied)) continue;
+        if (progress.failed && !QS_MUTANT(MultiHalfApplied)) continue;
         std::swap(one.changes, out.changes);  // the part appends to the changes of all
         applyPart(txn, part, one);
         std::swap(one.changes, out.changes);
-    }
-    if (out.parts.size() < body.parts.size()) return false;
-    // Once for each quota: a part that creates its stats znode may be there thousands of times.
-    std::set<std::string_view> created;
-    for (const TxnPart& part : body.parts) {
-        const auto* create = std::get_if<CreateTxn>(&part);
-        const bool mayBeStats = create && !failed && create->path.starts_with(QuotaRoot);
-        if (mayBeStats && created.insert(create->path).second) countUsage(create->path);
+        if (std::holds_alternative<CreateTxn>(part) && isQuotaStats(path)) progress.usage.stats.insert(path);
     }
     return true;
 }
 
-bool Tree::closeSession(const Txn& txn, const CloseSessionTxn& body, Share share, Outcome& out) {
+bool Tree::closeSession(const Txn& txn, const CloseSessionTxn& body, Progress& progress, Outcome& out) {
     m_sessions.erase(txn.session);
     Outcome one;
     const auto removeOne = [&](const std::string& path) {
+        progress.spend(path);
         std::swap(one.changes, out.changes);
         remove(txn, path, one);
         std::swap(one.changes, out.changes);
     };
-    const auto listed = shareOf(body.paths, share.first, share.most);
-    for (const std::string& path : listed)
-        removeOne(path);
+    while (progress.applied < body.paths.size()) {
+        if (progress.changesLeft == 0) return false;
+        removeOne(body.paths[progress.applied++]);
+    }
     if (QS_MUTANT(CloseLeavesEphemeral)) return true;
-    const std::vector<std::string> others = ephemeralsOf(txn.session, share.most - listed.size());
-    for (const std::string& path : others)
-        removeOne(path);
-    return listed.size() + others.size() < share.most;
+    for (auto next = ephemeralsOf(txn.session, 1); !next.empty(); next = ephemeralsOf(txn.session, 1)) {
+        if (progress.changesLeft == 0) return false;
+        removeOne(next.front());
+    }
+    return true;
 }
 
 }  // namespace qs::tree

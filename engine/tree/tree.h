@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -88,6 +89,10 @@ struct PathLess {
 
 /// "/a/b" -> "/a"; "/a" -> "/"; "/" -> "/".
 std::string_view parentPath(std::string_view path);
+/// "/a/b" -> 2; "/" -> 0.
+std::size_t levelsOf(std::string_view path);
+/// The ancestor with this many levels, or the path itself if it has no more.
+std::string_view pathUpTo(std::string_view path, std::size_t levels);
 /// "/a/b" -> "b"; "/" -> "".
 std::string_view baseName(std::string_view path);
 /// nullptr when the path begins with a slash and consists of names that are neither empty nor . or .., else a text that
@@ -95,6 +100,15 @@ std::string_view baseName(std::string_view path);
 const char* shapeProblem(std::string_view path);
 /// nullptr when the path is well formed (zookeeper-protocol.md 9.10), else a text that says what is wrong with it.
 const char* pathProblem(std::string_view path);
+
+/// Work for changing the znode at this path, as a number of changes to znodes with short paths.
+inline std::size_t changesFor(std::string_view path) {
+    return 1 + path.size() / 128;
+}
+/// The same for creating it. The stats znode of a quota makes the server count a subtree of any size.
+inline std::size_t changesToCreate(std::string_view path) {
+    return isQuotaStats(path) ? std::size_t{1} << 20U : changesFor(path);
+}
 
 struct SessionInfo {
     std::int32_t timeoutMs = 0;
@@ -186,7 +200,8 @@ public:
     /// requires (zookeeper-protocol.md 9.12): creating a znode that exists or deleting one that is missing changes at
     /// most cversion and pzxid of the parent, and the ACL of the znode.
     Outcome apply(const Txn& txn);
-    /// Whether apply() has more than `changes` parts or ephemerals to go through.
+    /// Whether apply() has work for more than `changes` changes (see changesFor()), which it can do in several calls:
+    /// the parts of a multi, the ephemerals of a session, the usage of a new quota.
     bool takesMore(const Txn& txn, std::size_t changes) const;
     /// Does the same as apply() in several calls.
     class Application;
@@ -196,14 +211,23 @@ private:
     struct Empty {};
     explicit Tree(Empty) {}
 
-    /// The parts of a multi, or the ephemerals of a session, that one call handles: `most` of them from number `first`.
-    struct Share {
-        std::size_t first = 0;
-        std::size_t most = SIZE_MAX;
-        bool failed = false;  ///< MultiTxn::failed(), which the first call finds out
+    /// The state of a transaction between the calls that apply it.
+    struct Progress {
+        std::size_t changesLeft = SIZE_MAX;  ///< of the present call; see changesFor()
+        std::size_t applied = 0;             ///< number of parts of a multi, or of listed ephemerals
+        bool failed = false;                 ///< MultiTxn::failed(), which the first call finds out
+        bool isApplied = false;              ///< only `usage` is left
+        struct Usage {
+            std::set<std::string_view> stats;  ///< new stats znodes without their usage; the transaction owns the paths
+            std::string next;                  ///< path at which the count for the first one goes on; empty: not begun
+            std::int64_t znodes = 0;           ///< below its quota's path, so far
+            std::int64_t bytes = 0;            ///< of their data
+        } usage;
+
+        void spend(std::string_view path) { changesLeft -= std::min(changesLeft, changesFor(path)); }
     };
-    /// This function, multi() and closeSession() return whether the share was the last one.
-    bool apply(const Txn& txn, Share& share, Outcome& out);
+    /// This function, multi(), closeSession() and countUsages() return whether they have come to the end.
+    bool apply(const Txn& txn, Progress& progress, Outcome& out);
     void applyPart(const Txn& txn, const TxnPart& part, Outcome& out);
     /// Share of a znode in approximateDataSize().
     static std::int64_t sizeOf(std::string_view path, const Znode& node);
@@ -213,9 +237,11 @@ private:
     void unindex(std::string_view path, const Znode& node);
     void countForQuota(std::string_view path, std::int64_t znodes, std::int64_t bytes);
     void learnQuota(std::string_view path);
-    void countUsage(std::string_view path);
-    /// Calls f(znode) for every znode below `path`, at any depth, parents first.
-    void forEachBelow(std::string_view path, const std::function<void(const Znode&)>& f) const;
+    bool countUsages(Progress& progress);
+    /// Calls f(path, znode) for the znodes below `path`, at any depth, beginning with `from` unless that is empty.
+    /// Returns the path for which f has returned false; empty: none.
+    std::string forEachBelow(std::string_view path, const std::string& from,
+                             const std::function<bool(std::string_view, const Znode&)>& f) const;
     /// Lets f(Znode&) change the znode at `path`, and updates digest and data size. Returns false when there is no
     /// znode at `path`.
     template <class F>
@@ -234,15 +260,16 @@ private:
     void remove(const Txn& txn, const std::string& path, Outcome& out);
     void setData(const Txn& txn, const SetDataTxn& body, Outcome& out);
     void setAcl(const SetAclTxn& body, Outcome& out);
-    bool multi(const Txn& txn, const MultiTxn& body, Share& share, Outcome& out);
-    bool closeSession(const Txn& txn, const CloseSessionTxn& body, Share share, Outcome& out);
+    bool multi(const Txn& txn, const MultiTxn& body, Progress& progress, Outcome& out);
+    bool closeSession(const Txn& txn, const CloseSessionTxn& body, Progress& progress, Outcome& out);
 
     Nodes m_nodes;
     PersistentMap<SessionId, SessionInfo> m_sessions;
     PersistentMap<std::pair<SessionId, std::string>, bool> m_ephemerals;  ///< every ephemeral, by owner
     PersistentMap<std::string, bool> m_mortals;                           ///< every container and TTL znode
     PersistentMap<std::string, bool> m_quotas;                            ///< paths that have a quota
-    bool m_isTrial = false;                                               ///< see forTrial()
+    std::size_t m_quotaLevels = 0;  ///< Invariant: no path in m_quotas has more levels
+    bool m_isTrial = false;         ///< see forTrial()
     Zxid m_lastZxid;
     std::uint64_t m_digest = 0;
     std::int64_t m_dataSize = 0;
@@ -252,7 +279,7 @@ private:
 class Tree::Application {
 public:
     Application(Tree before, TxnPtr txn) : m_tree(std::move(before)), m_txn(std::move(txn)) {}
-    /// Goes through up to `changes` more parts or ephemerals. Returns isDone().
+    /// Goes on for about `changes` changes, see changesFor(). Returns isDone().
     bool goOn(std::size_t changes);
     bool isDone() const { return m_isDone; }
     const TxnPtr& txn() const { return m_txn; }
@@ -263,7 +290,7 @@ private:
     Tree m_tree;
     TxnPtr m_txn;
     Outcome m_outcome;
-    Share m_share;
+    Progress m_progress;
     bool m_isDone = false;
 };
 

@@ -71,6 +71,7 @@ void WatchTable::put(Table& table, ConnectionId connection, Mode mode, const std
     if (mode == Mode::Recursive) {
         ++m_recursive;
         ++watcher.recursive;
+        m_recursiveLevels = std::max(m_recursiveLevels, levelsOf(path));
     }
     if (!isNew) return;
     ++m_size;
@@ -82,6 +83,7 @@ void WatchTable::put(Table& table, ConnectionId connection, Mode mode, const std
 
 void WatchTable::add(ConnectionId connection, WatchKind kind, const std::string& path) {
     if (m_ended.contains(connection)) sweep(connection, SIZE_MAX);  // a new connection has the id of a closed one
+    sweep(2 * bytesFor(path));
     switch (kind) {
         case WatchKind::DataWatch:
         case WatchKind::ExistsWatch:
@@ -180,7 +182,7 @@ void WatchTable::take(Table& table, std::string_view path, WatchEventType type, 
     const bool firesRecursive = type != WatchEventType::NodeChildrenChanged;
     const bool climbs = firesRecursive && hasRecursive(audience);
     std::vector<ConnectionId> hear;
-    for (std::string_view at = path;; at = parentPath(at)) {
+    for (std::string_view at = path;;) {
         ++m_visits;
         if (const auto it = table.find(at); it != table.end()) {
             std::vector<ConnectionId> usedUp;
@@ -197,6 +199,7 @@ void WatchTable::take(Table& table, std::string_view path, WatchEventType type, 
                 erase(table, connection, at);
         }
         if (at.size() <= 1 || !climbs) break;
+        at = at.size() == path.size() ? pathUpTo(parentPath(at), m_recursiveLevels) : parentPath(at);
     }
     if (hear.empty()) return;
     if (!std::ranges::is_sorted(hear)) std::ranges::sort(hear);

@@ -28,6 +28,12 @@ std::string_view toString(WatchEventType type);
 enum class WatchKind : std::uint8_t { DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive };
 std::string_view toString(WatchKind kind);
 
+/// Whether a server refuses the watch. Every change below a recursive one looks for watches on each level down to it.
+inline bool isTooDeep(WatchKind kind, std::string_view path) {
+    constexpr std::size_t MostLevels = 256;
+    return kind == WatchKind::PersistentRecursive && levelsOf(path) > MostLevels;
+}
+
 /// Selects the watches for removeWatches and checkWatches.
 enum class WatcherType : std::int32_t { ChildWatches = 1, DataWatches = 2, AnyWatches = 3 };
 
@@ -47,7 +53,8 @@ struct Audience {
 
 class WatchTable {
 public:
-    /// Registers a watch; exists watches share the data table, persistent ones are in both.
+    /// Registers a watch; exists watches share the data table, persistent ones are in both. Frees twice as many bytes
+    /// of ended watches, so that those do not pile up behind clients that come and go.
     void add(ConnectionId connection, WatchKind kind, const std::string& path);
     /// Ends every watch of a closed connection, in constant time. The watches fire no more, but they are counted until
     /// sweep() has freed them.
@@ -128,7 +135,8 @@ private:
     std::map<ConnectionId, Watcher> m_watchers;  ///< Invariant: each has a path
     std::set<ConnectionId> m_ended;              ///< watchers that wait for sweep()
     std::size_t m_size = 0;
-    std::size_t m_recursive = 0;  ///< number of recursive watches, counted as in size()
+    std::size_t m_recursive = 0;        ///< number of recursive watches, counted as in size()
+    std::size_t m_recursiveLevels = 0;  ///< Invariant: no path with a recursive watch has more levels
     std::size_t m_bytes = 0;
     std::size_t m_visits = 0;
 };

@@ -18,7 +18,7 @@ import time
 
 from harness import require
 from servers import Servers
-from wire import EPHEMERAL, Session, auth, create, delete, multi, number, set_data, set_watches, text, watch
+from wire import EPHEMERAL, SEQUENTIAL, Session, auth, create, delete, multi, number, set_data, set_watches, text, watch
 
 MB = 1000000
 CREATE, DELETE, EXISTS, GET_DATA, SET_DATA, GET_CHILDREN, PING, MULTI, MULTI_READ = 1, 2, 3, 4, 5, 8, 11, 14, 22
@@ -201,7 +201,35 @@ def together(connections, port, data, answers=1):
 
 def crowd_of_lists(_servers, port):
     many(port, 12000)
-    return lambda: together(200, port, packet(5, GET_CHILDREN, watch("/many")), 5)
+    return lambda: together(55, port, packet(50, GET_CHILDREN, watch("/many")), 50)
+
+
+def lists_between_writes(_servers, port):
+    many(port, 1000, "/n", "%06d" + "x" * 16000)
+    write = packet(1, SET_DATA, set_data("/n", b""))
+    return lambda: together(7, port, write + packet(1, GET_CHILDREN, watch("/n")) + write, 3)
+
+
+def new_quotas(_servers, port):
+    many(port, 200000)
+    Session(port, TIMEOUT_MS).ask("create", CREATE, create("/zookeeper/quota/many"))
+    stats = "/zookeeper/quota/many/zookeeper_stats"
+    return lambda: again(port, packet(1, CREATE, create(stats)) + packet(1, DELETE, delete(stats)), 2)
+
+
+def crowd_of_multis(_servers, port):
+    return lambda: together(55, port, packet(1, MULTI, multi(*[(DELETE, delete("/n"))] * 50000)))
+
+
+def one_identity(_servers, port):
+    entries = [(32 * each, "world", "anyone") for each in range(45000)]
+    Session(port, TIMEOUT_MS).ask("create", CREATE, create("/acl", b"", entries))
+    return lambda: together(20, port, packet(1000, SET_DATA, set_data("/acl", b"")), 1000)
+
+
+def long_ephemerals(_servers, port):
+    creates = multi(*[(CREATE, create("/" + "x" * 16000, flags=EPHEMERAL | SEQUENTIAL))] * 50)
+    return lambda: again(port, packet(100, MULTI, creates) + packet(1, CLOSE, b""), 102)
 
 
 def long_data(_servers, port):
@@ -335,7 +363,12 @@ ROWS = {  # name: (what the hostile client does, kinds of servers, the one that 
     "children": ("getChildren of 6,000 names of 4 KB", "o", "alone", long_names),
     "million": ("getChildren of 1,000,000 names", "o", "alone", many_names),
     "nested": ("getAllChildrenNumber over 500,000 parents", "o", "alone", nested_counts),
-    "lists": ("200 connections list 12,000 children", "o", "alone", crowd_of_lists),
+    "lists": ("55 connections list 12,000 children", "o", "alone", crowd_of_lists),
+    "between": ("7 connections list 16 MB of names between two writes", "o", "alone", lists_between_writes),
+    "quota": ("a new quota over 200,000 znodes", "o", "alone", new_quotas),
+    "multis": ("55 connections send a refused multi of 50,000 parts", "o", "alone", crowd_of_multis),
+    "identity": ("20 connections write to a znode whose ACL names anyone 45,000 times", "o", "alone", one_identity),
+    "longpaths": ("5,000 ephemerals with paths of 16 KB, and the end of their session", "o", "alone", long_ephemerals),
     "data": ("a write of 1 MB", "o", "alone", long_data),
     "data3": ("a write of 1 MB, three servers", "ooo", "leader", long_data),
     "refused": ("a write of 1 MB that is refused", "o", "alone", long_refusals),

@@ -6,6 +6,7 @@ import socket
 import struct
 import time
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 
 from harness import main, require
 from kazoo_clients import client, stop, write
@@ -284,6 +285,21 @@ class Turns(unittest.TestCase):
         servers.thaw(leader)
         self.assertLess(outstanding, 150)
         self.answers(session, 800)
+
+    def test_long_writes_of_a_crowd(self):
+        """Each of them takes more than 10 MB once it is decoded. All are answered."""
+        servers = self.servers("o", settings="maxSessionTimeout=60000\nforceSync=no")
+        crowd = [Session(servers.port(1), 60000) for _ in range(55)]
+        refused = packet(1, MULTI, multi(*[(DELETE, delete("/n"))] * 50000))
+
+        def ask(session):
+            session.link.sendall(refused)
+            self.answers(session, 1)
+
+        def all_ask():
+            with ThreadPoolExecutor(len(crowd)) as threads:
+                list(threads.map(ask, crowd))
+        self.assertLess(self.growth(servers.processes[1], all_ask), 350 * MB)
 
     def test_reads_behind_a_write(self):
         """More requests than globalOutstandingLimit allows. The reads need several turns, and do not wait for the end

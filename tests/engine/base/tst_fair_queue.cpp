@@ -1,41 +1,41 @@
 // Tests of the order in which connections get their turns.
 #include <QTest>
 
-#include "engine/host/fair_queue.h"
+#include "engine/base/fair_queue.h"
 
 namespace tst_fair_queue {
 
 using namespace qs;
-using namespace qs::host;
-using namespace std::chrono_literals;
 
 namespace {
 
-FairQueue::Cost costOf(FairQueue::Duration turn) {
-    FairQueue::Cost out;
-    for (int i = 0; i < 200; ++i)
-        out.note(turn);
-    return out;
-}
+constexpr FairQueue::Work Little = 8'000;
+constexpr FairQueue::Work Much = 512'000;
 
 /// The connections 1 to 100, which always have more to do.
 struct Crowd {
     FairQueue queue;
-    FairQueue::Cost cost;
+    FairQueue::Work expected;
+    FairQueue::Work real;
 
-    explicit Crowd(FairQueue::Duration turn) : cost(costOf(turn)) {
+    Crowd(FairQueue::Work ofExpected, FairQueue::Work ofReal) : expected(ofExpected), real(ofReal) {
         for (std::uint32_t id = 1; id <= 100; ++id)
-            queue.push(ConnectionId{id}, cost);
-        for (int i = 0; i < 150; ++i)
-            queue.push(queue.pop(), cost);
+            queue.push(ConnectionId{id}, expected);
+    }
+    ConnectionId serve() {
+        const ConnectionId next = queue.pop();
+        queue.charge(real);
+        queue.push(next, expected);
+        return next;
     }
     /// Number of turns that the crowd gets before one more connection.
-    int turnsBefore(FairQueue::Cost ofOther) {
+    int turnsBefore(FairQueue::Work ofOther) {
         const ConnectionId other{1000};
         queue.push(other, ofOther);
         int turns = 0;
-        for (ConnectionId next = queue.pop(); next != other; next = queue.pop(), ++turns)
-            queue.push(next, cost);
+        for (; queue.front() != other; ++turns)
+            serve();
+        queue.remove(other);
         return turns;
     }
 };
@@ -47,27 +47,25 @@ class TestFairQueue : public QObject {
 
 private slots:
     void equalConnectionsTakeTurnsInOrder() {
-        Crowd crowd(1ms);
-        for (std::uint32_t turn = 150; turn < 1000; ++turn) {
-            const ConnectionId next = crowd.queue.pop();
-            QCOMPARE(next, ConnectionId{1 + turn % 100});
-            crowd.queue.push(next, crowd.cost);
-        }
+        Crowd crowd(Much, Much);
+        for (std::uint32_t turn = 0; turn < 1000; ++turn)
+            QCOMPARE(crowd.serve(), ConnectionId{1 + turn % 100});
     }
 
     void aModestConnectionPassesAGreedyCrowd() {
-        Crowd crowd(1ms);
-        for (int i = 0; i < 200; ++i)
-            QVERIFY(crowd.turnsBefore(costOf(5us)) <= 3);
+        Crowd crowd(Much, Much);
+        for (int i = 0; i < 300; ++i) {
+            QVERIFY(crowd.turnsBefore(Little) <= 3);
+            crowd.serve();
+        }
     }
 
-    void onePauseOfTheProcessCostsLittle() {
-        FairQueue::Cost paused;
-        paused.note(1s);
-        QVERIFY(Crowd(1ms).turnsBefore(paused) <= 10);
+    void aGreedyConnectionWaitsUntilEachModestOneHasGotAsMuch() {
+        const int turns = Crowd(Little, Little).turnsBefore(Much);
+        QVERIFY(turns >= 60 * 100 && turns <= 64 * 100);
     }
 
-    void aGreedyConnectionGetsItsTurnAmongModestOnes() { QVERIFY(Crowd(1us).turnsBefore(costOf(1s)) <= 64 * 100); }
+    void aCrowdThatOnlySeemsModestGetsNoMore() { QVERIFY(Crowd(Little, Much).turnsBefore(Much) <= 2 * 100); }
 };
 
 QTEST_APPLESS_MAIN(TestFairQueue)

@@ -190,12 +190,28 @@ private slots:
         QCOMPARE(server.replica().outstanding(), std::size_t{0});
     }
 
+    void aRecursiveWatchHasALimitInLevels() {
+        Watched server;
+        std::string deep;
+        for (int depth = 0; depth < 257; ++depth)
+            server.write(server.writer, tree::CreateRequest{deep += "/a", {}, *tree::openAcl()});
+        codec::SetWatchesRequest restored;
+        restored.persistentRecursive = {deep};
+        restored.second = true;
+        server.read(server.client(10000), restored);
+        server.read(server.client(10000), codec::AddWatchRequest{deep, 1});
+        QVERIFY(server.traced<trace::ClientReturn>().back().error == tree::ErrorCode::BadArguments);
+        server.read(server.client(10000), codec::AddWatchRequest{deep.substr(2), 1});
+        server.write(server.writer, tree::SetDataRequest{deep, {}});
+        QCOMPARE(server.events(), std::size_t{1});
+    }
+
     void lookingUpAncestorsIsWork() {
         Watched server;
         std::string deep;
         for (int depth = 0; depth < 100; ++depth)
             server.write(server.writer, tree::CreateRequest{deep += "/a", {}, *tree::openAcl()});
-        server.read(server.client(10000), codec::AddWatchRequest{"/other", 1});
+        server.read(server.client(10000), codec::AddWatchRequest{deep + "x", 1});
         server.write(server.writer, tree::MultiRequest{{40, tree::SetDataRequest{deep, {}}}});
         QVERIFY(server.replica().preparesCommit());
     }

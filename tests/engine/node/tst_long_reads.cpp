@@ -217,21 +217,41 @@ private slots:
         QVERIFY(!server.closed(server.reader));
     }
 
-    /// The lists are no longer than they seemed when the second write was forwarded.
-    void listsOfLongNamesBeforeAWriteAreAnswered() {
+    void listsOfLongNamesBetweenTwoWritesAreAnswered_data() {
+        QTest::addColumn<bool>("grows");
+        QTest::newRow("the second write waits") << false;
+        QTest::newRow("the names come while it is under way") << true;
+    }
+    void listsOfLongNamesBetweenTwoWritesAreAnswered() {
+        QFETCH(bool, grows);
         Listed server(16 * Turn);
         server.write(create("/long"));
+        server.finish(server.reader);
+        server.holdDisk(grows);
         for (char name = 'a'; name <= 'z'; ++name)
             server.write(create("/long/" + std::string(10'000, name)));
-        server.finish(server.reader);
         server.holdDisk(true);
         server.ask(server.reader, 1, tree::SetDataRequest{"/", {}});
         for (int i = 0; i < 7; ++i)
             server.ask(server.reader, 2, codec::GetChildrenRequest{"/long"});
         server.ask(server.reader, 3, tree::SetDataRequest{"/", {}});
+        server.feed(ClientTurn{server.reader});
         server.holdDisk(false);
+        QCOMPARE(server.replica().outstanding() == 0, grows);
         server.finish(server.reader);
         QCOMPARE(codec::decodeReplyHeader(server.last(server.reader))->xid, 3);
+        QCOMPARE(server.replica().bytesUnderWay(), std::size_t{0});
+    }
+
+    void aShorterReadPassesLongerOnesThatWait() {
+        Listed server;
+        server.finish(server.reader);
+        for (int i = 0; i < 20; ++i)
+            server.ask(server.client(10000), 2, codec::GetAllChildrenNumberRequest{"/p"});
+        server.ask(server.reader, 2, watchedList);
+        while (server.replica().readsLong(server.reader))
+            server.feed(ClientTurn{});
+        QVERIFY(server.replica().outstanding() >= 18);
     }
 
     void aReadThatTheTraceRecordsIsAnsweredAtOnce() {

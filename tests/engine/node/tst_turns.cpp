@@ -247,6 +247,37 @@ private slots:
         QCOMPARE(t.server.replica().tree().size(), before);
     }
 
+    /// A turn has 256 changes, of which a path of 16,000 bytes takes 126.
+    void longPathsAreMoreWork() {
+        Turns t;
+        const std::size_t before = t.server.replica().tree().size();
+        const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::EphemeralSequential);
+        for (int i = 0; i < 5; ++i) {
+            t.ask(1, tree::MultiRequest{
+                         {30, tree::CreateRequest{"/" + std::string(16'000, 'x'), {}, *tree::openAcl(), ephemeral}}});
+            t.goOn(t.greedy);
+            QVERIFY(t.doChores() >= 2 * 10);
+            t.goOn(t.greedy);
+        }
+        t.ask(1, tree::CloseSessionRequest{});
+        QVERIFY(t.doChores() >= 50);
+        QCOMPARE(t.server.replica().tree().size(), before);
+    }
+
+    void theUsageOfANewQuotaIsCountedInTurns() {
+        Turns t;
+        t.server.ask(t.other, 2, Turns::creates(18'000));
+        t.goOn(t.other);
+        t.doChores();
+        t.server.holdDisk(true);
+        t.ask(1, tree::CreateRequest{tree::statsPath("/"), {}, *tree::openAcl()});
+        t.goOn(t.greedy);
+        QVERIFY(t.doChores() >= 1 + 2 * 3);
+        t.server.holdDisk(false);
+        const tree::Tree& tree = t.server.replica().tree();
+        QCOMPARE(tree.quotaUsage("/").count, static_cast<std::int64_t>(tree.size()));
+    }
+
     void anObserverAppliesALongTransactionInTurns() {
         Ensemble e(3, 1024, 1);
         const NodeId observer{4};
@@ -446,6 +477,23 @@ private slots:
         t.server.feed(ClientClosed{t.greedy});
         QVERIFY(t.doChores() > 20);
         QCOMPARE(t.server.word("wchs"), std::string("0 connections watching 0 paths\nTotal watches:0\n"));
+    }
+
+    /// The chores get no turn.
+    void theWatchesOfClientsThatComeAndGoDoNotPileUp() {
+        Turns t;
+        codec::SetWatchesRequest all;
+        for (int i = 0; i < 1000; ++i)
+            all.exist.push_back("/" + std::to_string(i));
+        for (int i = 0; i < 20; ++i) {
+            const ConnectionId id = t.server.client(10000);
+            t.server.ask(id, 1, all);
+            while (t.answered(id) == 0)
+                t.goOn(id);
+            t.server.feed(ClientClosed{id});
+        }
+        const std::string summary = t.server.word("wchs");
+        QVERIFY(std::stoi(summary.substr(summary.rfind(':') + 1)) <= 1000);
     }
 
     void watchesHaveALimitInBytes() {

@@ -182,6 +182,58 @@ private slots:
         QVERIFY(s.tree.quotaAbove("/elsewhere").empty());
     }
 
+    void aQuotaHasALimitInLevels() {
+        Server s;
+        std::string path;
+        for (std::size_t level = 0; level <= DeepestQuota; ++level) {
+            s.create(path += "/a");
+            s.create(std::string(QuotaRoot) + path);
+        }
+        const std::string deepest(parentPath(path));
+        QVERIFY(s.create(limitsPath(path)).code == ErrorCode::BadArguments);
+        QVERIFY(s.create(limitsPath("/a")).code == ErrorCode::Ok);
+        QCOMPARE(s.tree.quotaAbove(path), std::string("/a"));
+        QVERIFY(s.create(limitsPath(deepest)).code == ErrorCode::Ok);
+        QCOMPARE(s.tree.quotaAbove(path + "/b"), deepest);
+        QCOMPARE(s.tree.quotaAbove(parentPath(deepest)), std::string("/a"));
+    }
+
+    /// Against a count of all znodes one by one. Some names sort before the slash.
+    void theUsageOfNewQuotasIsCountedInShares() {
+        Server s;
+        Rng rng(1);
+        std::vector<std::string> paths{""};
+        for (int i = 0; i < 1000; ++i) {
+            const std::string path = paths[rng.below(std::min<std::size_t>(paths.size(), 12))] + "/a" +
+                                     "!/z"[rng.below(3)] + std::to_string(rng.below(100));
+            if (s.create(std::string(parentPath(path)), CreateMode::Persistent, -1, "x").code == ErrorCode::Ok)
+                paths.emplace_back(parentPath(path));
+            if (s.create(path, CreateMode::Persistent, -1, path).code == ErrorCode::Ok) paths.push_back(path);
+        }
+        MultiRequest quotas;
+        for (std::size_t i = 0; i < MostNewQuotas; ++i) {
+            s.create(std::string(QuotaRoot) + paths[i]);
+            if (i > 0) quotas.parts.push_back(s.part(statsPath(paths[i])));
+        }
+        const auto txn = std::make_shared<Txn>();
+        txn->body = prepare(s.tree, {Me, {}}, quotas);
+        Tree::Application application(s.tree, txn);
+        int calls = 1;
+        for (; !application.goOn(1); ++calls) {
+        }
+        QVERIFY(calls > 30);
+        std::move(application).finish(s.tree);
+        for (std::size_t i = 1; i < MostNewQuotas; ++i) {
+            QuotaNumbers real{0, 0};
+            s.tree.forEach([&](std::string_view path, const Znode& znode) {
+                if (path != paths[i] && !path.starts_with(paths[i] + "/")) return;
+                ++real.count;
+                real.bytes += znode.data.length();
+            });
+            QCOMPARE(*s.tree.find(statsPath(paths[i]))->data, formatQuota(real.count, real.bytes));
+        }
+    }
+
     void aMultiCreatesFewQuotas() {
         Server s;
         MultiRequest many;
