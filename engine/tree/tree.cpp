@@ -197,7 +197,7 @@ Tree::Outlived Tree::outlived(std::int64_t nowMs, std::string_view from, std::si
 std::string Tree::forEachBelow(std::string_view path, const std::string& from,
                                const std::function<bool(std::string_view, const Znode&)>& f) const {
     const std::string below = childrenStart(path);
-    const std::string deeper = below + "/";  // before all znodes whose parent begins with `below`
+    const std::string deeper = below + "/";  // before all znodes whose parent is below `path`
     std::string stop;
     const auto walk = [&](const std::string& begin, const auto& isItsParent) {
         m_nodes.forEachFrom(from.empty() ? begin : std::max(begin, from, PathLess()),
@@ -207,7 +207,7 @@ std::string Tree::forEachBelow(std::string_view path, const std::string& from,
                                 return stop.empty();
                             });
     };
-    if (path != "/") walk(below, [path](std::string_view parent) { return parent == path; });
+    walk(below, [path](std::string_view parent) { return parent == path; });
     if (stop.empty()) walk(deeper, [&below](std::string_view parent) { return parent.starts_with(below); });
     return stop;
 }

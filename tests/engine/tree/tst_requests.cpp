@@ -213,7 +213,7 @@ private slots:
         MultiRequest quotas;
         for (std::size_t i = 0; i < MostNewQuotas; ++i) {
             s.create(std::string(QuotaRoot) + paths[i]);
-            if (i > 0) quotas.parts.push_back(s.part(statsPath(paths[i])));
+            quotas.parts.push_back(s.part(statsPath(paths[i])));
         }
         const auto txn = std::make_shared<Txn>();
         txn->body = prepare(s.tree, {Me, {}}, quotas);
@@ -223,14 +223,15 @@ private slots:
         }
         QVERIFY(calls > 30);
         std::move(application).finish(s.tree);
-        for (std::size_t i = 1; i < MostNewQuotas; ++i) {
+        for (std::size_t i = 0; i < MostNewQuotas; ++i) {
             QuotaNumbers real{0, 0};
             s.tree.forEach([&](std::string_view path, const Znode& znode) {
                 if (path != paths[i] && !path.starts_with(paths[i] + "/")) return;
                 ++real.count;
                 real.bytes += znode.data.length();
             });
-            QCOMPARE(*s.tree.find(statsPath(paths[i]))->data, formatQuota(real.count, real.bytes));
+            QCOMPARE(s.tree.quotaUsage(paths[i]).count, real.count);
+            if (i > 0) QCOMPARE(s.tree.quotaUsage(paths[i]).bytes, real.bytes);  // the root has the stats below it
         }
     }
 
