@@ -191,7 +191,6 @@ void ClientLinks::hear(ConnectionId connection, std::string_view bytes) {
     } else if ((link.early += bytes.size()) > MostWaiting) {
         link.stream->hold(true);
     }
-    if (awaitsRoom(connection)) holdEager(connection, link);
     if (link.held() || !link.waiting.empty() || m_worked > Slice) {
         link.waiting += bytes;
         if (link.waiting.size() > MostWaiting) link.stream->hold(true);
@@ -213,17 +212,9 @@ void ClientLinks::passFor(ConnectionId connection, const node::Input& input) {
     constexpr int MostTurns = 16;
     link.turnsInMean = std::min(link.turnsInMean + 1, MostTurns);
     link.usualTurn += (std::min<std::chrono::nanoseconds>(taken, LongestTurn) - link.usualTurn) / link.turnsInMean;
-    if (crowded() && m_replica.awaitsLeader(connection)) holdEager(connection, link);
-}
-
-/// Whether the rest of a long request waits until the writes under way are fewer. Decoded, it can take ten times its
-/// length, so not every connection may add one to a crowd.
-bool ClientLinks::awaitsRoom(ConnectionId connection) const {
-    return m_replica.bytesUnderWay() > MostOutstanding && m_replica.unreadBytes(connection) > MostWaiting;
-}
-
-void ClientLinks::holdEager(ConnectionId connection, Link& link) {
-    if (!std::exchange(link.eager, true)) m_eager.push_back(connection);
+    if (!crowded() || !m_replica.awaitsLeader(connection)) return;
+    link.eager = true;
+    m_eager.insert(connection);
 }
 
 std::chrono::nanoseconds ClientLinks::expectedTurn(ConnectionId connection, const Link& link) const {
@@ -237,7 +228,7 @@ void ClientLinks::giveTurns(const std::vector<ConnectionId>& clients) {
         const auto it = m_links.find(connection);
         if (it == m_links.end()) continue;
         it->second.turnIsOver = true;
-        it->second.readsLong = m_replica.readsLong(connection);
+        it->second.awaitsChores = m_replica.awaitsChores(connection);
         resumeLater(connection);
     }
 }
@@ -294,8 +285,8 @@ void ClientLinks::forget(ConnectionId connection) {
     const auto count = m_ofAddress.find(it->second.stream->address());
     if (count != m_ofAddress.end() && --count->second == 0) m_ofAddress.erase(count);
     noteOwed(it->second, 0);
-    if (it->second.eager) std::erase(m_eager, connection);
     m_links.erase(it);
+    m_eager.erase(connection);
 }
 
 void ClientLinks::send(node::ClientSend&& what) {
@@ -387,7 +378,7 @@ void ClientLinks::flush() {
     const bool room = !crowded();
     // A client whose next request is a read goes on in any case: it may be the crowd itself.
     std::erase_if(m_eager, [&](ConnectionId connection) {
-        if ((!room && m_replica.awaitsLeader(connection)) || awaitsRoom(connection)) return false;
+        if (!room && m_replica.awaitsLeader(connection)) return false;
         m_links.at(connection).eager = false;
         resumeLater(connection);
         return true;
@@ -398,7 +389,7 @@ void ClientLinks::flush() {
 /// its turn.
 bool ClientLinks::isUnheard(const Link& link) {
     return link.waiting.size() > MostWaiting &&
-           (link.eager || link.readsLong || link.isDue() || link.stream->unsent() != link.unsent);
+           (link.eager || link.awaitsChores || link.isDue() || link.stream->unsent() != link.unsent);
 }
 
 /// Closes connections whose client has been silent for longer than its session allows, or has begun no session in time.

@@ -7,6 +7,7 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <set>
 #include <vector>
 
 #include "engine/base/fair_queue.h"
@@ -58,9 +59,9 @@ private:
         Time heard;                 ///< when the client last sent something; before the first answer, when it connected
         bool answered = false;      ///< the server has sent something, so the handshake is over
         bool slow = false;          ///< the requests wait until the client has taken its answers
-        bool eager = false;         ///< the requests wait, because of a crowd: see passFor() and awaitsRoom()
+        bool eager = false;         ///< the requests wait, because earlier ones wait for the leader while crowded()
         bool turnIsOver = false;    ///< the replica has requests that wait for a ClientTurn
-        bool readsLong = false;     ///< they wait for the chores before that; see node::Replica::readsLong()
+        bool awaitsChores = false;  ///< they wait for the chores before that; see node::Replica::awaitsChores()
         bool ended = false;         ///< the client has closed the connection; its last requests are still carried out
         bool queued = false;        ///< the connection is in m_resumed
         std::string waiting = {};   ///< bytes that the replica gets later
@@ -77,7 +78,7 @@ private:
         bool held() const { return slow || eager || turnIsOver || isCut; }
         /// Whether resume() has something to do for the client.
         bool isDue() const {
-            return !slow && !eager && !isCut && !readsLong && (turnIsOver || ended || !waiting.empty());
+            return !slow && !eager && !isCut && !awaitsChores && (turnIsOver || ended || !waiting.empty());
         }
     };
     /// A fault between a client and this server, and the connections that it concerns. A connection that was given up
@@ -105,8 +106,6 @@ private:
     void hear(ConnectionId connection, std::string_view bytes);
     void passFor(ConnectionId connection, const node::Input& input);
     bool crowded() const;
-    bool awaitsRoom(ConnectionId connection) const;
-    void holdEager(ConnectionId connection, Link& link);
     std::chrono::nanoseconds expectedTurn(ConnectionId connection, const Link& link) const;
     void resumeLater(ConnectionId connection);
     void resumeSoon();
@@ -132,7 +131,7 @@ private:
     std::map<SessionId, Fault> m_faults;
     std::map<std::string, int> m_ofAddress;  ///< number of connections from each address
     std::vector<StreamPtr> m_unflushed;      ///< streams to be written by flush(), even after close()
-    std::vector<ConnectionId> m_eager;       ///< connections that are `eager`, the one that has waited longest first
+    std::set<ConnectionId> m_eager;
     std::uint32_t m_last = 0;
     Counts m_counts;
     bool m_saidRefusal = false;  ///< the log has a line about a refused connection in this Round

@@ -1,5 +1,6 @@
 #include "engine/node/listing.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace qs::node {
@@ -25,19 +26,8 @@ bool Listing::answers(const codec::Request& request) {
            std::holds_alternative<codec::MultiReadRequest>(request);
 }
 
-std::size_t Listing::expectedWork(const codec::Request& request, const tree::Tree& tree) {
-    if (const auto* list = std::get_if<codec::GetChildrenRequest>(&request)) {
-        const tree::Znode* parent = tree.find(list->path);
-        return parent ? LookAtZnode * static_cast<std::size_t>(parent->childCount) : 0;
-    }
-    if (const auto* multi = std::get_if<codec::MultiReadRequest>(&request)) return FindZnode * multi->parts.size();
-    return LookAtZnode *
-           (std::holds_alternative<codec::GetEphemeralsRequest>(request) ? tree.ephemeralCount() : tree.size());
-}
-
-std::size_t Listing::goOn(const Task& task, std::size_t most) {
-    m_worked = 0;
-    m_most = most;
+void Listing::goOn(const Task& task, std::size_t most) {
+    m_most = m_worked + std::min(most, SIZE_MAX - m_worked);
     if (const auto* list = std::get_if<codec::GetChildrenRequest>(&task.request)) {
         m_isDone = children(task, *list);
     } else if (const auto* count = std::get_if<codec::GetAllChildrenNumberRequest>(&task.request)) {
@@ -48,7 +38,6 @@ std::size_t Listing::goOn(const Task& task, std::size_t most) {
         m_isDone = parts(task, std::get<codec::MultiReadRequest>(task.request));
     }
     if (!m_isDone) m_reply.cut();
-    return m_worked;
 }
 
 bool Listing::children(const Task& task, const codec::GetChildrenRequest& request) {

@@ -25,12 +25,11 @@ public:
     };
 
     static bool answers(const codec::Request& request);
-    /// A guess, in constant time, at the work for the answer besides its bytes. For getChildren it is exact.
-    static std::size_t expectedWork(const codec::Request& request, const tree::Tree& tree);
 
-    /// Goes on until the answer is complete, or about `most` work is done. Returns the work that it has done, in the
-    /// unit of ReplicaConfig::turn. Requires: !isDone().
-    std::size_t goOn(const Task& task, std::size_t most);
+    /// Goes on until the answer is complete, or about `most` more work is done. Requires: !isDone().
+    void goOn(const Task& task, std::size_t most);
+    /// The work so far, in the unit of ReplicaConfig::turn.
+    std::size_t work() const { return m_worked; }
     bool isDone() const { return m_isDone; }
     /// NoNode, NoAuth, or MarshallingError for an answer that is too long; Ok: none so far. A part of a multiRead that
     /// fails is no error.
@@ -61,8 +60,8 @@ private:
     std::size_t m_parts = 0;            ///< multiRead: number of parts that are complete
     std::int32_t m_count = 0;           ///< getAllChildrenNumber: znodes so far
     std::size_t m_size = 0;    ///< bytes of data and names so far. Invariant: above Task::longest only with an error
-    std::size_t m_worked = 0;  ///< work in the present call of goOn()
-    std::size_t m_most = 0;    ///< limit for m_worked
+    std::size_t m_worked = 0;  ///< see work()
+    std::size_t m_most = 0;    ///< limit for m_worked in the present call of goOn()
 };
 
 }  // namespace qs::node

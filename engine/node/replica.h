@@ -117,20 +117,19 @@ public:
     std::size_t outstanding() const { return m_outstanding; }
     /// Bytes that these requests take or may become, here and at the other servers.
     std::size_t outstandingBytes() const { return m_outstandingBytes; }
-    /// The share of outstandingBytes() that the leader has got. It shrinks whether or not clients read their answers.
-    std::size_t bytesUnderWay() const { return m_bytesUnderWay; }
     /// Bytes that the client has sent, and that are no request yet.
     std::size_t unreadBytes(ConnectionId connection) const;
     /// Whether the answers on this connection wait for the leader.
     bool awaitsLeader(ConnectionId connection) const;
     /// Connections whose turn has ended in the last step, with requests that wait for a ClientTurn.
     const std::vector<ConnectionId>& turnsOver() const { return m_turnsOver; }
-    /// Whether the requests of the connection wait for the chores, which answer a long read. A ClientTurn for it has no
+    /// Whether the requests of the connection wait for the chores, which answer its long read or admit its
+    /// large write. A ClientTurn for it has no
     /// effect until turnsOver() names it again.
-    bool readsLong(ConnectionId connection) const;
-    /// Whether work that was too much for one step waits for a ClientTurn without a connection: long reads, a long
-    /// transaction and the requests behind it, watch events, sessions that have expired, a scan for containers, watches
-    /// of closed connections.
+    bool awaitsChores(ConnectionId connection) const;
+    /// Whether work that was too much for one step waits for a ClientTurn without a connection: long reads, large
+    /// writes that have room now, a long transaction and the requests behind it, watch events, sessions that have
+    /// expired, a scan for containers, watches of closed connections.
     bool hasChores() const;
     /// Whether the transaction has more changes than one turn should make.
     bool isLong(const tree::Txn& txn) const { return m_peer.core().tree().takesMore(txn, changesInTurn()); }
@@ -167,6 +166,10 @@ private:
         std::size_t work = 0;        ///< other requests: share in Connection::readWork
         std::size_t sentBefore = 0;  ///< bytes of the answer that have left before `reply`, see LongRead
         std::size_t restored = 0;    ///< setWatches: number of watches that earlier turns have restored
+        bool isLarge = false;        ///< the request is a write with a large frame, see isLarge()
+
+        /// Bytes of a large write that is under way. They go whether or not the client reads its answers.
+        std::size_t largeBytes() const { return isLarge && !isHeld ? bytes : 0; }
     };
     enum class Stage : std::uint8_t { Fresh, Opening, Revalidating, Up };
     struct Connection {
@@ -187,7 +190,8 @@ private:
         std::size_t underWay = 0;        ///< number of writes and syncs in `queue` that are not held
         std::list<zab::Request> held;    ///< the other ones, which wait for the reads before them; see pump()
         bool turnIsOver = false;         ///< no request is read and no read is answered until the next ClientTurn
-        bool readsLong = false;          ///< see readsLong(). Invariant: if true, `turnIsOver` is, and `underWay` is 0
+        bool awaitsChores = false;       ///< see awaitsChores(). Invariant: if true, `turnIsOver` is
+        std::size_t longReadWork = 0;    ///< work that its last long read has taken
         std::int64_t establishedMs = 0;  ///< wall clock when the connection opened, in ms since 1970
         VirtualTime lastHeard;
         VirtualTime sessionAskedAt;
@@ -263,6 +267,13 @@ private:
     void readFrames(ConnectionId id, Effects& out);
     void takeTurn(ConnectionId id, Effects& out);
     bool turnIsOver(ConnectionId id);
+    void leaveToChores(ConnectionId id);
+    void takeFromChores(ConnectionId id);
+    bool isLarge(std::size_t frameSize) const { return frameSize > m_config.turn / 2; }
+    bool hasRoomForLarge() const { return m_largeBytes / 16 <= readTurn(); }
+    bool awaitsRoom(const Connection& c, std::string_view payload) const;
+    bool admitsLargeWrite() const { return !m_largeWrites.empty() && hasRoomForLarge(); }
+    void admitLargeWrite(Effects& out);
     bool onFrame(ConnectionId id, const std::string& payload, Effects& out);
     void onConnectRequest(ConnectionId id, const std::string& payload, Effects& out);
     void openSession(ConnectionId id, Effects& out);
@@ -307,6 +318,7 @@ private:
 
     // replica_listings.cpp: reads whose work grows with the tree
     bool list(ConnectionId id, Waiting& w, Effects& out);
+    std::size_t leastWorkToList(const std::string& path) const;
     void goOn(Listing& listing, ConnectionId id, const tree::Tree& seen, std::size_t most);
     void watchChildren(ConnectionId id, const Listing& listing, Effects& out);
     bool hasLongReads() const { return m_longRead || !m_longReaders.empty(); }
@@ -399,8 +411,9 @@ private:
     tree::Tree m_speculative;            ///< leader: the tree with all proposals applied, committed or not
     std::size_t m_outstanding = 0;       ///< requests in the queues of all connections
     std::size_t m_outstandingBytes = 0;  ///< Invariant: the sum of Waiting::bytes of these requests
-    std::size_t m_bytesUnderWay = 0;     ///< Invariant: the same for those that are `forwarded` and not `isHeld`
-    std::size_t m_eventBytes = 0;        ///< memory for the watch events of one step, see hasRoomFor()
+    std::size_t m_largeBytes = 0;        ///< Invariant: the sum of Waiting::largeBytes() of these requests
+    std::list<std::pair<ConnectionId, std::string>> m_largeWrites;  ///< payloads that wait for room, oldest first
+    std::size_t m_eventBytes = 0;  ///< memory for the watch events of one step, see hasRoomFor()
     std::map<ConnectionId, std::size_t> m_excessEventBytes;  ///< shares in the part of m_eventBytes that is too much
     mutable std::map<ConnectionId, tree::Permissions> m_permissions;  ///< what has been looked up in this step
     mutable std::size_t m_worked = 0;       ///< work for clients in this step, in the unit of ReplicaConfig::turn

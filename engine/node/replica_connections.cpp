@@ -2,6 +2,7 @@
 
 #include "engine/base/mutant.h"
 #include "engine/base/phrases.h"
+#include "engine/codec/jute.h"
 #include "engine/node/replica.h"
 
 namespace qs::node {
@@ -28,18 +29,50 @@ void Replica::readFrames(ConnectionId id, Effects& out) {
         if (it == m_connections.end()) return;
         Connection& c = it->second;
         if (c.stage == Stage::Opening || c.stage == Stage::Revalidating || turnIsOver(id)) return;
-        const std::optional<std::string> payload = c.frames.next();
+        std::optional<std::string> payload = c.frames.next();
         if (c.frames.broken()) {
             closeConnection(id, say<Phrase::ImpossibleFrame>(), out);
             return;
+        }
+        if (payload && awaitsRoom(c, *payload)) {
+            m_largeWrites.emplace_back(id, std::move(*payload));
+            return leaveToChores(id);
         }
         if (!payload || !onFrame(id, *payload, out)) return;
     }
 }
 
+/// Whether the frame is a large write that must wait until those under way are fewer. Decoded, it can take ten times
+/// its length, so not every connection may add one to a crowd. Small writes neither count nor wait.
+bool Replica::awaitsRoom(const Connection& c, std::string_view payload) const {
+    if (!isLarge(payload.size()) || c.stage != Stage::Up || (m_largeWrites.empty() && hasRoomForLarge())) return false;
+    codec::Reader header(payload);
+    header.i32();  // the xid
+    return codec::isWriteOpcode(header.i32());
+}
+
+void Replica::admitLargeWrite(Effects& out) {
+    const auto [id, payload] = std::move(m_largeWrites.front());
+    m_largeWrites.pop_front();
+    takeFromChores(id);
+    onFrame(id, payload, out);
+}
+
+/// Ends the connection's turn, and gives it no more until takeFromChores().
+void Replica::leaveToChores(ConnectionId id) {
+    Connection& c = m_connections.at(id);
+    c.awaitsChores = c.turnIsOver = true;
+    m_turnsOver.push_back(id);
+}
+
+void Replica::takeFromChores(ConnectionId id) {
+    m_connections.at(id).awaitsChores = false;
+    m_turnsOver.push_back(id);
+}
+
 void Replica::takeTurn(ConnectionId id, Effects& out) {
     const auto it = m_connections.find(id);
-    if (it == m_connections.end() || it->second.readsLong) return;
+    if (it == m_connections.end() || it->second.awaitsChores) return;
     it->second.turnIsOver = false;
     pump(id, out);
     readFrames(id, out);
@@ -171,6 +204,11 @@ bool Replica::awaitsLeader(ConnectionId connection) const {
     return head.forwarded && !head.done;
 }
 
+bool Replica::awaitsChores(ConnectionId connection) const {
+    const auto it = m_connections.find(connection);
+    return it != m_connections.end() && it->second.awaitsChores;
+}
+
 std::size_t Replica::unreadBytes(ConnectionId connection) const {
     const auto it = m_connections.find(connection);
     return it == m_connections.end() ? 0 : it->second.frames.bufferedSize();
@@ -203,9 +241,12 @@ void Replica::dropConnection(ConnectionId id, Text why, Effects& out) {
     m_outstanding -= it->second.queue.size();
     for (const Waiting& each : it->second.queue) {
         m_outstandingBytes -= each.bytes;
-        if (each.forwarded && !each.isHeld) m_bytesUnderWay -= each.bytes;
+        m_largeBytes -= each.largeBytes();
     }
-    if (it->second.readsLong) m_longReaders.remove(id);
+    if (it->second.awaitsChores) {
+        m_longReaders.remove(id);
+        m_largeWrites.remove_if([id](const auto& each) { return each.first == id; });
+    }
     if (m_longRead && m_longRead->connection == id) m_longRead.reset();
     m_connections.erase(it);
     if (m_dueEvents) m_dueEvents->shares.erase(id);

@@ -4,11 +4,6 @@
 
 namespace qs::node {
 
-bool Replica::readsLong(ConnectionId connection) const {
-    const auto it = m_connections.find(connection);
-    return it != m_connections.end() && it->second.readsLong;
-}
-
 /// Answers the first request of the connection, or returns false and leaves it to the chores. Two kinds of read are
 /// answered in one step whatever they cost: one with a write under way behind it (see pump()), and one that the trace
 /// records, because the checks need its content before the next transaction.
@@ -18,13 +13,13 @@ bool Replica::list(ConnectionId id, Waiting& w, Effects& out) {
     const std::size_t most = c.underWay > 0 || isTraced ? SIZE_MAX : readTurn();
     const bool mustWait = hasLongReads();
     Listing listing;
-    const auto expected = [&] { return Listing::expectedWork(w.frame.request, tree()); };
-    const bool isList = std::holds_alternative<codec::GetChildrenRequest>(w.frame.request);
-    if (!mustWait || !isList || expected() <= most) goOn(listing, id, tree(), most);
+    // The work for other reads than a list is not known before, so the connection's last long one stands in.
+    const auto* children = mustWait ? std::get_if<codec::GetChildrenRequest>(&w.frame.request) : nullptr;
+    const std::size_t expected = children ? leastWorkToList(children->path) : c.longReadWork;
+    if (!children || expected <= most) goOn(listing, id, tree(), most);
     if (!listing.isDone()) {
-        c.readsLong = c.turnIsOver = true;
-        m_turnsOver.push_back(id);
-        m_longReaders.push(id, most + expected());
+        leaveToChores(id);
+        m_longReaders.push(id, most + expected);
         if (!mustWait) beginLongRead(std::move(listing), out);
         return false;
     }
@@ -39,13 +34,18 @@ bool Replica::list(ConnectionId id, Waiting& w, Effects& out) {
     return true;
 }
 
+std::size_t Replica::leastWorkToList(const std::string& path) const {
+    const tree::Znode* parent = tree().find(path);
+    return parent ? LookAtZnode * static_cast<std::size_t>(parent->childCount) : 0;
+}
+
 /// Goes on with the answer to the first request of the connection, for about `most` work.
 void Replica::goOn(Listing& listing, ConnectionId id, const tree::Tree& seen, std::size_t most) {
     const Connection& c = m_connections.at(id);
     const auto mayRead = [this, id](const tree::AclList& acl) { return may(id, acl, tree::Perm::Read); };
-    const std::size_t work =
-        listing.goOn({c.queue.front().frame.request, seen, c.session, mayRead, m_config.longestAnswer()}, most);
-    m_worked += work;
+    const std::size_t before = listing.work();
+    listing.goOn({c.queue.front().frame.request, seen, c.session, mayRead, m_config.longestAnswer()}, most);
+    m_worked += listing.work() - before;
 }
 
 /// Sets the watch that the first request of the connection asks for. A list that proves too long in a later turn keeps
@@ -122,9 +122,10 @@ void Replica::sendPiece(Effects& out) {
 void Replica::endLongRead(Effects& out) {
     const ConnectionId id = m_longRead->connection;
     std::string events = std::move(m_longRead->events);
+    const std::size_t work = m_longRead->listing.work();
     m_longRead.reset();
-    m_connections.at(id).readsLong = false;
-    m_turnsOver.push_back(id);
+    m_connections.at(id).longReadWork = work;
+    takeFromChores(id);
     replyToFirst(id, out);
     if (!events.empty() && m_connections.contains(id)) sendEvents(id, std::move(events), out);
 }

@@ -90,7 +90,7 @@ std::size_t Replica::workFor(const codec::Request& read) const {
         return Any + (node ? node->data.size() : 0);
     }
     if (const auto* r = std::get_if<codec::GetChildrenRequest>(&read)) {
-        std::size_t work = Any + 2 * Listing::expectedWork(read, tree());
+        std::size_t work = Any + 2 * leastWorkToList(r->path);
         if (isMuchToRead(work)) return work;
         tree().forEachChild(r->path, [&](std::string_view name, const tree::Znode&) {
             m_worked += LookAtZnode;

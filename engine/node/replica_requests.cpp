@@ -119,6 +119,7 @@ void Replica::enqueue(ConnectionId id, codec::ClientFrame&& frame, std::size_t f
     const std::size_t cost = op ? costOf(*op, c.who) : 0;
     m_worked += cost;
     c.queue.back().bytes = frameSize + cost;
+    c.queue.back().isLarge = op && isLarge(frameSize);
     m_outstandingBytes += frameSize + cost;
     ++m_outstanding;
     if (!op) {
@@ -128,7 +129,7 @@ void Replica::enqueue(ConnectionId id, codec::ClientFrame&& frame, std::size_t f
         c.held.push_back({session, xid, std::move(*op), c.who});
     } else {
         ++c.underWay;
-        m_bytesUnderWay += frameSize + cost;
+        m_largeBytes += c.queue.back().largeBytes();
         forward(id, {session, xid, std::move(*op), c.who}, out);
     }
     pump(id, out);
@@ -148,7 +149,7 @@ void Replica::forwardHeld(ConnectionId id, Effects& out) {
         work += it->work;
         if (!std::exchange(it->isHeld, false)) continue;
         ++count;
-        m_bytesUnderWay += it->bytes;
+        m_largeBytes += it->largeBytes();
     }
     c.underWay += count;
     std::list<zab::Request> due;  // apart, because a sync can be answered at once, and that changes the connection
@@ -218,7 +219,7 @@ void Replica::pump(ConnectionId id, Effects& out) {
         if (m_dueEvents && (!catchUp(id, Pace::InTurns, out) || !m_connections.contains(id))) return;
         if (head.forwarded) {
             --c.underWay;
-            m_bytesUnderWay -= head.bytes;
+            m_largeBytes -= head.largeBytes();
         } else {
             if (c.underWay == 0 && turnIsOver(id)) return;
             if (c.underWay > 0 && isMuchToRead(read / 16))

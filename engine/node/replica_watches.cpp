@@ -185,7 +185,7 @@ bool Replica::restoreWatches(ConnectionId id, Waiting& w, Effects& out) {
 /// an event needs READ permission, too.
 void Replica::restoreWatch(ConnectionId id, tree::WatchKind kind, const std::string& path, Zxid seen, Effects& out) {
     m_worked += tree::WatchTable::bytesFor(path);
-    if (tree::isTooDeep(kind, path)) return;  // addWatch() has never granted it
+    if (tree::isTooDeep(kind, path)) return;
     emitEvent(out, trace::WatchRestored{id, m_connections.at(id).session, kind, seen, {}}, path);
     const auto missed = tree::missedEvent(tree(), kind, path, seen);
     if (!missed) return watch(id, kind, path, out);

@@ -259,7 +259,7 @@ Outcome Tree::apply(const Txn& txn) {
 
 bool Tree::apply(const Txn& txn, Progress& progress, Outcome& out) {
     if (progress.isApplied) return countUsages(progress);
-    progress.isApplied = true;
+    bool isLast = true;
     std::visit(overload{
                    [&](const CreateTxn& b) {
                        create(txn, b, out);
@@ -268,15 +268,16 @@ bool Tree::apply(const Txn& txn, Progress& progress, Outcome& out) {
                    [&](const DeleteTxn& b) { remove(txn, b.path, out); },
                    [&](const SetDataTxn& b) { setData(txn, b, out); },
                    [&](const SetAclTxn& b) { setAcl(b, out); },
-                   [&](const MultiTxn& b) { progress.isApplied = multi(txn, b, progress, out); },
+                   [&](const MultiTxn& b) { isLast = multi(txn, b, progress, out); },
                    [&](const CreateSessionTxn& b) { m_sessions.insertOrAssign(txn.session, {b.timeoutMs}); },
-                   [&](const CloseSessionTxn& b) { progress.isApplied = closeSession(txn, b, progress, out); },
+                   [&](const CloseSessionTxn& b) { isLast = closeSession(txn, b, progress, out); },
                    [&](const ErrorTxn& b) { out.code = b.code; },
                    [&](const ReconfigTxn& b) { setData(txn, b.asSetData(), out); },
                },
                txn.body);
     m_lastZxid = txn.zxid;
-    return progress.isApplied && (progress.usage.stats.empty() || countUsages(progress));
+    progress.isApplied = isLast;
+    return isLast && (progress.usage.stats.empty() || countUsages(progress));
 }
 
 bool Tree::takesMore(const Txn& txn, std::size_t changes) const {

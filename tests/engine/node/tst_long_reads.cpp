@@ -111,7 +111,7 @@ private slots:
             server->write(tree::DeleteRequest{"/p/1999"});
             server->ask(server->reader, 3, codec::ExistsRequest{"/p/1999"});
         }
-        QVERIFY(inTurns.replica().readsLong(inTurns.reader));
+        QVERIFY(inTurns.replica().awaitsChores(inTurns.reader));
         QVERIFY(inTurns.finish(inTurns.reader) >= Children / InOneStep - 1);
         QVERIFY(inTurns.received(inTurns.reader) == atOnce.received(atOnce.reader));
         QCOMPARE(inTurns.word("srvr"), atOnce.word("srvr"));
@@ -240,16 +240,21 @@ private slots:
         QCOMPARE(server.replica().outstanding() == 0, grows);
         server.finish(server.reader);
         QCOMPARE(codec::decodeReplyHeader(server.last(server.reader))->xid, 3);
-        QCOMPARE(server.replica().bytesUnderWay(), std::size_t{0});
     }
 
     void aShorterReadPassesLongerOnesThatWait() {
         Listed server;
         server.finish(server.reader);
-        for (int i = 0; i < 20; ++i)
-            server.ask(server.client(10000), 2, codec::GetAllChildrenNumberRequest{"/p"});
+        std::vector<ConnectionId> crowd;
+        const codec::MultiReadRequest lists{{10, watchedList}};
+        for (int i = 0; i < 20; ++i) {
+            server.ask(crowd.emplace_back(server.client(10000)), 1, lists);
+            server.finish(crowd.back());
+        }
+        for (const ConnectionId id : crowd)
+            server.ask(id, 2, lists);
         server.ask(server.reader, 2, watchedList);
-        while (server.replica().readsLong(server.reader))
+        while (server.replica().awaitsChores(server.reader))
             server.feed(ClientTurn{});
         QVERIFY(server.replica().outstanding() >= 18);
     }

@@ -214,6 +214,31 @@ private slots:
         }
     }
 
+    /// Those under way may have 8 MB.
+    void largeWritesWaitForRoomInTheirOrder() {
+        Turns t;
+        std::vector<ConnectionId> crowd;
+        for (int i = 0; i < 30; ++i)
+            crowd.push_back(t.server.client(10000));
+        t.server.holdDisk(true);
+        for (const ConnectionId id : crowd)
+            t.server.ask(id, static_cast<std::int32_t>(id.value),
+                         tree::SetDataRequest{"/", tree::Data(std::string(1'000'000, 'x'))});
+        t.server.ask(t.other, 2, tree::SetDataRequest{"/", {}});
+        t.ask(1, codec::ExistsRequest{std::string(100'000, '/')});
+        t.goOn(t.greedy);
+        QCOMPARE(t.answered(t.greedy), std::size_t{1});
+        QCOMPARE(t.server.replica().outstanding(), std::size_t{9 + 1});
+        QVERIFY(!t.server.replica().hasChores() && t.server.replica().awaitsChores(crowd.back()));
+        t.server.feed(ClientClosed{crowd[20]});
+        const std::size_t first = t.server.logged().size();
+        t.server.holdDisk(false);
+        QCOMPARE(t.doChores(), 20);
+        QVERIFY(std::is_sorted(t.server.logged().begin() + static_cast<std::ptrdiff_t>(first), t.server.logged().end(),
+                               [](const auto& a, const auto& b) { return a->cxid < b->cxid; }));
+        QCOMPARE(t.answered(crowd.back()), std::size_t{1});
+    }
+
     /// It is validated, applied to the leader's own tree, and applied in advance of its commit.
     void aLongWriteTakesTurnsAndNobodySeesAPartOfIt() {
         Turns t;
