@@ -1,3 +1,5 @@
+#include <nettle/hmac.h>
+
 #include "engine/codec/client_protocol.h"
 #include "engine/codec/jute.h"
 
@@ -6,6 +8,17 @@ namespace qs::codec {
 namespace {
 
 constexpr std::size_t PasswordSize = 16;
+
+std::string keyedPassword(SessionId session, std::string_view secret) {
+    Writer id;
+    id.i64(session.value);
+    std::string out(SHA256_DIGEST_SIZE, '\0');
+    hmac_sha256_ctx hmac{};
+    hmac_sha256_set_key(&hmac, secret.size(), reinterpret_cast<const std::uint8_t*>(secret.data()));
+    hmac_sha256_update(&hmac, id.bytes().size(), reinterpret_cast<const std::uint8_t*>(id.bytes().data()));
+    hmac_sha256_digest(&hmac, out.size(), reinterpret_cast<std::uint8_t*>(out.data()));
+    return out.substr(0, PasswordSize);
+}
 
 }  // namespace
 
@@ -59,7 +72,8 @@ std::string encodeConnectResponse(const ConnectResponse& response) {
     return w.frame();
 }
 
-std::string sessionPassword(SessionId session) {
+std::string sessionPassword(SessionId session, std::string_view secret) {
+    if (!secret.empty()) return keyedPassword(session, secret);
     constexpr std::uint64_t Mask = (std::uint64_t{1} << 48) - 1;
     constexpr std::uint64_t Multiplier = 0x5DEECE66DULL;
     std::uint64_t state = (static_cast<std::uint64_t>(session.value) ^ 0xB3415C00ULL ^ Multiplier) & Mask;

@@ -128,7 +128,9 @@ std::string encodeConnectRequest(const ConnectRequest& request);
 std::string encodeConnectResponse(const ConnectResponse& response);
 /// Password of a session: 16 bytes, a pure function of the id, the same on every server (zookeeper-protocol.md 2.1).
 /// Session 0 cannot be resumed, whatever the password: in a ConnectRequest it asks for a new session.
-std::string sessionPassword(SessionId session);
+/// Anybody can compute it, unless there is a `secret`. With one it is the start of HMAC-SHA256(secret, id), which
+/// ZooKeeper's servers refuse.
+std::string sessionPassword(SessionId session, std::string_view secret = {});
 
 // --- Requests ------------------------------------------------------------------------------------------------------
 

@@ -290,6 +290,8 @@ private:
             m_out.fourLetterWords = wordsIn(p.value);
         } else if (key == "DigestAuthenticationProvider.superDigest") {
             m_out.superDigest = p.value;
+        } else if (key == "sessionSecret") {
+            m_out.sessionSecret = p.value;
         } else if (key == "DigestAuthenticationProvider.digestAlg") {
             takePasswordHash(p);
         } else {

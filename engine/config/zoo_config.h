@@ -66,7 +66,8 @@ struct ZooConfig {
     bool extendedTypes = false;
     bool enforceQuota = false;
     bool skipAcl = false;
-    std::string superDigest;  ///< "super:" and the hash of "super:PASSWORD"; empty: there is no superuser
+    std::string superDigest;    ///< "super:" and the hash of "super:PASSWORD"; empty: there is no superuser
+    std::string sessionSecret;  ///< key for the passwords of sessions; empty: they are ZooKeeper's
     PasswordHash passwordHash = PasswordHash::Sha1;  ///< DigestAuthenticationProvider.digestAlg
     bool standaloneEnabled = true;
     bool reconfigEnabled = false;

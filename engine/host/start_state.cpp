@@ -39,6 +39,7 @@ node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, 
     out.rules.enforceQuota = config.enforceQuota;
     out.rules.skipAcl = config.skipAcl;
     out.superDigest = config.superDigest;
+    out.sessionSecret = config.sessionSecret;
     out.passwordHash = config.passwordHash;
     out.leaderServes = config.leaderServes;
     out.readOnlyMode = config.readOnlyMode;

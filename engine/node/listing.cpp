@@ -65,8 +65,9 @@ bool Listing::descendants(const Task& task, const std::string& path) {
 bool Listing::ephemerals(const Task& task, const std::string& prefix) {
     if (!m_next) m_reply.beginNames();
     const std::string from = std::exchange(m_next, std::nullopt).value_or(prefix);
-    task.tree.forEachEphemeral(task.session, from,
-                               [&](const std::string& path) { return path.starts_with(prefix) && add(task, path, 0); });
+    task.tree.forEachEphemeral(task.session, from, [&](const std::string& path) {
+        return path.starts_with(prefix) && add(task, path, 0, LookAtZnode);
+    });
     return endNames();
 }
 
@@ -107,17 +108,18 @@ bool Listing::names(const Task& task, const std::string& parent, std::size_t ext
     if (!m_next) m_reply.beginNames();
     const std::string from = std::exchange(m_next, std::nullopt).value_or("");
     task.tree.forEachChild(
-        parent, [&](std::string_view name, const tree::Znode&) { return add(task, name, extra); }, from);
+        parent,
+        [&](std::string_view name, const tree::Znode&) { return add(task, name, extra, lookAtChildOf(parent)); }, from);
     return endNames();
 }
 
-/// Adds a name to the list, where it counts `extra` bytes besides its own. Returns false if there is no room, or no
-/// time: then the list goes on with this name.
-bool Listing::add(const Task& task, std::string_view name, std::size_t extra) {
+/// Adds a name to the list, where it counts `extra` bytes and `work` besides its length. Returns false if there is no
+/// room, or no time: then the list goes on with this name.
+bool Listing::add(const Task& task, std::string_view name, std::size_t extra, std::size_t work) {
     if (!hasTime()) m_next = name;
     if (m_next || !fits(task, name.size() + extra)) return false;
     m_reply.name(name);
-    m_worked += LookAtZnode + name.size();
+    m_worked += work + name.size();
     return true;
 }
 

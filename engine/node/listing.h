@@ -12,6 +12,10 @@ namespace qs::node {
 
 /// Work for looking at one znode, in the unit of ReplicaConfig::turn.
 inline constexpr std::size_t LookAtZnode = 64;
+/// The same for a child of this znode, whose path is compared for each one.
+inline std::size_t lookAtChildOf(std::string_view parent) {
+    return LookAtZnode + parent.size() / 8;
+}
 
 class Listing {
 public:
@@ -48,7 +52,7 @@ private:
     bool part(const Task& task, const codec::MultiReadRequest::Part& request);
     bool names(const Task& task, const std::string& parent, std::size_t extra);
 
-    bool add(const Task& task, std::string_view name, std::size_t extra);
+    bool add(const Task& task, std::string_view name, std::size_t extra, std::size_t work);
     bool fits(const Task& task, std::size_t bytes);
     bool endNames();
     bool hasTime() const { return m_worked < m_most; }

@@ -217,6 +217,7 @@ void Replica::onServiceDown(Effects& out) {
         closeConnection(m_connections.begin()->first, say<Phrase::ServerStoppedServing>(), out);
     m_touched.clear();
     m_syncs.clear();
+    m_orphanBytes = 0;
     m_revalidations.clear();
     m_informed.reset();
     m_pendingSyncs.clear();

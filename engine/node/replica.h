@@ -48,6 +48,7 @@ struct ReplicaConfig {
     int leastVoters = 1;                       ///< fewest voters that a reconfiguration may leave
     bool standalone = false;                   ///< a server without an ensemble; four-letter words report it as such
     std::string superDigest;                   ///< digest identity "super:hash" of the superuser; empty: none
+    std::string sessionSecret;                 ///< see codec::sessionPassword()
     PasswordHash passwordHash = PasswordHash::Sha1;  ///< hash of all digest identities
     bool takesHashes = false;                        ///< see tree::HashedScheme
     /// Work for clients after which a step leaves the rest to later ones (ClientTurn), in bytes: those of requests and
@@ -155,7 +156,7 @@ private:
         codec::ClientFrame frame;
         VirtualTime since;
         bool forwarded = false;  ///< the request is a write or sync, which needs a leader
-        bool done = false;       ///< forwarded requests: `reply` holds the answer
+        bool done = false;       ///< forwarded requests: the outcome is known; that of a write is in `reply`
         std::string reply;       ///< the frame of the answer, or its last piece
         tree::ErrorCode error = tree::ErrorCode::Ok;
         Zxid zxid;
@@ -168,6 +169,7 @@ private:
         std::size_t restored = 0;    ///< setWatches: number of watches that earlier turns have restored
         bool isLarge = false;        ///< the request is a write with a large frame, see isLarge()
 
+        bool isWrite() const { return forwarded && !std::holds_alternative<codec::SyncRequest>(frame.request); }
         /// Bytes of a large write that is under way. They go whether or not the client reads its answers.
         std::size_t largeBytes() const { return isLarge && !isHeld ? bytes : 0; }
     };
@@ -185,10 +187,11 @@ private:
         Zxid seen;  ///< last zxid that the client had seen when it connected
         tree::Identities who;
         bool hasReadOnlyByte = true;
+        bool hasWritten = false;
         std::deque<Waiting> queue;
         std::size_t readWork = 0;        ///< estimate of the work for the reads in `queue`, as in ReplicaConfig::turn
-        std::size_t underWay = 0;        ///< number of writes and syncs in `queue` that are not held
-        std::list<zab::Request> held;    ///< the other ones, which wait for the reads before them; see pump()
+        std::size_t underWay = 0;        ///< number of writes in `queue` that are not held
+        std::list<zab::Request> held;    ///< writes and syncs that wait for the reads before them; see pump()
         bool turnIsOver = false;         ///< no request is read and no read is answered until the next ClientTurn
         bool awaitsChores = false;       ///< see awaitsChores(). Invariant: if true, `turnIsOver` is
         std::size_t longReadWork = 0;    ///< work that its last long read has taken
@@ -202,6 +205,7 @@ private:
         ConnectionId connection;
         std::optional<std::int32_t> xid;  ///< nullopt: the server's own, see Connection::follows and doubtWrite()
         std::uint32_t doubt = 0;          ///< Waiting::doubt of the write that this sync judges; 0: none
+        std::size_t orphaned = 0;         ///< bytes of the writes before it that a closed connection has left under way
     };
     struct PendingSync {
         Zxid after;  ///< the sync is answered when this transaction is delivered
@@ -270,7 +274,8 @@ private:
     void leaveToChores(ConnectionId id);
     void takeFromChores(ConnectionId id);
     bool isLarge(std::size_t frameSize) const { return frameSize > m_config.turn / 2; }
-    bool hasRoomForLarge() const { return m_largeBytes / 16 <= readTurn(); }
+    bool hasRoomForLarge() const { return !isCrowd(m_largeBytes + m_orphanBytes); }
+    bool isCrowd(std::size_t bytes) const { return bytes / 16 > readTurn(); }
     bool awaitsRoom(const Connection& c, std::string_view payload) const;
     bool admitsLargeWrite() const { return !m_largeWrites.empty() && hasRoomForLarge(); }
     void admitLargeWrite(Effects& out);
@@ -281,6 +286,7 @@ private:
     void finishHandshake(ConnectionId id, bool valid, bool resumed, Effects& out);
     void closeConnection(ConnectionId id, Text why, Effects& out);
     void dropConnection(ConnectionId id, Text why, Effects& out);
+    void awaitOrphans(SessionId session, std::size_t bytes, Effects& out);
     SessionId nextSessionId();
 
     // replica_requests.cpp: one client's requests, in order
@@ -297,6 +303,8 @@ private:
     void resolveSync(Effects& out);
     void judgeWrite(ConnectionId id, std::uint32_t doubt, Effects& out);
     void answer(Waiting& w, const codec::ReplyHeader& header, const codec::ReplyBody& body) const;
+    bool hasGrownTooMuch(const Waiting& w, std::size_t read) const;
+    void finishSync(Waiting& w) const;
     void replyToFirst(ConnectionId id, Effects& out);
     void reply(ConnectionId id, Waiting&& w, Effects& out);
     void sendTo(ConnectionId id, std::string bytes, Effects& out);
@@ -412,6 +420,7 @@ private:
     std::size_t m_outstanding = 0;       ///< requests in the queues of all connections
     std::size_t m_outstandingBytes = 0;  ///< Invariant: the sum of Waiting::bytes of these requests
     std::size_t m_largeBytes = 0;        ///< Invariant: the sum of Waiting::largeBytes() of these requests
+    std::size_t m_orphanBytes = 0;       ///< Invariant: the sum of SentSync::orphaned
     std::list<std::pair<ConnectionId, std::string>> m_largeWrites;  ///< payloads that wait for room, oldest first
     std::size_t m_eventBytes = 0;  ///< memory for the watch events of one step, see hasRoomFor()
     std::map<ConnectionId, std::size_t> m_excessEventBytes;  ///< shares in the part of m_eventBytes that is too much

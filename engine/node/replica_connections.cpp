@@ -42,10 +42,13 @@ void Replica::readFrames(ConnectionId id, Effects& out) {
     }
 }
 
-/// Whether the frame is a large write that must wait until those under way are fewer. Decoded, it can take ten times
-/// its length, so not every connection may add one to a crowd. Small writes neither count nor wait.
+/// Whether the frame is a write that must wait until those under way are fewer. Decoded, a large one can take ten times
+/// its length, so not every connection may add one to a crowd. Small writes neither count nor wait, except
+/// for a connection's first one while closed connections have left a crowd: a client could add to that without end.
 bool Replica::awaitsRoom(const Connection& c, std::string_view payload) const {
-    if (!isLarge(payload.size()) || c.stage != Stage::Up || (m_largeWrites.empty() && hasRoomForLarge())) return false;
+    const bool isFull = isLarge(payload.size()) ? !m_largeWrites.empty() || !hasRoomForLarge()
+                                                : !c.hasWritten && isCrowd(m_orphanBytes);
+    if (!isFull || c.stage != Stage::Up) return false;
     codec::Reader header(payload);
     header.i32();  // the xid
     return codec::isWriteOpcode(header.i32());
@@ -152,7 +155,7 @@ void Replica::openSession(ConnectionId id, Effects& out) {
 void Replica::resumeSession(ConnectionId id, const codec::ConnectRequest& request, Effects& out) {
     Connection& c = m_connections.at(id);
     c.session = request.session;
-    if (request.password != codec::sessionPassword(request.session)) {
+    if (request.password != codec::sessionPassword(request.session, m_config.sessionSecret)) {
         finishHandshake(id, false, true, out);
         return;
     }
@@ -189,7 +192,7 @@ void Replica::finishHandshake(ConnectionId id, bool valid, bool resumed, Effects
     m_bySession[c.session] = id;
     response.timeoutMs = c.timeoutMs;
     response.session = c.session;
-    response.password = codec::sessionPassword(c.session);
+    response.password = codec::sessionPassword(c.session, m_config.sessionSecret);
     response.readOnly = m_readOnly;
     sendTo(id, codec::encodeConnectResponse(response), out);
     if (!resumed) count(c, "SESS", 0, servedZxid(), c.sessionAskedAt, true);
@@ -239,7 +242,9 @@ void Replica::dropConnection(ConnectionId id, Text why, Effects& out) {
     if (connectionOf(session) == id) m_bySession.erase(session);
     if (it->second.underWay > 0) m_queued.dropWrites(m_config.zab.self, session);  // no limit counts them any more
     m_outstanding -= it->second.queue.size();
+    std::size_t orphaned = 0;
     for (const Waiting& each : it->second.queue) {
+        if (each.isWrite() && !each.isHeld && !each.done) orphaned += each.bytes;
         m_outstandingBytes -= each.bytes;
         m_largeBytes -= each.largeBytes();
     }
@@ -253,6 +258,14 @@ void Replica::dropConnection(ConnectionId id, Text why, Effects& out) {
     m_watches.remove(id);
     m_worked += m_watches.sweep(workLeft());
     emitEvent(out, trace::ClientDisconnected{id, session, {}}, std::move(why));
+    if (isLarge(orphaned) && serving()) awaitOrphans(session, orphaned, out);
+}
+
+/// Counts the writes that a closed connection has left under way, until a sync behind them is answered.
+void Replica::awaitOrphans(SessionId session, std::size_t bytes, Effects& out) {
+    m_orphanBytes += bytes;
+    m_syncs.push_back({{}, std::nullopt, 0, bytes});
+    submit({session, 0, zab::SyncRequest{}, {}}, out);
 }
 
 }  // namespace qs::node

@@ -36,7 +36,7 @@ bool Replica::list(ConnectionId id, Waiting& w, Effects& out) {
 
 std::size_t Replica::leastWorkToList(const std::string& path) const {
     const tree::Znode* parent = tree().find(path);
-    return parent ? LookAtZnode * static_cast<std::size_t>(parent->childCount) : 0;
+    return parent ? lookAtChildOf(path) * static_cast<std::size_t>(parent->childCount) : 0;
 }
 
 /// Goes on with the answer to the first request of the connection, for about `most` work.

@@ -64,7 +64,7 @@ void Replica::openLocalSession(ConnectionId id, const codec::ConnectRequest& req
     const bool resumed = static_cast<bool>(request.session);
     if (resumed) {
         const bool known = m_sessions.touch(request.session, c.timeoutMs, m_now);
-        if (!known || request.password != codec::sessionPassword(request.session)) {
+        if (!known || request.password != codec::sessionPassword(request.session, m_config.sessionSecret)) {
             closeConnection(id, say<Phrase::NoLeaderToAskAboutSession>(), out);
             return;
         }
@@ -100,7 +100,7 @@ void Replica::refuseWrite(ConnectionId id, codec::ClientFrame frame, Effects& ou
     w.frame = std::move(frame);
     const SessionId session = c.session;
     c.queue.push_back(std::move(w));
-    ++c.underWay;
+    if (c.queue.back().isWrite()) ++c.underWay;
     ++m_outstanding;
     pump(id, out);
     if (!closes) return;

@@ -93,7 +93,7 @@ std::size_t Replica::workFor(const codec::Request& read) const {
         std::size_t work = Any + 2 * leastWorkToList(r->path);
         if (isMuchToRead(work)) return work;
         tree().forEachChild(r->path, [&](std::string_view name, const tree::Znode&) {
-            m_worked += LookAtZnode;
+            m_worked += lookAtChildOf(r->path);
             return !isMuchToRead(work += name.size());
         });
         return work;

@@ -119,6 +119,7 @@ void Replica::enqueue(ConnectionId id, codec::ClientFrame&& frame, std::size_t f
     const std::size_t cost = op ? costOf(*op, c.who) : 0;
     m_worked += cost;
     c.queue.back().bytes = frameSize + cost;
+    c.hasWritten = c.hasWritten || c.queue.back().isWrite();
     c.queue.back().isLarge = op && isLarge(frameSize);
     m_outstandingBytes += frameSize + cost;
     ++m_outstanding;
@@ -128,7 +129,7 @@ void Replica::enqueue(ConnectionId id, codec::ClientFrame&& frame, std::size_t f
         c.queue.back().isHeld = true;
         c.held.push_back({session, xid, std::move(*op), c.who});
     } else {
-        ++c.underWay;
+        if (c.queue.back().isWrite()) ++c.underWay;
         m_largeBytes += c.queue.back().largeBytes();
         forward(id, {session, xid, std::move(*op), c.who}, out);
     }
@@ -146,12 +147,14 @@ void Replica::forwardHeld(ConnectionId id, Effects& out) {
     std::size_t count = 0;
     std::size_t work = 0;
     for (auto it = c.queue.begin(); it != c.queue.end() && !isMuchToRead(work); ++it) {
+        c.readWork -= it->work;
+        c.readWork += it->work = it->forwarded ? 0 : workFor(it->frame.request);  // the znodes may have grown
         work += it->work;
         if (!std::exchange(it->isHeld, false)) continue;
         ++count;
+        if (it->isWrite()) ++c.underWay;
         m_largeBytes += it->largeBytes();
     }
-    c.underWay += count;
     std::list<zab::Request> due;  // apart, because a sync can be answered at once, and that changes the connection
     due.splice(due.end(), c.held, c.held.begin(), std::next(c.held.begin(), static_cast<std::ptrdiff_t>(count)));
     for (zab::Request& request : due)
@@ -218,11 +221,12 @@ void Replica::pump(ConnectionId id, Effects& out) {
         if (head.forwarded && !head.done) return;
         if (m_dueEvents && (!catchUp(id, Pace::InTurns, out) || !m_connections.contains(id))) return;
         if (head.forwarded) {
-            --c.underWay;
+            if (head.isWrite()) --c.underWay;
             m_largeBytes -= head.largeBytes();
+            if (head.reply.empty()) finishSync(head);
         } else {
             if (c.underWay == 0 && turnIsOver(id)) return;
-            if (c.underWay > 0 && isMuchToRead(read / 16))
+            if (c.underWay > 0 && hasGrownTooMuch(head, read))
                 return closeConnection(id, say<Phrase::TooMuchBeforeWrite>(), out);
             const std::size_t before = m_worked;
             if (!restoreWatches(id, head, out)) continue;
@@ -236,6 +240,22 @@ void Replica::pump(ConnectionId id, Effects& out) {
         }
         replyToFirst(id, out);
     }
+}
+
+/// Whether a read that cannot wait for a turn would make the step too long, and its connection has far more to read
+/// than was estimated. `read`: work for the connection's reads before it in this step.
+bool Replica::hasGrownTooMuch(const Waiting& w, std::size_t read) const {
+    const auto* children = std::get_if<codec::GetChildrenRequest>(&w.frame.request);
+    const std::size_t next = children ? leastWorkToList(children->path) : 0;
+    return isMuchToRead((read + next) / 2) && isMuchToRead((m_worked + next) / 16);
+}
+
+/// Makes the answer to a sync. It is made last, because a read before it may have waited for its turn, and the zxids
+/// of the answers must not fall.
+void Replica::finishSync(Waiting& w) const {
+    codec::ReplyBody body;
+    body.path = std::get<codec::SyncRequest>(w.frame.request).path;
+    answer(w, {w.frame.xid, servedZxid(), ErrorCode::Ok}, body);
 }
 
 /// Takes the first request out of the queue, and sends its answer. Requires: it has one.
@@ -268,8 +288,7 @@ void Replica::reply(ConnectionId id, Waiting&& w, Effects& out) {
     const auto* auth = std::get_if<codec::AuthRequest>(&w.frame.request);
     if (!auth) {
         m_statistics.responseBytes += size;
-        const bool update = w.forwarded && !std::holds_alternative<codec::SyncRequest>(w.frame.request);
-        count(m_connections.at(id), operationName(w), w.frame.xid, w.zxid, w.since, update);
+        count(m_connections.at(id), operationName(w), w.frame.xid, w.zxid, w.since, w.isWrite());
     }
     const bool unknown = w.error == ErrorCode::Unimplemented && !codec::isKnownOpcode(w.frame.opcode);
     if (auth && w.error != ErrorCode::Ok) {
@@ -304,9 +323,7 @@ void Replica::resolveWrite(ConnectionId id, const tree::TxnPtr& txn, const tree:
     const auto connection = m_connections.find(id);
     if (connection == m_connections.end() || (connection->second.follows && !QS_MUTANT(AnswersByXid))) return;
     auto& queue = connection->second.queue;
-    const auto it = std::find_if(queue.begin(), queue.end(), [](const Waiting& w) {
-        return w.forwarded && !w.done && !std::holds_alternative<codec::SyncRequest>(w.frame.request);
-    });
+    const auto it = std::find_if(queue.begin(), queue.end(), [](const Waiting& w) { return w.isWrite() && !w.done; });
     if (it == queue.end() || it->frame.xid != txn->cxid) return;
     if (outcome.code == ErrorCode::SessionMoved) return doubtWrite(id, *it, out);
     codec::ReplyBody body;
@@ -342,8 +359,9 @@ void Replica::judgeWrite(ConnectionId id, std::uint32_t doubt, Effects& out) {
 /// Handles the answer to the oldest sync that this server has sent.
 void Replica::resolveSync(Effects& out) {
     if (m_syncs.empty()) return;
-    const auto [id, xid, doubt] = m_syncs.front();
+    const auto [id, xid, doubt, orphaned] = m_syncs.front();
     m_syncs.pop_front();
+    m_orphanBytes -= orphaned;
     const auto connection = m_connections.find(id);
     if (connection == m_connections.end()) return;
     if (doubt != 0) return judgeWrite(id, doubt, out);
@@ -352,12 +370,8 @@ void Replica::resolveSync(Effects& out) {
         return;
     }
     for (Waiting& w : connection->second.queue) {
-        const auto* sync = std::get_if<codec::SyncRequest>(&w.frame.request);
-        if (!sync || w.done || w.frame.xid != *xid) continue;
+        if (!w.forwarded || w.isWrite() || w.done || w.frame.xid != *xid) continue;
         w.done = true;
-        codec::ReplyBody body;
-        body.path = sync->path;
-        answer(w, {*xid, servedZxid(), ErrorCode::Ok}, body);
         break;
     }
     pump(id, out);

@@ -47,6 +47,7 @@ void configFields(V&& v, C& c) {
     v(c.leastVoters);
     v(c.standalone);
     v(c.superDigest);
+    v(c.sessionSecret);
     v(c.passwordHash);
     v(c.turn);
 }

@@ -19,7 +19,7 @@ using codec::Writer;
 
 namespace {
 
-constexpr std::string_view Magic = "quorumscope inputs 6";
+constexpr std::string_view Magic = "quorumscope inputs 7";
 constexpr std::size_t LongestPacket = std::numeric_limits<std::int32_t>::max();
 
 enum class Kind : std::int32_t {

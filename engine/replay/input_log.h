@@ -2,7 +2,7 @@
 // replica is deterministic, so the same inputs have the same effects again on any computer.
 // The log consists of frames with an i32 length in front:
 //
-//   begin  ustring "quorumscope inputs 6", the configuration, the durable state at start, i64 fingerprint of the first
+//   begin  ustring "quorumscope inputs 7", the configuration, the durable state at start, i64 fingerprint of the first
 //          effects
 //   step   i64 time in us, i64 wall clock at time 0 in ms, the input, i64 fingerprint of its effects
 #pragma once

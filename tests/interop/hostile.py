@@ -221,6 +221,12 @@ def crowd_of_multis(_servers, port):
     return lambda: together(55, port, packet(1, MULTI, multi(*[(DELETE, delete("/n"))] * 50000)))
 
 
+def orphans(_servers, port):
+    Session(port, TIMEOUT_MS).ask("create", CREATE, create("/data"))
+    broken = packet(1, SET_DATA, set_data("/data", bytes(MB))) + struct.pack(">i", -2)
+    return lambda: together(8, port, broken, 2)
+
+
 def one_identity(_servers, port):
     entries = [(32 * each, "world", "anyone") for each in range(45000)]
     Session(port, TIMEOUT_MS).ask("create", CREATE, create("/acl", b"", entries))
@@ -367,6 +373,7 @@ ROWS = {  # name: (what the hostile client does, kinds of servers, the one that 
     "between": ("7 connections list 16 MB of names between two writes", "o", "alone", lists_between_writes),
     "quota": ("a new quota over 200,000 znodes", "o", "alone", new_quotas),
     "multis": ("55 connections send a refused multi of 50,000 parts", "o", "alone", crowd_of_multis),
+    "orphans": ("8 connections write 1 MB and break, and new ones come", "o", "alone", orphans),
     "identity": ("20 connections write to a znode whose ACL names anyone 45,000 times", "o", "alone", one_identity),
     "longpaths": ("5,000 ephemerals with paths of 16 KB, and the end of their session", "o", "alone", long_ephemerals),
     "data": ("a write of 1 MB", "o", "alone", long_data),

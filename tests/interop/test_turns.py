@@ -1,6 +1,7 @@
 """One client asks for as much as a few packets can ask for. The others are served meanwhile, and the memory of the
 server stays within bounds."""
 
+import hmac
 import os
 import socket
 import struct
@@ -11,7 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from harness import main, require
 from kazoo_clients import client, stop, write
 from servers import Servers, word
-from wire import EPHEMERAL, SEQUENTIAL, Session, auth, create, delete, multi, number, set_acl, set_data, text, watch
+from wire import EPHEMERAL, SEQUENTIAL, Frames, Session, auth, create, delete, multi, number, set_acl, set_data, text, watch
 
 MB = 1 << 20
 CREATE, DELETE, EXISTS, GET_DATA, SET_DATA, SET_ACL, CHILDREN, MULTI, MULTI_READ = 1, 2, 3, 4, 5, 7, 8, 14, 22
@@ -352,6 +353,21 @@ class Turns(unittest.TestCase):
         for each in servers.ids:
             require(lambda: int(servers.fact(each, "Node count")) == before + 3 * (5 * 1500 + 300), "all are there")
             self.assertNotIn("other data", servers.log(each))
+
+    def test_the_session_of_another_client(self):
+        """Its password needs the secret, and is good at every server."""
+        servers = self.servers("ooo", settings="sessionSecret=a long random text")
+
+        def connect(server, session=0, password=bytes(16)):
+            frames = Frames()
+            frames.link = socket.create_connection(("127.0.0.1", servers.port(server)), timeout=20)
+            self.addCleanup(frames.link.close)
+            frames.frame(struct.pack(">iqiq", 0, 0, 10000, session) + text(password) + b"\0")
+            return struct.unpack(">8xq4x16s", frames.read()[:36])
+        session, password = connect(1)
+        self.assertEqual(password, hmac.digest(b"a long random text", struct.pack(">q", session), "sha256")[:16])
+        self.assertEqual(connect(2, session, password)[0], session)
+        self.assertEqual(connect(3, session, bytes(16))[0], 0)
 
     def test_silent_connections(self):
         servers = self.servers("ooo", settings="initLimit=1000")

@@ -149,6 +149,17 @@ private slots:
         QVERIFY(check(codec::GetEphemeralsRequest{"/p/12"}, codec::Opcode::GetEphemerals, body));
     }
 
+    void theLongPathOfAParentIsWorkForEachChild() {
+        Listed server;
+        const std::string parent = "/" + std::string(16'000, 'x');
+        server.write(create(parent));
+        for (char name = 'a'; name <= 'z'; ++name)
+            server.write(create(parent + "/" + name));
+        server.finish(server.reader);
+        server.begin(codec::GetChildrenRequest{parent});
+        QVERIFY(server.finish(server.reader) >= 5);
+    }
+
     void aLongAnswerLeavesInPieces() {
         Listed server;
         server.write(tree::SetDataRequest{"/p", tree::Data(std::string(4 * Turn, 'x'))});

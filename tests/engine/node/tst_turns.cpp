@@ -431,6 +431,64 @@ private slots:
         QVERIFY(t.answered(t.greedy) < 20);
     }
 
+    /// The sync has its outcome before the reads have their turns.
+    void readsBeforeASyncTakeTurnsAndZxidsDoNotFall() {
+        Turns t;
+        t.server.holdDisk(true);
+        t.server.ask(t.greedy, 1, tree::SetDataRequest{"/", tree::Data("x")});
+        for (int i = 0; i < 4; ++i)
+            t.server.ask(t.greedy, 2, codec::GetDataRequest{"/large"});
+        t.server.ask(t.greedy, 3, codec::SyncRequest{"/"});
+        t.server.holdDisk(false);
+        QCOMPARE(t.answered(t.greedy), std::size_t{2});
+        t.server.ask(t.other, 2, tree::SetDataRequest{"/", {}});
+        for (int i = 0; i < 4; ++i)
+            t.goOn(t.greedy);
+        const auto answers = t.answers(t.greedy);
+        QCOMPARE(answers.back().xid, 3);
+        QVERIFY(std::ranges::is_sorted(answers, {}, &codec::ReplyHeader::zxid));
+    }
+
+    void readsThatGrowWhileAWriteIsHeldAreEstimatedAnew() {
+        Turns t;
+        t.server.holdDisk(true);
+        t.server.ask(t.greedy, 1, tree::SetDataRequest{"/", {}});
+        for (int i = 0; i < 8; ++i)
+            t.server.ask(t.greedy, 2, codec::GetDataRequest{"/large"});
+        t.server.ask(t.greedy, 3, tree::SetDataRequest{"/", {}});
+        for (int i = 0; i < 20; ++i)
+            t.server.ask(t.greedy, 4, codec::GetDataRequest{"/zookeeper"});
+        t.server.ask(t.greedy, 5, tree::SetDataRequest{"/", {}});
+        t.server.holdDisk(false);
+        t.server.ask(t.other, 2, tree::SetDataRequest{"/zookeeper", tree::Data(std::string(1'000'000, 'x'))});
+        for (int i = 0; i < 40; ++i)
+            t.goOn(t.greedy);
+        QCOMPARE(t.answered(t.greedy), std::size_t{31});
+    }
+
+    /// A turn of 1 KB leaves room for 128 KB of them.
+    void theWritesThatClosedConnectionsLeaveHaveALimit() {
+        Ensemble e(3, 1024);
+        const NodeId follower{1};
+        std::vector<ConnectionId> clients;
+        for (int i = 0; i < 4; ++i)
+            clients.push_back(e.client(follower));
+        e.create(clients[3], 1, "/known");
+        e.hold(follower, e.leader());
+        for (const ConnectionId id : {clients[0], clients[1]}) {
+            e.ask(id, 1, tree::SetDataRequest{"/", tree::Data(std::string(100'000, 'x'))});
+            e.leave(id);
+        }
+        e.create(clients[2], 1, "/new");
+        e.create(clients[3], 2, "/small");
+        QVERIFY(e.at(follower).awaitsChores(clients[2]) && !e.at(follower).awaitsChores(clients[3]));
+        QVERIFY(!e.at(follower).hasChores());
+        e.release();
+        while (e.doChore(follower) || e.doChore(e.leader())) {
+        }
+        QCOMPARE(e.answers(clients[2]), std::vector<std::string>{"1 0 /new"});
+    }
+
     void aShortWriteWaitsForOneLongWriteAtMost() {
         Ensemble e(3, 1024);
         const ConnectionId greedy = e.client(e.leader());
