@@ -81,7 +81,7 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
 
 bool Replica::hasChores() const {
     return mustQueue() || !m_expired.empty() || m_scan || !m_watches.isSwept() || preparesCommit() || hasLongReads() ||
-           admitsLargeWrite();
+           admitsWrite();
 }
 
 /// Whether the next transaction to commit is long, and the chores have not applied it in advance yet.
@@ -96,7 +96,7 @@ void Replica::doChores(Effects& out) {
     m_watches.sweep(m_config.turn);
     doLongReads(out);
     m_worked = 0;  // the other chores have a turn of their own
-    if (admitsLargeWrite()) return admitLargeWrite(out);
+    if (admitsWrite()) return admitWrite(out);
     if (m_dueEvents) return sendDueEvents(Pace::InTurns, out);
     if (appliesAhead()) {
         m_peer.applyAhead(changesInTurn());

@@ -124,13 +124,12 @@ public:
     bool awaitsLeader(ConnectionId connection) const;
     /// Connections whose turn has ended in the last step, with requests that wait for a ClientTurn.
     const std::vector<ConnectionId>& turnsOver() const { return m_turnsOver; }
-    /// Whether the requests of the connection wait for the chores, which answer its long read or admit its
-    /// large write. A ClientTurn for it has no
-    /// effect until turnsOver() names it again.
+    /// Whether the requests of the connection wait for the chores, which answer its long read or admit its write to a
+    /// crowd. A ClientTurn for it has no effect until turnsOver() names it again.
     bool awaitsChores(ConnectionId connection) const;
-    /// Whether work that was too much for one step waits for a ClientTurn without a connection: long reads, large
-    /// writes that have room now, a long transaction and the requests behind it, watch events, sessions that have
-    /// expired, a scan for containers, watches of closed connections.
+    /// Whether work that was too much for one step waits for a ClientTurn without a connection: long reads, writes that
+    /// have room now, a long transaction and the requests behind it, watch events, sessions that have expired, a scan
+    /// for containers, watches of closed connections.
     bool hasChores() const;
     /// Whether the transaction has more changes than one turn should make.
     bool isLong(const tree::Txn& txn) const { return m_peer.core().tree().takesMore(txn, changesInTurn()); }
@@ -167,11 +166,11 @@ private:
         std::size_t work = 0;        ///< other requests: share in Connection::readWork
         std::size_t sentBefore = 0;  ///< bytes of the answer that have left before `reply`, see LongRead
         std::size_t restored = 0;    ///< setWatches: number of watches that earlier turns have restored
-        bool isLarge = false;        ///< the request is a write with a large frame, see isLarge()
+        bool isLargeWrite = false;   ///< see isLarge()
 
         bool isWrite() const { return forwarded && !std::holds_alternative<codec::SyncRequest>(frame.request); }
         /// Bytes of a large write that is under way. They go whether or not the client reads its answers.
-        std::size_t largeBytes() const { return isLarge && !isHeld ? bytes : 0; }
+        std::size_t largeBytes() const { return isLargeWrite && !isHeld ? bytes : 0; }
     };
     enum class Stage : std::uint8_t { Fresh, Opening, Revalidating, Up };
     struct Connection {
@@ -277,8 +276,8 @@ private:
     bool hasRoomForLarge() const { return !isCrowd(m_largeBytes + m_orphanBytes); }
     bool isCrowd(std::size_t bytes) const { return bytes / 16 > readTurn(); }
     bool awaitsRoom(const Connection& c, std::string_view payload) const;
-    bool admitsLargeWrite() const { return !m_largeWrites.empty() && hasRoomForLarge(); }
-    void admitLargeWrite(Effects& out);
+    bool admitsWrite() const { return !m_waitingWrites.empty() && hasRoomForLarge(); }
+    void admitWrite(Effects& out);
     bool onFrame(ConnectionId id, const std::string& payload, Effects& out);
     void onConnectRequest(ConnectionId id, const std::string& payload, Effects& out);
     void openSession(ConnectionId id, Effects& out);
@@ -421,7 +420,7 @@ private:
     std::size_t m_outstandingBytes = 0;  ///< Invariant: the sum of Waiting::bytes of these requests
     std::size_t m_largeBytes = 0;        ///< Invariant: the sum of Waiting::largeBytes() of these requests
     std::size_t m_orphanBytes = 0;       ///< Invariant: the sum of SentSync::orphaned
-    std::list<std::pair<ConnectionId, std::string>> m_largeWrites;  ///< payloads that wait for room, oldest first
+    std::list<std::pair<ConnectionId, std::string>> m_waitingWrites;  ///< payloads that wait for room, oldest first
     std::size_t m_eventBytes = 0;  ///< memory for the watch events of one step, see hasRoomFor()
     std::map<ConnectionId, std::size_t> m_excessEventBytes;  ///< shares in the part of m_eventBytes that is too much
     mutable std::map<ConnectionId, tree::Permissions> m_permissions;  ///< what has been looked up in this step

@@ -35,7 +35,7 @@ void Replica::readFrames(ConnectionId id, Effects& out) {
             return;
         }
         if (payload && awaitsRoom(c, *payload)) {
-            m_largeWrites.emplace_back(id, std::move(*payload));
+            m_waitingWrites.emplace_back(id, std::move(*payload));
             return leaveToChores(id);
         }
         if (!payload || !onFrame(id, *payload, out)) return;
@@ -46,7 +46,7 @@ void Replica::readFrames(ConnectionId id, Effects& out) {
 /// its length, so not every connection may add one to a crowd. Small writes neither count nor wait, except
 /// for a connection's first one while closed connections have left a crowd: a client could add to that without end.
 bool Replica::awaitsRoom(const Connection& c, std::string_view payload) const {
-    const bool isFull = isLarge(payload.size()) ? !m_largeWrites.empty() || !hasRoomForLarge()
+    const bool isFull = isLarge(payload.size()) ? !m_waitingWrites.empty() || !hasRoomForLarge()
                                                 : !c.hasWritten && isCrowd(m_orphanBytes);
     if (!isFull || c.stage != Stage::Up) return false;
     codec::Reader header(payload);
@@ -54,9 +54,9 @@ bool Replica::awaitsRoom(const Connection& c, std::string_view payload) const {
     return codec::isWriteOpcode(header.i32());
 }
 
-void Replica::admitLargeWrite(Effects& out) {
-    const auto [id, payload] = std::move(m_largeWrites.front());
-    m_largeWrites.pop_front();
+void Replica::admitWrite(Effects& out) {
+    const auto [id, payload] = std::move(m_waitingWrites.front());
+    m_waitingWrites.pop_front();
     takeFromChores(id);
     onFrame(id, payload, out);
 }
@@ -250,7 +250,7 @@ void Replica::dropConnection(ConnectionId id, Text why, Effects& out) {
     }
     if (it->second.awaitsChores) {
         m_longReaders.remove(id);
-        m_largeWrites.remove_if([id](const auto& each) { return each.first == id; });
+        m_waitingWrites.remove_if([id](const auto& each) { return each.first == id; });
     }
     if (m_longRead && m_longRead->connection == id) m_longRead.reset();
     m_connections.erase(it);
@@ -258,11 +258,13 @@ void Replica::dropConnection(ConnectionId id, Text why, Effects& out) {
     m_watches.remove(id);
     m_worked += m_watches.sweep(workLeft());
     emitEvent(out, trace::ClientDisconnected{id, session, {}}, std::move(why));
-    if (isLarge(orphaned) && serving()) awaitOrphans(session, orphaned, out);
+    awaitOrphans(session, orphaned, out);
 }
 
-/// Counts the writes that a closed connection has left under way, until a sync behind them is answered.
+/// Counts the writes that a closed connection has left under way, until a sync behind them is answered. Few bytes
+/// are not worth that: the connection itself has cost as much.
 void Replica::awaitOrphans(SessionId session, std::size_t bytes, Effects& out) {
+    if (bytes <= m_config.turn / 64 || !serving()) return;
     m_orphanBytes += bytes;
     m_syncs.push_back({{}, std::nullopt, 0, bytes});
     submit({session, 0, zab::SyncRequest{}, {}}, out);

@@ -41,7 +41,7 @@ void Replica::handleAtLeader(NodeId from, zab::Request&& request, Effects& out) 
     if (!leader || !leader->proposes()) return;  // this leadership is ending, and with it the connection
     if (std::holds_alternative<zab::SyncRequest>(request.op)) {
         const PendingSync sync{leader->lastProposed(), from, leader->connectionOf(from)};
-        if (leader->outstanding() == 0) {
+        if (leader->outstanding() == 0 && m_pendingSyncs.empty()) {  // some wait while a commit is being delivered
             answerSync(sync, out);
         } else {
             m_pendingSyncs.push_back(sync);

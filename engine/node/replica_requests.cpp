@@ -120,7 +120,7 @@ void Replica::enqueue(ConnectionId id, codec::ClientFrame&& frame, std::size_t f
     m_worked += cost;
     c.queue.back().bytes = frameSize + cost;
     c.hasWritten = c.hasWritten || c.queue.back().isWrite();
-    c.queue.back().isLarge = op && isLarge(frameSize);
+    c.queue.back().isLargeWrite = c.queue.back().isWrite() && isLarge(frameSize);
     m_outstandingBytes += frameSize + cost;
     ++m_outstanding;
     if (!op) {
@@ -223,7 +223,7 @@ void Replica::pump(ConnectionId id, Effects& out) {
         if (head.forwarded) {
             if (head.isWrite()) --c.underWay;
             m_largeBytes -= head.largeBytes();
-            if (head.reply.empty()) finishSync(head);
+            if (head.reply.empty()) finishSync(head);  // a write and a refused sync have their answer
         } else {
             if (c.underWay == 0 && turnIsOver(id)) return;
             if (c.underWay > 0 && hasGrownTooMuch(head, read))
@@ -250,8 +250,8 @@ bool Replica::hasGrownTooMuch(const Waiting& w, std::size_t read) const {
     return isMuchToRead((read + next) / 2) && isMuchToRead((m_worked + next) / 16);
 }
 
-/// Makes the answer to a sync. It is made last, because a read before it may have waited for its turn, and the zxids
-/// of the answers must not fall.
+/// Makes the answer to a sync. It is made when it is sent, because a read before it may have waited for its turn,
+/// and the zxids of the answers must not fall.
 void Replica::finishSync(Waiting& w) const {
     codec::ReplyBody body;
     body.path = std::get<codec::SyncRequest>(w.frame.request).path;

@@ -449,6 +449,21 @@ private slots:
         QVERIFY(std::ranges::is_sorted(answers, {}, &codec::ReplyHeader::zxid));
     }
 
+    void largeSyncsBehindReadsTakeNoRoomOfWrites() {
+        Turns t;
+        for (int i = 0; i < 10; ++i) {
+            const ConnectionId deaf = t.server.client(10000);
+            t.server.holdDisk(true);
+            t.server.ask(deaf, 1, tree::SetDataRequest{"/", {}});
+            for (int read = 0; read < 3; ++read)
+                t.server.ask(deaf, 2, codec::GetDataRequest{"/large"});
+            t.server.ask(deaf, 3, codec::SyncRequest{std::string(1'000'000, '/')});
+            t.server.holdDisk(false);
+        }
+        t.server.ask(t.other, 2, tree::SetDataRequest{"/", tree::Data(std::string(Large, 'x'))});
+        QCOMPARE(t.answered(t.other), std::size_t{2});
+    }
+
     void readsThatGrowWhileAWriteIsHeldAreEstimatedAnew() {
         Turns t;
         t.server.holdDisk(true);
