@@ -43,8 +43,8 @@ void Replica::readFrames(ConnectionId id, Effects& out) {
 }
 
 /// Whether the frame is a write that must wait until those under way are fewer. Decoded, a large one can take ten times
-/// its length, so not every connection may add one to a crowd. Small writes neither count nor wait, except
-/// for a connection's first one while closed connections have left a crowd: a client could add to that without end.
+/// its length, so not every connection may add one to a crowd. Of the small ones only a connection's first one waits,
+/// and only while closed connections have left a crowd: a client could add to that without end.
 bool Replica::awaitsRoom(const Connection& c, std::string_view payload) const {
     const bool isFull = isLarge(payload.size()) ? !m_waitingWrites.empty() || !hasRoomForLarge()
                                                 : !c.hasWritten && isCrowd(m_orphanBytes);

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <utility>
 
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
@@ -147,9 +148,9 @@ void Replica::forwardHeld(ConnectionId id, Effects& out) {
     std::size_t count = 0;
     std::size_t work = 0;
     for (auto it = c.queue.begin(); it != c.queue.end() && !isMuchToRead(work); ++it) {
-        c.readWork -= it->work;
-        c.readWork += it->work = it->forwarded ? 0 : workFor(it->frame.request);  // the znodes may have grown
-        work += it->work;
+        const std::size_t now = it->forwarded ? 0 : workFor(it->frame.request);  // the znodes may have grown
+        c.readWork = c.readWork - std::exchange(it->work, now) + now;
+        work += now;
         if (!std::exchange(it->isHeld, false)) continue;
         ++count;
         if (it->isWrite()) ++c.underWay;
