@@ -51,6 +51,17 @@ def masked(text):
     return re.sub(r"\d+(\.\d+)*(?!\])", "N", text)
 
 
+def whole_dump(port):
+    """An answer to `dump` in which each expiry set lists as many elements as it counts, or else the third answer.
+    Apache ZooKeeper takes no lock between the count and the list."""
+    for _ in range(3):
+        dump = ask(port, "dump")
+        sets = re.findall(r"^(\d+) expire at .*\n((?:\t.*\n)*)", dump, flags=re.M)
+        if all(int(count) == elements.count("\n") for count, elements in sets):
+            break
+    return dump
+
+
 def section_of(dump):
     """Splits the answer to `dump` into its sections. Leaves out empty expiry sets and the number of sets, which
     depend on the moment."""
@@ -104,7 +115,7 @@ class Situation:
             out[name] = sorted(masked(ask(self.port, name)).split("\n"))
         out["order of stat"] = [line for line in masked(ask(self.port, "stat")).split("\n") if not line.startswith(" ")]
         out["end of cons"] = ask(self.port, "cons").endswith(")\n\n")
-        out["dump"] = section_of(ask(self.port, "dump"))
+        out["dump"] = section_of(whole_dump(self.port))
         out["wchs"] = ask(self.port, "wchs")
         for name in ("wchc", "wchp"):
             text = ask(self.port, name)
