@@ -4,7 +4,6 @@
 #include <QApplication>
 #include <QCloseEvent>
 #include <QHeaderView>
-#include <QLabel>
 #include <QMessageBox>
 #include <QPainter>
 #include <QPushButton>
@@ -19,7 +18,9 @@
 #include "app/attach/server_table.h"
 #include "app/attach/session_page.h"
 #include "app/attach/sign_in_dialog.h"
+#include "app/facts/plain_text.h"
 #include "app/widgets/elided_label.h"
+#include "app/widgets/label.h"
 #include "app/widgets/screen_room.h"
 #include "app/widgets/second_click.h"
 #include "app/znodes/acl_dialog.h"
@@ -59,14 +60,14 @@ AttachWindow::AttachWindow(const Connection& connection, const std::optional<Tls
       m_servers(new ServerTable(m_ensemble.servers, tls, this)),
       m_state(new ElidedLabel(this)),
       m_said(new ElidedLabel(this)),
-      m_lock(new QLabel(this)),
+      m_lock(new Label(this)),
       m_allow(new QAction(tr("&Allow changes"), this)),
       m_who(new QAction(this)),
       m_znodes(new RemoteZnodes(m_client, m_ensemble.chroot, this)),
       m_sessions(new SessionPage(m_client, m_ensemble.servers, tls, this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"attachWindow"_s);
-    setWindowTitle(tr("%1 - Quorumscope").arg(connection.title()));
+    setWindowTitle(tr("%1 - Quorumscope").arg(abbreviated(connection.title())));
     makeActions();
     auto* tools = new QHBoxLayout;
     m_state->setObjectName(u"attachState"_s);
@@ -181,7 +182,7 @@ void AttachWindow::setAllowed(bool allowed) {
 void AttachWindow::showState() {
     m_state->setText(m_client.state());
     const QStringList users = usersOf(m_client.identities());
-    m_who->setText(users.isEmpty() ? tr("&Sign in...") : tr("&Signed in: %1").arg(users.join(u", "_s)));
+    m_who->setText(users.isEmpty() ? tr("&Sign in...") : tr("&Signed in: %1").arg(buttonText(users.join(u", "_s))));
 }
 
 /// The password goes to the server with the next request, and is kept nowhere else but in the session.

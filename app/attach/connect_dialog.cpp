@@ -76,7 +76,6 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     m_encrypted->setObjectName(u"attachEncrypted"_s);
     m_encrypted->setToolTip(tr("The address then names their secureClientPort."));
     m_problem->setObjectName(u"attachProblem"_s);
-    m_problem->setTextFormat(Qt::PlainText);
     auto* form = new QFormLayout;
     form->addRow(tr("&Address"), m_address);
     form->addRow(tr("&Name"), m_name);

@@ -43,7 +43,7 @@ Connection::Colour colourOf(int number) {
 }  // namespace
 
 QString nameOf(const client::ServerAddress& server) {
-    return u"%1:%2"_s.arg(QString::fromStdString(server.host)).arg(server.port);
+    return u"%1:%2"_s.arg(QString::fromStdString(server.host), QString::number(server.port));
 }
 
 QColor Connection::shade() const {

@@ -2,7 +2,6 @@
 
 #include <QAction>
 #include <QHeaderView>
-#include <QLabel>
 #include <QLineEdit>
 #include <QProgressDialog>
 #include <QSplitter>
@@ -20,6 +19,7 @@
 #include "app/attach/subtree_reader.h"
 #include "app/models/window_client.h"
 #include "app/widgets/icons.h"
+#include "app/widgets/label.h"
 #include "app/widgets/steady_scroll_area.h"
 #include "app/widgets/wrapped_label.h"
 #include "app/znodes/acl_dialog.h"
@@ -61,7 +61,7 @@ RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWid
       m_finder(new RemoteFinder(client, chroot, m_view, this)),
       m_unsaved(new UnsavedLine(this)),
       m_data(new QStackedWidget(this)),
-      m_unread(new QLabel(tr("Choose a znode."), this)),
+      m_unread(new Label(tr("Choose a znode."), this)),
       m_editor(new ZnodeEditor(this)),
       m_stat(new StatView(this)),
       m_acl(new WrappedLabel(this)),
@@ -172,7 +172,6 @@ QTabWidget* RemoteZnodes::makeDetails() {
     m_unread->setObjectName(u"attachUnread"_s);
     m_unread->setAlignment(Qt::AlignCenter);
     m_unread->setWordWrap(true);
-    m_unread->setTextFormat(Qt::PlainText);
     m_data->addWidget(m_unread);
     m_data->addWidget(m_editor);
     m_details->addTab(m_data, tr("&Data"));
@@ -194,7 +193,6 @@ QWidget* RemoteZnodes::makeAccess() {
     auto* whole = new QWidget(this);
     auto* scrolled = new SteadyScrollArea(whole);
     m_acl->setObjectName(u"attachAcl"_s);
-    m_acl->setTextFormat(Qt::PlainText);
     m_acl->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_acl->setAlignment(Qt::AlignTop);
     m_acl->setMargin(8);

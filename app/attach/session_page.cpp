@@ -1,7 +1,6 @@
 #include "app/attach/session_page.h"
 
 #include <QHeaderView>
-#include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QSortFilterProxyModel>
@@ -10,6 +9,7 @@
 #include <QVBoxLayout>
 
 #include "app/attach/remote_client.h"
+#include "app/widgets/label.h"
 #include "app/widgets/wrapped_label.h"
 
 namespace qs::app {
@@ -50,11 +50,10 @@ SessionPage::SessionPage(const RemoteClient& client, const std::vector<client::S
     m_view->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_view->horizontalHeader()->setStretchLastSection(true);
     m_silent->setObjectName(u"sessionSilent"_s);
-    m_silent->setTextFormat(Qt::PlainText);
     m_silent->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_owned->setObjectName(u"sessionOwned"_s);
     auto* right = new QWidget(this);
-    auto* owned = new QLabel(tr("&Its ephemeral znodes"), right);
+    auto* owned = new Label(tr("&Its ephemeral znodes"), right);
     owned->setBuddy(m_owned);
     auto* beside = new QVBoxLayout(right);
     beside->setContentsMargins(0, 0, 0, 0);

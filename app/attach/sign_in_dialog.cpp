@@ -21,7 +21,6 @@ SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
     constexpr int Columns = 32;
     m_user->setMinimumWidth(Columns * fontMetrics().averageCharWidth());
     auto* words = new WrappedLabel(this);
-    words->setTextFormat(Qt::PlainText);
     words->setWords(users.isEmpty() ? tr("For znodes whose ACL names a user.")
                                     : tr("This session is signed in as %1.").arg(users.join(u", "_s)));
     auto* note = new WrappedLabel(this);

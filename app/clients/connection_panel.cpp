@@ -2,7 +2,6 @@
 
 #include <QComboBox>
 #include <QHeaderView>
-#include <QLabel>
 #include <QPushButton>
 #include <QTreeWidget>
 #include <QVBoxLayout>
@@ -11,6 +10,7 @@
 
 #include "app/clients/client_lines.h"
 #include "app/widgets/code_text.h"
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
@@ -32,12 +32,12 @@ ConnectionPanel::ConnectionPanel(const QString& host, QWidget* parent)
       m_connect(new CodeText(this)),
       m_library(new QComboBox(this)),
       m_line(new CodeText(this)),
-      m_noClients(new QLabel(this)),
+      m_noClients(new Label(this)),
       m_list(new QTreeWidget(this)) {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(16, 8, 6, 16);  // a scroll bar stands at the right
     column->setSpacing(8);
-    auto* name = new QLabel(tr("Connect string"), this);
+    auto* name = new Label(tr("Connect string"), this);
     name->setForegroundRole(QPalette::PlaceholderText);
     m_connect->setObjectName(u"connectString"_s);
     m_connect->setAccessibleName(name->text());

@@ -271,8 +271,7 @@ QVariant SessionModel::sessionData(const Session& session, int column, int role)
         return tr("%1: the session is over. The client cannot learn of it while it is cut off.")
             .arg(sessionName(session.id, m_facts.requests));
     return tr("%1, timeout %2 ms. The leader ends it at the first tick after its time is over.")
-        .arg(sessionName(session.id, m_facts.requests))
-        .arg(session.timeoutMs);
+        .arg(sessionName(session.id, m_facts.requests), QString::number(session.timeoutMs));
 }
 
 QVariant SessionModel::data(const QModelIndex& index, int role) const {

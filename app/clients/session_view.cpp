@@ -3,7 +3,6 @@
 #include <QAction>
 #include <QHeaderView>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPainter>
@@ -14,7 +13,9 @@
 #include <QValidator>
 #include <algorithm>
 
+#include "app/facts/plain_text.h"
 #include "app/models/client_deeds.h"
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
@@ -84,7 +85,7 @@ SessionView::SessionView(const TraceIndex& index, const ClientFacts& facts, View
       m_state(state),
       m_client(client),
       m_model(new SessionModel(index, facts, this)),
-      m_count(new QLabel(this)),
+      m_count(new Label(this)),
       m_view(new QTreeView(this)),
       m_rename(new QAction(tr("&Rename"), this)),
       m_reset(new QAction(tr("&Break its connection"), this)),
@@ -277,7 +278,7 @@ void SessionView::addPaths(QMenu& menu) {
     for (const int column : {SessionModel::Owns, SessionModel::Watches})
         for (const QString& path :
              row.siblingAtColumn(column).data(SessionModel::PathsRole).toStringList().mid(0, Most))
-            menu.addAction(tr("Go to %1").arg(QString(path).replace(u'&', u"&&"_s)), this,
+            menu.addAction(tr("Go to %1").arg(buttonText(path)), this,
                            [this, path] { emit znodeChosen(path.toStdString()); });
 }
 

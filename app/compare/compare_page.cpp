@@ -3,7 +3,6 @@
 #include <QAction>
 #include <QActionGroup>
 #include <QGridLayout>
-#include <QLabel>
 #include <QMenu>
 #include <QPainter>
 #include <QPushButton>
@@ -20,6 +19,7 @@
 #include "app/models/command_sink.h"
 #include "app/widgets/elided_label.h"
 #include "app/widgets/file_dialog.h"
+#include "app/widgets/label.h"
 #include "app/widgets/theme.h"
 #include "app/widgets/type.h"
 
@@ -58,7 +58,7 @@ ComparePage::ComparePage(ComparedRun& run, LiveFacts& live, QWidget* parent)
       m_conclusion(new ElidedLabel(this)),
       m_sentence(new SentenceBar({nullptr, nullptr, m_why, m_present}, this)),
       m_row(new CompareRow(run.thread.plan().load, this)),
-      m_now(new QLabel(this)),
+      m_now(new Label(this)),
       m_band(new CompareBand(this)),
       m_time(makeTime()) {
     setObjectName(u"comparePage"_s);
@@ -119,7 +119,7 @@ void ComparePage::offerSystems(std::size_t pane) {
         action->setActionGroup(marks);
         action->setChecked(isSame(shown[pane]));
         action->setEnabled(action->isChecked() || std::ranges::none_of(shown, isSame));
-        action->setToolTip(action->isEnabled() ? wrappedTip(systemMeaning(each)) : tr("It stands beside this one."));
+        action->setToolTip(action->isEnabled() ? systemMeaning(each) : tr("It stands beside this one."));
     }
     menu.addSeparator();
     menu.addAction(ComparePane::tr("Open in Explore"), m_panes[pane], &ComparePane::exploreAsked);
@@ -343,7 +343,7 @@ void ComparePage::refresh() {
     m_present->setEnabled(m_shown && m_shown->isPast());
     if (!m_shown) return;
     m_conclusion->setText(conclusionOf(*m_shown));
-    m_conclusion->setToolTip(wrappedTip(m_conclusion->text() + u"\n\n"_s + capMeaning()));
+    m_conclusion->setToolTip(m_conclusion->text() + u"\n\n"_s + capMeaning());
     for (std::size_t i = 0; i < m_panes.size() && m_run.hasBegun; ++i)
         if (isAwaited(i, m_shown.get()))
             return m_sentence->say(

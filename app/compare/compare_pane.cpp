@@ -86,8 +86,8 @@ void ComparePane::dress(bool isLow, bool isBrief) {
 void ComparePane::setSystem(const compare::SystemPlan& system) {
     m_name->setText(systemName(system));
     m_words->setText(systemWords(system));
-    m_words->setToolTip(wrappedTip(systemMeaning(system)));
-    m_name->setToolTip(m_words->toolTip() + u"<p>%1</p>"_s.arg(tr("A click offers other systems, for the same run.")));
+    m_words->setToolTip(systemMeaning(system));
+    m_name->setToolTip(m_words->toolTip() + u"\n\n"_s + tr("A click offers other systems, for the same run."));
 }
 
 QMenu& ComparePane::systems() const {

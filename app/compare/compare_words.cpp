@@ -364,11 +364,6 @@ QString lostWords(const compare::LostWrite& lost) {
     return lost.to.empty() ? words : words.arg(spelt(lost.to));
 }
 
-QString wrappedTip(const QString& text) {
-    if (text.isEmpty()) return {};
-    return u"<p>"_s + text.toHtmlEscaped().replace(u"\n\n"_s, u"</p><p>"_s) + u"</p>"_s;
-}
-
 QString sizesOf(const compare::Cut& cut) {
     std::vector<int> sizes;
     for (const NodeSet& side : cut.sides)

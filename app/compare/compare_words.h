@@ -14,8 +14,6 @@ QString lostWords(const compare::LostWrite& lost);
 /// The lost write that the words name: if possible one since the last fault began, of the register in the pictures, and
 /// lost to the other side of a cut. Null: none is lost.
 const compare::LostWrite* exampleIn(const ComparedSystem& system, const ComparedMoment& moment);
-/// A tool tip whose lines are no longer than can be read. Paragraphs are apart by an empty line.
-QString wrappedTip(const QString& text);
 /// Sizes of the sides of a cut, the largest first: "3 | 2".
 QString sizesOf(const compare::Cut& cut);
 /// The meters of one of the systems at that moment.

@@ -108,7 +108,7 @@ bool ComparedPicture::event(QEvent* event) {
                      "are numbered, so a greater number is a later write.");
     if (nodeAt(m_layout, help->pos()) || linkAt(m_layout, help->pos()))
         tip = tr("A right click offers faults. They hit both systems.");
-    QToolTip::showText(help->globalPos(), wrappedTip(tip), this);
+    QToolTip::showText(help->globalPos(), tip, this);
     return true;
 }
 

@@ -128,7 +128,7 @@ bool MeterTable::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip || m_lines.empty()) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     for (std::size_t i = 0; i < m_lines.size(); ++i)
-        if (rowAt(i).contains(help->pos())) QToolTip::showText(help->globalPos(), wrappedTip(m_lines[i].tip), this);
+        if (rowAt(i).contains(help->pos())) QToolTip::showText(help->globalPos(), m_lines[i].tip, this);
     return true;
 }
 

@@ -5,7 +5,6 @@
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QKeySequence>
-#include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
 #include <utility>
@@ -14,6 +13,7 @@
 #include "app/controls/proposing.h"
 #include "app/models/arrival.h"
 #include "app/models/text.h"
+#include "app/widgets/label.h"
 #include "app/widgets/type.h"
 #include "app/widgets/wrapped_label.h"
 
@@ -38,8 +38,8 @@ ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, i
       m_challenge(challenge),
       m_best(best),
       m_judge(context.run.index, challenge.kind),
-      m_title(new QLabel(ChallengeWords::title(challenge.kind), this)),
-      m_try(new QLabel(tr("Try %1").arg(challenge.number), this)),
+      m_title(new Label(ChallengeWords::title(challenge.kind), this)),
+      m_try(new Label(tr("Try %1").arg(challenge.number), this)),
       m_goal(new WrappedLabel(this)),
       m_state(new WrappedLabel(this)),
       m_hint(new WrappedLabel(this)),

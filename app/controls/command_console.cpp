@@ -6,7 +6,6 @@
 #include <QFontDatabase>
 #include <QHBoxLayout>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QLineEdit>
 #include <QSettings>
 #include <QStringListModel>
@@ -18,6 +17,7 @@
 #include "app/controls/completion.h"
 #include "app/models/placed_clients.h"
 #include "app/models/text.h"
+#include "app/widgets/label.h"
 #include "app/widgets/long_line_edit.h"
 
 namespace qs::app {
@@ -71,7 +71,7 @@ CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveF
       m_sink(sink),
       m_live(live),
       m_line(new QLineEdit(this)),
-      m_answer(new QLabel(this)),
+      m_answer(new Label(this)),
       m_log(new LongLineEdit(this)),
       m_more(new QToolButton(this)),
       m_words(new QStringListModel(this)),

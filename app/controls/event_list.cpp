@@ -2,13 +2,14 @@
 
 #include <QCheckBox>
 #include <QHeaderView>
-#include <QLabel>
 #include <QLineEdit>
 #include <QScrollBar>
 #include <QStyledItemDelegate>
 #include <QTableView>
 #include <QVBoxLayout>
 #include <algorithm>
+
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
@@ -62,7 +63,7 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
       m_filter(new QLineEdit(this)),
       m_all(new QCheckBox(tr("&Heartbeats and timers too"), this)),
       m_view(new QTableView(this)),
-      m_empty(new QLabel(m_view)) {
+      m_empty(new Label(m_view)) {
     m_filter->setObjectName(u"eventFilter"_s);
     m_filter->setPlaceholderText(tr("Filter events (Ctrl+F)"));
     m_filter->setClearButtonEnabled(true);

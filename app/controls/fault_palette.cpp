@@ -6,7 +6,6 @@
 #include <QFontDatabase>
 #include <QFormLayout>
 #include <QGridLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSpinBox>
@@ -16,6 +15,7 @@
 #include "app/controls/network_shapes.h"
 #include "app/models/paxos_words.h"
 #include "app/models/text.h"
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
@@ -75,7 +75,7 @@ FaultPalette::FaultPalette(const TraceIndex& index, const ViewState& view, Comma
                          {{tr("shows another time"), "skew"}, {tr("runs at another speed"), "drift"}})),
       m_ahead(new QLineEdit(u"-3s"_s, this)),
       m_perMille(new QSpinBox(this)),
-      m_text(new QLabel(this)),
+      m_text(new Label(this)),
       m_apply(new QPushButton(this)) {
     setObjectName(u"faultPalette"_s);
     m_text->setObjectName(u"faultText"_s);

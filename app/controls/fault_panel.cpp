@@ -1,11 +1,11 @@
 #include "app/controls/fault_panel.h"
 
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "app/widgets/label.h"
 #include "engine/base/overload.h"
 
 namespace qs::app {
@@ -64,8 +64,8 @@ FaultPanel::FaultPanel(CommandSink& sink, QWidget* parent)
       m_sink(sink),
       m_rows(new QVBoxLayout),
       m_trap(new QWidget(this)),
-      m_trapWords(new QLabel(m_trap)),
-      m_none(new QLabel(this)),
+      m_trapWords(new Label(m_trap)),
+      m_none(new Label(this)),
       m_healAll(new QPushButton(tr("Heal all links"), this)),
       m_restartAll(new QPushButton(tr("Restart all crashed"), this)) {
     m_none->setObjectName(u"noFaults"_s);
@@ -124,7 +124,7 @@ QWidget* FaultPanel::makeRow(const ActiveFault& fault) {
     row->setObjectName(u"fault"_s);
     auto* line = new QHBoxLayout(row);
     line->setContentsMargins(0, 0, 0, 0);
-    auto* words = new QLabel(fault.words, row);
+    auto* words = new Label(fault.words, row);
     words->setWordWrap(true);
     auto* end = new QPushButton(fault.verb, row);
     end->setFocusPolicy(Qt::TabFocus);

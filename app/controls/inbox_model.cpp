@@ -176,8 +176,9 @@ QVariant InboxModel::data(const QModelIndex& index, int role) const {
     switch (index.column()) {
         case What: {
             const int alike = rowCount(index.siblingAtColumn(0)) + 1;
-            return alike == 1 ? inboxWords(*item, m_index)
-                              : tr("%1, %2 times", "a heartbeat").arg(inboxWords(*item, m_index)).arg(alike);
+            return alike == 1
+                       ? inboxWords(*item, m_index)
+                       : tr("%1, %2 times", "a heartbeat").arg(inboxWords(*item, m_index), QString::number(alike));
         }
         case From:
             return item->isTimer() ? QString() : nameOf(item->from, m_index.tables());

@@ -4,11 +4,12 @@
 #include <QGridLayout>
 #include <QHeaderView>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QMenu>
 #include <QPushButton>
 #include <QTreeView>
 #include <QVBoxLayout>
+
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
@@ -40,7 +41,7 @@ InboxPanel::InboxPanel(const TraceIndex& index, ViewState& view, CommandSink& si
       m_model(index, view),
       m_byHand(new QCheckBox(tr("&By hand: each message waits for you"), this)),
       m_outside(new QCheckBox(tr("Allow l&ost and repeated messages"), this)),
-      m_hint(new QLabel(this)),
+      m_hint(new Label(this)),
       m_tree(new QTreeView(this)),
       m_deliver{makeButton(u"inboxDeliver"_s, tr("&Deliver")), {}},
       m_hold{makeButton(u"inboxHold"_s, tr("Ho&ld")), {}},

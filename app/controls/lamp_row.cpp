@@ -2,13 +2,13 @@
 
 #include <QCoreApplication>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QLocale>
 #include <QPainter>
 #include <QPushButton>
 #include <QVBoxLayout>
 
 #include "app/models/text.h"
+#include "app/widgets/label.h"
 #include "app/widgets/wrapped_label.h"
 
 namespace qs::app {
@@ -95,7 +95,7 @@ LampRow::LampRow(QWidget* parent)
     : QWidget(parent),
       m_glyph(new LampGlyph(this)),
       m_name(new WrappedLabel(this)),
-      m_word(new QLabel(this)),
+      m_word(new Label(this)),
       m_sentence(new WrappedLabel(this)),
       m_jump(new QPushButton(tr("Show"), this)) {
     m_word->setObjectName(u"lampWord"_s);
@@ -165,7 +165,7 @@ void LampRow::refresh() {
                                .arg(m_status.evaluated)
                                .arg(m_status.premiseTrue)
                                .arg(m_status.violations);
-    setToolTip(u"<p>%1</p><p>%2</p>"_s.arg(promise.toHtmlEscaped(), counts.toHtmlEscaped()));
+    setToolTip(promise + u"\n\n"_s + counts);
 }
 
 }  // namespace qs::app

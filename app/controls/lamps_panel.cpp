@@ -1,11 +1,11 @@
 #include "app/controls/lamps_panel.h"
 
-#include <QLabel>
 #include <QToolButton>
 #include <QVBoxLayout>
 
 #include "app/controls/lamp_row.h"
 #include "app/widgets/icons.h"
+#include "app/widgets/label.h"
 #include "app/widgets/steady_scroll_area.h"
 
 namespace qs::app {
@@ -14,14 +14,15 @@ using namespace Qt::StringLiterals;
 
 LampsPanel::LampsPanel(QWidget* parent)
     : QWidget(parent),
-      m_summary(new QLabel(this)),
+      m_summary(new Label(this)),
       m_scroll(new SteadyScrollArea(this)),
       m_column(new QVBoxLayout),
-      m_empty(new QLabel),
+      m_empty(new Label),
       m_untested(new QToolButton) {
     m_summary->setObjectName(u"lampSummary"_s);
     m_summary->setContentsMargins(16, 0, 16, 8);
     m_summary->setWordWrap(true);
+    m_summary->setTextFormat(Qt::RichText);
     m_summary->hide();
     m_empty->setText(tr("The checks report as soon as the ensemble runs."));
     m_empty->setWordWrap(true);

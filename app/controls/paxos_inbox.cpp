@@ -1,9 +1,9 @@
 #include "app/controls/paxos_inbox.h"
 
 #include <QCheckBox>
-#include <QLabel>
 #include <QVBoxLayout>
 
+#include "app/widgets/label.h"
 #include "app/widgets/type.h"
 
 namespace qs::app {
@@ -21,7 +21,7 @@ PaxosInbox::PaxosInbox(const Context& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_byHand(new QCheckBox(tr("&By hand: each message waits for you"), this)),
-      m_count(new QLabel(this)),
+      m_count(new Label(this)),
       m_list(new MessageList(context, this)),
       m_column(new QVBoxLayout(this)) {
     m_byHand->setObjectName(u"inboxByHand"_s);

@@ -4,11 +4,12 @@
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QFormLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QVBoxLayout>
+
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
@@ -53,7 +54,7 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
       m_roleNode(makeNodes(nodes)),
       m_zxid(new QLineEdit(this)),
       m_flatOut(new QCheckBox(tr("As &fast as this machine can"), this)),
-      m_problem(new QLabel(this)),
+      m_problem(new Label(this)),
       m_run(nullptr),
       m_now(now) {
     setWindowTitle(tr("Run until"));

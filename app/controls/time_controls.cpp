@@ -3,7 +3,6 @@
 #include <QAction>
 #include <QEvent>
 #include <QGridLayout>
-#include <QLabel>
 #include <QLocale>
 #include <QMenu>
 #include <QPushButton>
@@ -11,6 +10,7 @@
 #include <cmath>
 
 #include "app/models/text.h"
+#include "app/widgets/label.h"
 #include "app/widgets/type.h"
 
 namespace qs::app {
@@ -32,7 +32,7 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveFacts& live, const
       m_live(live),
       m_pause(makeButton(transport.pauseAction())),
       m_step(makeButton(transport.stepAction())),
-      m_time(new QLabel(this)),
+      m_time(new Label(this)),
       m_pace(new QToolButton(this)),
       m_paces(transport.paceMenu()) {
     m_pause->setObjectName(u"timePause"_s);

@@ -1,13 +1,13 @@
 #include "app/debug/address_bar.h"
 
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QPainter>
 #include <QPushButton>
 #include <algorithm>
 #include <set>
 
 #include "app/widgets/code_text.h"
+#include "app/widgets/label.h"
 #include "app/widgets/type.h"
 
 namespace qs::app {
@@ -21,8 +21,8 @@ constexpr int BarHeight = 44;
 }  // namespace
 
 AddressBar::AddressBar(const Context& context, const QString& host, QWidget* parent)
-    : QWidget(parent), m_context(context), m_host(host), m_address(new CodeText(this)), m_count(new QLabel(this)) {
-    auto* words = new QLabel(tr("Your program connects to"), this);
+    : QWidget(parent), m_context(context), m_host(host), m_address(new CodeText(this)), m_count(new Label(this)) {
+    auto* words = new Label(tr("Your program connects to"), this);
     words->setForegroundRole(QPalette::PlaceholderText);
     m_address->setObjectName(u"debugAddress"_s);
     m_address->setAccessibleName(words->text());

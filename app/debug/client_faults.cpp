@@ -1,7 +1,6 @@
 #include "app/debug/client_faults.h"
 
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QVBoxLayout>
 #include <algorithm>
 
@@ -9,6 +8,7 @@
 #include "app/models/client_deeds.h"
 #include "app/models/window_client.h"
 #include "app/widgets/elided_label.h"
+#include "app/widgets/label.h"
 #include "app/widgets/page_button.h"
 #include "app/widgets/type.h"
 
@@ -27,7 +27,7 @@ ClientFaults::ClientFaults(const Context& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_title(new ElidedLabel(this)),
-      m_place(new QLabel(this)),
+      m_place(new Label(this)),
       m_column(new QVBoxLayout(this)),
       m_commands(PlaceCount) {
     m_title->setObjectName(u"testedClient"_s);

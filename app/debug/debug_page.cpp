@@ -2,7 +2,6 @@
 
 #include <QElapsedTimer>
 #include <QEvent>
-#include <QLabel>
 #include <QResizeEvent>
 #include <QSplitter>
 #include <QVBoxLayout>
@@ -15,6 +14,7 @@
 #include "app/debug/ensemble_sketch.h"
 #include "app/debug/lock_line.h"
 #include "app/debug/request_view.h"
+#include "app/widgets/label.h"
 #include "app/widgets/type.h"
 
 namespace qs::app {
@@ -57,7 +57,7 @@ DebugPage::DebugPage(const Context& context, DebugDesk desk, QWidget* parent)
       m_desk(std::move(desk)),
       m_client(context.sink, context.run.clients.requests),
       m_address(new AddressBar(context, m_desk.host)),
-      m_title(new QLabel(tr("Sessions"))),
+      m_title(new Label(tr("Sessions"))),
       m_sessions(new SessionView(context.run.index, context.run.clients, context.run.state, m_client)),
       m_lock(new LockLine(context, m_desk.showLock)),
       m_requests(new RequestView(context)),

@@ -19,7 +19,6 @@ LockLine::LockLine(const Context& context, const std::function<void(const std::s
     : QWidget(parent), m_context(context), m_words(new WrappedLabel(this)) {
     m_words->setObjectName(u"lockWords"_s);
     m_words->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    m_words->setTextFormat(Qt::PlainText);
     auto* button = new QToolButton(this);
     button->setObjectName(u"showLock"_s);
     button->setText(tr("Show the lock"));

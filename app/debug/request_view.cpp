@@ -4,7 +4,6 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPainter>
 #include <QScrollBar>
@@ -15,6 +14,7 @@
 
 #include "app/debug/request_model.h"
 #include "app/widgets/icons.h"
+#include "app/widgets/label.h"
 #include "app/widgets/theme.h"
 #include "app/widgets/type.h"
 #include "app/widgets/wrapped_label.h"
@@ -112,8 +112,8 @@ RequestView::RequestView(const Context& context, QWidget* parent)
       m_model(new RequestModel(context.run, this)),
       m_search(new QLineEdit(this)),
       m_table(new QTableView(this)),
-      m_empty(new QLabel(m_table)),
-      m_title(new QLabel(tr("Requests"))),
+      m_empty(new Label(m_table)),
+      m_title(new Label(tr("Requests"))),
       m_omitted(new WrappedLabel(this)) {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);

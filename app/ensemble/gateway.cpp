@@ -172,7 +172,8 @@ void Gateway::accept(NodeId node) {
     Port& port = portOf(node);
     while (QTcpSocket* socket = port.server->nextPendingConnection()) {
         socket->setParent(this);
-        const QString address = QStringLiteral("%1:%2").arg(socket->peerAddress().toString()).arg(socket->peerPort());
+        const QString address =
+            QStringLiteral("%1:%2").arg(socket->peerAddress().toString(), QString::number(socket->peerPort()));
         if (countAt(node) >= MaxPerReplica) {
             emit logged(say<Phrase::ConnectionRefused>(address.toStdString(), node, MaxPerReplica));
             socket->abort();

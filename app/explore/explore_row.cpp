@@ -62,8 +62,7 @@ QString ExploreRow::writeTip() const {
     const NodeId node = m_writer.nextNode();
     return (node
                 ? tr("Writes the next value to %1, at node %2. The arrow lets you choose another node.")
-                      .arg(path)
-                      .arg(node.value)
+                      .arg(path, QString::number(node.value))
                 : tr("Writes the next value to %1, at any node that serves. The arrow lets you choose one.").arg(path));
 }
 

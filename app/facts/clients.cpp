@@ -17,7 +17,7 @@ QString connectString(QList<Endpoint> endpoints, const QString& host) {
     std::ranges::sort(endpoints, {}, &Endpoint::node);
     QStringList hosts;
     for (const Endpoint& each : endpoints)
-        if (each.port != 0) hosts << QStringLiteral("%1:%2").arg(host).arg(each.port);
+        if (each.port != 0) hosts << QStringLiteral("%1:%2").arg(host, QString::number(each.port));
     return hosts.join(u',');
 }
 

@@ -205,7 +205,7 @@ EnsembleDesk::Answered HeadlessRun::answered() {
 void HeadlessRun::onEndpoints(const QList<Endpoint>& endpoints) {
     m_addresses.clear();
     for (const Endpoint& each : endpoints)
-        if (each.port != 0) m_addresses.append(QStringLiteral("%1:%2").arg(m_host).arg(each.port));
+        if (each.port != 0) m_addresses.append(QStringLiteral("%1:%2").arg(m_host, QString::number(each.port)));
     if (m_isLeaderless && !m_addresses.isEmpty()) serve();
     if (!m_kept || m_finished) return;
     if (const Text problem = m_kept->listen(); !problem.empty()) {

@@ -24,6 +24,7 @@ constexpr int ChoiceText = Qt::TextWordWrap | Qt::AlignLeft | Qt::AlignVCenter;
 
 ChoiceButton::ChoiceButton(const QString& words, QWidget* parent) : QAbstractButton(parent) {
     setText(words);
+    setShortcut({});  // An ampersand in a lesson's text is not a mnemonic.
     setCheckable(true);
     setFocusPolicy(Qt::TabFocus);
     setAttribute(Qt::WA_Hover);

@@ -2,7 +2,6 @@
 
 #include <QApplication>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QPainter>
 #include <QRegularExpression>
 #include <QShortcut>
@@ -15,6 +14,7 @@
 #include "app/learn/task_card.h"
 #include "app/models/text.h"
 #include "app/widgets/icons.h"
+#include "app/widgets/label.h"
 #include "app/widgets/page_button.h"
 #include "app/widgets/steady_scroll_area.h"
 #include "app/widgets/type.h"
@@ -73,7 +73,7 @@ void LessonColumn::makeHead(QVBoxLayout& column) {
     m_name->setFocusPolicy(Qt::TabFocus);
     m_name->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     connect(m_name, &QToolButton::clicked, this, &LessonColumn::listAsked);
-    m_step = new QLabel(this);
+    m_step = new Label(this);
     m_step->setFont(typeFont(Type::Table));
     m_step->setForegroundRole(QPalette::PlaceholderText);
     m_bar = new StepBar(static_cast<int>(m_lesson.lesson().pages.size()), this);
@@ -112,7 +112,6 @@ void LessonColumn::makeBody(QVBoxLayout& column) {
     m_words = new WrappedLabel(inside);
     m_words->setObjectName(u"lessonWords"_s);
     m_words->setFont(typeFont(Type::Text));
-    m_words->setTextFormat(Qt::PlainText);
     m_situation = new WrappedLabel(inside);
     m_situation->setObjectName(u"lessonSituation"_s);
     m_situation->setFont(typeFont(Type::Text));

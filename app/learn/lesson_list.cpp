@@ -1,12 +1,12 @@
 #include "app/learn/lesson_list.h"
 
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QStandardItemModel>
 
 #include "app/learn/lesson_progress.h"
 #include "app/widgets/entry_list.h"
 #include "app/widgets/icons.h"
+#include "app/widgets/label.h"
 #include "app/widgets/page_button.h"
 #include "app/widgets/type.h"
 
@@ -37,9 +37,9 @@ QStandardItem* itemFor(const LessonList::Entry& lesson) {
 LessonList::LessonList(const QList<Entry>& lessons, QWidget* parent)
     : QWidget(parent), m_return(new PageButton(tr("Return to the lesson"), this)), m_list(new EntryList(this)) {
     setObjectName(u"lessonList"_s);
-    auto* title = new QLabel(tr("Learn"), this);
+    auto* title = new Label(tr("Learn"), this);
     title->setFont(typeFont(Type::Heading, true));
-    auto* words = new QLabel(
+    auto* words = new Label(
         lessons.isEmpty()
             ? tr("The files with the questions are not installed.")
             : tr("Choose a question. First you guess, then the run shows the answer. F5 shows it to a class."),

@@ -223,9 +223,8 @@ private:
         const NodeSet by{e.acceptors};
         const QString value = text(e.value);
         const QString what = tr("%1 accepted %2 in ballot %3, and %4 of %5 are a quorum.")
-                                 .arg(spokenNames(by, m_tables), value, spelt(e.ballot))
-                                 .arg(by.size())
-                                 .arg(m_rules.acceptors.size());
+                                 .arg(spokenNames(by, m_tables), value, spelt(e.ballot), QString::number(by.size()),
+                                      QString::number(m_rules.acceptors.size()));
         if (m_c.paxos.earlier.index != 0)
             return {tr("A second value is chosen"), what,
                     tr("%1 was chosen before, and no protocol may allow two.").arg(text(m_c.paxos.earlier)) + u' ' +

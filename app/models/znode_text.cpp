@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 
+#include "app/facts/plain_text.h"
 #include "app/widgets/long_line_edit.h"
 #include "engine/tree/acl_text.h"
 
@@ -16,6 +17,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int PreviewLength = 60;
+constexpr qsizetype MaxAclLength = 2000;
 
 /// A link in rich text, like <a href="zxid:1:5">1:5</a>.
 QString linked(const QString& kind, const QString& text) {
@@ -134,7 +136,7 @@ QString lifeInWords(const tree::Znode& znode, const QString& owner) {
             if (owner.isEmpty())
                 return ZnodeWords::tr("until session %1 ends (ephemeral)").arg(nameOfSession(znode.owner));
             return ZnodeWords::tr("until session %1 of %2 ends (ephemeral)")
-                .arg(nameOfSession(znode.owner), owner.toHtmlEscaped());
+                .arg(nameOfSession(znode.owner), abbreviated(owner).toHtmlEscaped());
         case tree::ZnodeKind::Container:
             return ZnodeWords::tr("until its last child is gone (container)");
         case tree::ZnodeKind::Ttl:
@@ -162,9 +164,11 @@ QList<StatLine> statInWords(const tree::Znode& znode, bool epochTimes, const QSt
     // The root has a child from the beginning, and its cversion begins at -1.
     const QString unchanged = stat.numChildren == 0 ? ZnodeWords::tr("none", "children") : number(stat.numChildren);
     lines.append({ZnodeWords::tr("Children"), stat.cversion > 0 ? children : unchanged});
-    lines.append({ZnodeWords::tr("ACL"), ZnodeWords::tr("%1, version %2")
-                                             .arg(QString::fromStdString(tree::formatAcl(*znode.acl)).toHtmlEscaped(),
-                                                  number(stat.aversion))});
+    lines.append(
+        {ZnodeWords::tr("ACL"),
+         ZnodeWords::tr("%1, version %2")
+             .arg(abbreviated(QString::fromStdString(tree::formatAcl(*znode.acl)), MaxAclLength).toHtmlEscaped(),
+                  number(stat.aversion))});
     lines.append({ZnodeWords::tr("Lives"), lifeInWords(znode, owner)});
     return lines;
 }

@@ -4,10 +4,11 @@
 #include <QComboBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QSpinBox>
 #include <QVBoxLayout>
+
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
@@ -69,7 +70,7 @@ QLineEdit* FormPage::addLine(Column column, const Words& words, const QString& h
     auto* row = new QHBoxLayout;
     row->addWidget(line, 1);
     if (button) row->addWidget(button);
-    auto* label = new QLabel(words.label, this);
+    auto* label = new Label(words.label, this);
     label->setBuddy(line);
     m_columns[column]->addRow(label, row);
     return line;

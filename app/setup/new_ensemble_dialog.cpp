@@ -3,7 +3,6 @@
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QStackedWidget>
@@ -11,6 +10,7 @@
 
 #include "app/setup/ensemble_form.h"
 #include "app/widgets/code_text.h"
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
@@ -25,13 +25,12 @@ constexpr int TextColumns = 56;
 NewEnsembleDialog::NewEnsembleDialog(const NewEnsemble& begin, QWidget* parent)
     : QDialog(parent),
       m_form(new EnsembleForm(this)),
-      m_problem(new QLabel(this)),
+      m_problem(new Label(this)),
       m_warning(makeWarning()),
       m_foot(new QStackedWidget(this)) {
     setWindowTitle(tr("New ensemble"));
     m_problem->setObjectName(u"newProblem"_s);
     m_problem->setWordWrap(true);
-    m_problem->setTextFormat(Qt::PlainText);
     m_foot->addWidget(m_problem);
     m_foot->addWidget(m_warning);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel | QDialogButtonBox::RestoreDefaults, this);
@@ -77,7 +76,7 @@ QPlainTextEdit* NewEnsembleDialog::addText(QFormLayout& form, const QString& lab
 QWidget* NewEnsembleDialog::makeWarning() {
     auto* warning = new QWidget(this);
     warning->setObjectName(u"newWarning"_s);
-    auto* words = new QLabel(tr("This run will be lost."), warning);
+    auto* words = new Label(tr("This run will be lost."), warning);
     auto* save = new QPushButton(tr("Sa&ve run..."), warning);
     save->setObjectName(u"newSaveRun"_s);
     save->setAutoDefault(false);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/ensemble/handoff.h"
+#include "app/facts/plain_text.h"
 
 namespace qs::app {
 
@@ -16,7 +17,8 @@ constexpr int ShownAfterMs = 300;  ///< a file that is read sooner needs no dial
 }  // namespace
 
 FileReading::FileReading(const QString& file, QWidget& window, Done done) : m_done(std::move(done)) {
-    m_dialog = new QProgressDialog(tr("Reading %1").arg(QFileInfo(file).fileName()), tr("&Cancel"), 0, 100, &window);
+    m_dialog = new QProgressDialog(tr("Reading %1").arg(abbreviated(QFileInfo(file).fileName())), tr("&Cancel"), 0, 100,
+                                   &window);
     m_dialog->setObjectName(QStringLiteral("readingFile"));
     m_dialog->setWindowTitle(tr("Open"));
     m_dialog->setMinimumDuration(ShownAfterMs);

@@ -2,12 +2,12 @@
 
 #include <QDialogButtonBox>
 #include <QGridLayout>
-#include <QLabel>
 #include <QMenu>
 #include <QMenuBar>
 #include <QRegularExpression>
 #include <QVBoxLayout>
 
+#include "app/widgets/label.h"
 #include "app/widgets/screen_room.h"
 #include "app/widgets/steady_scroll_area.h"
 
@@ -51,7 +51,7 @@ void KeySheet::addActions(const QString& title, const QMenuBar& menus) {
 }
 
 void KeySheet::addKeys(const QString& title, const QList<std::pair<QString, QString>>& keys) {
-    auto* head = new QLabel(title, this);
+    auto* head = new Label(title, this);
     QFont bold = head->font();
     bold.setBold(true);
     head->setFont(bold);
@@ -63,9 +63,9 @@ void KeySheet::addKeys(const QString& title, const QList<std::pair<QString, QStr
     grid->setColumnStretch(1, 1);
     for (const auto& [key, meaning] : keys) {
         const int row = grid->rowCount();
-        auto* what = new QLabel(meaning, this);
+        auto* what = new Label(meaning, this);
         what->setWordWrap(true);
-        grid->addWidget(new QLabel(key, this), row, 0, Qt::AlignTop);
+        grid->addWidget(new Label(key, this), row, 0, Qt::AlignTop);
         grid->addWidget(what, row, 1);
     }
     m_column->addLayout(grid);

@@ -18,6 +18,7 @@
 #include "app/debug/debug.h"
 #include "app/ensemble/listen_address.h"
 #include "app/explore/explore.h"
+#include "app/facts/plain_text.h"
 #include "app/frame/panel_column.h"
 #include "app/frame/window_frame.h"
 #include "app/models/text.h"
@@ -78,7 +79,7 @@ MainWindow::MainWindow(const WindowFacts& facts, const Context& context, ThemeCh
       m_railEntries(new QActionGroup(this)) {
     setObjectName(u"mainWindow"_s);
     const QString title = inWindowLanguage(facts.title);
-    setWindowTitle(title.isEmpty() ? tr("Quorumscope") : tr("%1 - Quorumscope").arg(title));
+    setWindowTitle(title.isEmpty() ? tr("Quorumscope") : tr("%1 - Quorumscope").arg(abbreviated(title)));
     setMinimumSize(LeastSize.boundedTo(roomOnScreen(*this)));
     resize(UsualSize.boundedTo(roomOnScreen(*this)));
     m_timeline->setClients(m_run.clients);

@@ -95,7 +95,7 @@ void MainWindow::askForWorksheet() {
     const QString file = FileDialog(this, tr("Save worksheet"), tr("PDF (*.pdf)"), usual).ask();
     if (file.isEmpty()) return;
     const QString problem = saveWorksheet(lesson, file);
-    emit m_live.noticed(problem.isEmpty() ? tr("Saved: %1").arg(file) : tr("%1 is not saved: %2").arg(file, problem));
+    emit m_live.noticed(problem.isEmpty() ? tr("Saved: %1").arg(file) : tr("Could not save %1").arg(problem));
 }
 
 void MainWindow::makeEditMenu() {
@@ -413,12 +413,13 @@ void MainWindow::showSettings() {
 }
 
 void MainWindow::showAbout() {
-    QMessageBox::about(
-        this, tr("About Quorumscope"),
-        tr("<b>Quorumscope %1</b><p>Runs a real ZAB ensemble in this process and lets you see it think.</p>"
-           "<p>The sources are under the Apache License 2.0. This program links Qt Charts and is as a whole under the "
-           "GNU General Public License 3.0.</p>")
-            .arg(QStringLiteral(QS_VERSION)));
+    QMessageBox::about(this, tr("About Quorumscope"),
+                       tr("Quorumscope %1\n\nA desktop application for learning, visualizing and testing "
+                          "consensus.\n\nThe source code is "
+                          "licensed under the Apache License 2.0. This program links Qt Charts, so the program as a "
+                          "whole is licensed under the "
+                          "GNU General Public License 3.0.")
+                           .arg(QStringLiteral(QS_VERSION)));
 }
 
 }  // namespace qs::app

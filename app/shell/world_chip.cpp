@@ -64,9 +64,7 @@ bool WorldChip::event(QEvent* event) {
                                   "commands give the same run.");
     const QString now = standingSentence(index);
     QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(),
-                       u"<p>%1</p><p>%2</p><p>%3</p><p>%4</p>"_s.arg(
-                           now.toHtmlEscaped(), m_facts.badge().toHtmlEscaped(), kind, bug().toHtmlEscaped()),
-                       this);
+                       QStringList{now, m_facts.badge(), kind, bug()}.join(u"\n\n"_s).trimmed(), this);
     return true;
 }
 

@@ -5,6 +5,7 @@
 
 #include "app/widgets/elided_label.h"
 #include "app/widgets/flat_style.h"
+#include "app/widgets/label.h"
 #include "app/widgets/theme.h"
 
 namespace qs::app {
@@ -30,8 +31,8 @@ Card::Card(Icon icon, const QString& title, const QString& words, QWidget* paren
       m_icon(icon),
       m_column(new QVBoxLayout(this)),
       m_head(new QHBoxLayout),
-      m_title(new QLabel(title, this)),
-      m_aside(new QLabel(this)),
+      m_title(new Label(title, this)),
+      m_aside(new Label(this)),
       m_words(mutedLabel(words, Type::Text, this)) {
     m_title->setFont(typeFont(Type::Heading, true));
     m_aside->setFont(typeFont(Type::Text));

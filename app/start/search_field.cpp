@@ -3,12 +3,12 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QKeySequence>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPainter>
 
 #include "app/widgets/flat_style.h"
 #include "app/widgets/icons.h"
+#include "app/widgets/label.h"
 #include "app/widgets/theme.h"
 #include "app/widgets/type.h"
 
@@ -26,7 +26,7 @@ constexpr int FieldGap = 12;
 SearchField::SearchField(const QString& placeholder, QWidget* parent)
     : QWidget(parent),
       m_line(new QLineEdit(this)),
-      m_key(new QLabel(QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText), this)) {
+      m_key(new Label(QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText), this)) {
     setFixedHeight(scaled(FieldHeight));
     setFocusProxy(m_line);
     m_line->setFrame(false);

@@ -3,7 +3,6 @@
 #include <QDir>
 #include <QHBoxLayout>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 
@@ -12,6 +11,7 @@
 #include "app/start/entry_model.h"
 #include "app/start/search_field.h"
 #include "app/widgets/entry_list.h"
+#include "app/widgets/label.h"
 #include "app/widgets/page_button.h"
 #include "app/widgets/type.h"
 
@@ -49,7 +49,7 @@ StartPage::StartPage(const StartContent& content, QWidget* parent)
       m_entries(new EntryModel(this)),
       m_search(new SearchField(tr("Search questions, examples and files"))),
       m_list(new EntryList),
-      m_nothing(new QLabel),
+      m_nothing(new Label),
       m_files(new QWidget),
       m_column(new QVBoxLayout),
       m_right(new QVBoxLayout) {
@@ -216,7 +216,7 @@ QWidget* StartPage::makeFiles(const QList<StartFile>& files) {
         row->addStretch();
         return whole;
     }
-    auto* recent = new QLabel(tr("Recent"));
+    auto* recent = new Label(tr("Recent"));
     recent->setFont(typeFont(Type::Text));
     recent->setForegroundRole(QPalette::PlaceholderText);
     row->addSpacing(scaled(BesideButtons));

@@ -98,10 +98,10 @@ QString whoAndWhere(const PlacedClient& client) {
                                                                    : CardWords::tr("client %1").arg(spelt(client.name));
     if (!client.connection && !client.stays) return CardWords::tr("%1, not connected").arg(name);
     if (client.link == ClientLink::Cut)
-        return CardWords::tr("%1, cut off from node %2").arg(name).arg(client.node.value);
+        return CardWords::tr("%1, cut off from node %2").arg(name, QString::number(client.node.value));
     if (client.link == ClientLink::Delayed)
-        return CardWords::tr("%1, delayed, at node %2").arg(name).arg(client.node.value);
-    return CardWords::tr("%1, at node %2").arg(name).arg(client.node.value);
+        return CardWords::tr("%1, delayed, at node %2").arg(name, QString::number(client.node.value));
+    return CardWords::tr("%1, at node %2").arg(name, QString::number(client.node.value));
 }
 
 ClientCard cardOf(const PlacedClient& client, const CardMoment& moment) {

@@ -1,11 +1,11 @@
 #include "app/topology/fault_acts.h"
 
 #include <QCoreApplication>
-#include <QLabel>
 #include <QMenu>
 #include <QWidgetAction>
 #include <algorithm>
 
+#include "app/widgets/label.h"
 #include "app/widgets/type.h"
 
 namespace qs::app {
@@ -52,7 +52,7 @@ std::vector<FaultAct> faultActsOf(const NodeView& node, const Picture& picture) 
 }
 
 void addMenuTitle(QMenu& menu, const QString& title) {
-    auto* label = new QLabel(title);
+    auto* label = new Label(title);
     label->setFont(typeFont(Type::Table, true));
     label->setContentsMargins(10, 6, 10, 4);
     auto* action = new QWidgetAction(&menu);

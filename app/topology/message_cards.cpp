@@ -231,7 +231,8 @@ void MessageCards::place(const Scene& scene, const Layout& layout, VirtualTime m
     std::vector<std::pair<const FlightView*, Card>> others;
     for (const auto& [flight, count] : stacks) {
         const QString label = labelOf(*flight);
-        Card card{flight->sent, {}, count, count == 1 ? label : QStringLiteral("%1 ×%2").arg(label).arg(count),
+        Card card{flight->sent, {},
+                  count,        count == 1 ? label : QStringLiteral("%1 ×%2").arg(label, QString::number(count)),
                   false,        0};
         card.wanted =
             boxAt(linkLine(layout, {flight->from, flight->message.to}), sizeOf(card.words, *flight), doneBy(*flight));

@@ -266,7 +266,7 @@ QString SceneWords::explain(const ProposalView& p, const TraceIndex& index) {
 }
 
 QString SceneWords::explain(const ClientView& c, const RequestLedger& requests) {
-    QStringList lines{tr("%1, at node %2").arg(shortSessionName(c.session, requests)).arg(c.node.value)};
+    QStringList lines{tr("%1, at node %2").arg(shortSessionName(c.session, requests), QString::number(c.node.value))};
     if (isWindowClient(requests.clientOf(c.session))) lines << tr("The button Write writes through it.");
     if (c.outside) lines << tr("It is a program outside.");
     lines << tr("Session %1, timeout %2 ms.").arg(spelt(c.session)).arg(c.timeoutMs);

@@ -1,21 +1,15 @@
-// Label of one line that can be narrower than its text. It then ends in an ellipsis and shows the whole text as its
-// tooltip, unless it has a tooltip of its own.
+// A one-line label that takes whatever width the layout has left, however long its text is.
 #pragma once
 
-#include <QLabel>
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
-class ElidedLabel : public QLabel {
+class ElidedLabel : public Label {
 public:
     explicit ElidedLabel(QWidget* parent = nullptr);
 
-    bool isElided() const;
     QSize minimumSizeHint() const override;
-
-protected:
-    bool event(QEvent* event) override;
-    void paintEvent(QPaintEvent* event) override;
 };
 
 }  // namespace qs::app

@@ -5,12 +5,15 @@
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QPainter>
 #include <QPainterPath>
+#include <QScreen>
 #include <QStyleOption>
 #include <QTabBar>
 #include <algorithm>
 
+#include "app/facts/plain_text.h"
 #include "app/widgets/icons.h"
 #include "app/widgets/type.h"
 
@@ -18,6 +21,11 @@ namespace qs::app {
 
 namespace {
 
+constexpr int MaxToolTipWidth = 520;
+constexpr int MaxToolTipLines = 24;
+constexpr qsizetype MaxMessageLength = 1200;
+constexpr int MaxMenuItemWidth = 720;
+constexpr int MaxComboBoxWidth = 440;
 constexpr qreal Radius = 6;
 constexpr int ControlHeight = 32;
 constexpr int MenuHeight = 28;
@@ -208,6 +216,20 @@ void paintButtonLabel(QPainter& painter, const QStyleOptionButton& button, const
                        QPalette::ButtonText);
 }
 
+bool isToolTip(const QObject* object) {
+    const auto* label = qobject_cast<const QLabel*>(object);
+    return label && label->windowType() == Qt::ToolTip;
+}
+
+/// Wraps a tooltip at its maximum width. Qt wraps plain text only at the width of the screen.
+void wrapToolTip(QLabel& tip) {
+    if (tip.width() < tip.maximumWidth() && tip.text().count(u'\n') < MaxToolTipLines) return;
+    tip.setText(wrappable(tip.text(), MaxMessageLength));
+    tip.setWordWrap(true);
+    tip.resize(tip.width(), tip.heightForWidth(tip.width()));
+    tip.move(tip.x(), std::max(0, std::min(tip.y(), tip.screen()->geometry().bottom() - tip.height())));
+}
+
 }  // namespace
 
 void paintPlate(QPainter& painter, const QRect& rect, const QColor& fill, const QColor& line, qreal width) {
@@ -231,6 +253,13 @@ void FlatStyle::polish(QWidget* widget) {
     if (isField && widget->focusPolicy() == Qt::WheelFocus) widget->setFocusPolicy(Qt::StrongFocus);
     if (isField || qobject_cast<QTabBar*>(widget)) widget->installEventFilter(this);
     auto* label = qobject_cast<QLabel*>(widget);
+    // Qt creates the labels of tooltips and standard dialogs itself, and would render any text that looks like HTML.
+    if (label && label->textFormat() == Qt::AutoText) label->setTextFormat(Qt::PlainText);
+    if (isToolTip(widget)) {
+        widget->setMaximumWidth(scaled(MaxToolTipWidth));
+        widget->installEventFilter(this);
+    }
+    if (auto* box = qobject_cast<QMessageBox*>(widget)) box->setText(wrappable(box->text(), MaxMessageLength));
     const QWidget* field = label ? label->buddy() : nullptr;
     if (field && field->focusProxy()) field = field->focusProxy();
     if (qobject_cast<const QComboBox*>(field) || qobject_cast<const QAbstractSpinBox*>(field) ||
@@ -241,6 +270,10 @@ void FlatStyle::polish(QWidget* widget) {
 /// The wheel that scrolls a page changes nothing on its way: no closed list, no tab, and only the spin box that has the
 /// keyboard.
 bool FlatStyle::eventFilter(QObject* watched, QEvent* event) {
+    if (isToolTip(watched)) {
+        if (event->type() == QEvent::Resize) wrapToolTip(*static_cast<QLabel*>(watched));
+        return false;
+    }
     if (event->type() != QEvent::Wheel) return QProxyStyle::eventFilter(watched, event);
     const auto* spinBox = qobject_cast<QAbstractSpinBox*>(watched);
     if (spinBox && spinBox->hasFocus()) return false;
@@ -414,7 +447,9 @@ QSize FlatStyle::sizeFromContents(ContentsType type, const QStyleOption* option,
         if (!item || item->menuItemType != QStyleOptionMenuItem::Separator) out.rheight() += scaled(6);
         // Qt counts the ampersand of a mnemonic in brackets, as Chinese has it, when it cuts a text, but not here.
         if (item) out.rwidth() += item->fontMetrics.horizontalAdvance(u'&');
+        out.setWidth(std::min(out.width(), scaled(MaxMenuItemWidth)));
     }
+    if (type == CT_ComboBox) out.setWidth(std::min(out.width(), scaled(MaxComboBoxWidth)));
     return out;
 }
 

@@ -1,5 +1,8 @@
 // The look of all standard widgets: plain surfaces with thin frames, without gradients and shadows. It takes its
 // colours from the palette that applyTheme() sets.
+//
+// The style also makes the standard widgets safe for external text: tooltips and message boxes show plain text, and
+// long text does not make them, menus or combo boxes arbitrarily large.
 #pragma once
 
 #include <QProxyStyle>

@@ -2,6 +2,7 @@
 
 #include <QVBoxLayout>
 
+#include "app/widgets/label.h"
 #include "app/widgets/page_button.h"
 #include "app/widgets/type.h"
 #include "app/widgets/wrapped_label.h"
@@ -18,7 +19,7 @@ QWidget* makeReasonPage(const Reason& reason, const std::function<void()>& begin
     auto* page = new QWidget;
     page->setBackgroundRole(QPalette::Base);
     page->setAutoFillBackground(true);
-    auto* title = new QLabel(reason.title, page);
+    auto* title = new Label(reason.title, page);
     title->setFont(typeFont(Type::Heading, true));
     auto* why = new WrappedLabel(page);
     why->setFont(typeFont(Type::Sentence));

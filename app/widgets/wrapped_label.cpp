@@ -4,7 +4,7 @@
 
 namespace qs::app {
 
-WrappedLabel::WrappedLabel(QWidget* parent) : QLabel(parent) {
+WrappedLabel::WrappedLabel(QWidget* parent) : Label(parent) {
     setWordWrap(true);
     setAlignment(Qt::AlignTop | Qt::AlignLeft);
 }
@@ -16,7 +16,7 @@ void WrappedLabel::setWords(const QString& words) {
 }
 
 void WrappedLabel::resizeEvent(QResizeEvent* event) {
-    QLabel::resizeEvent(event);
+    Label::resizeEvent(event);
     fit();
 }
 

@@ -2,11 +2,11 @@
 // squeeze a plain QLabel to a single line.
 #pragma once
 
-#include <QLabel>
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
-class WrappedLabel : public QLabel {
+class WrappedLabel : public Label {
 public:
     explicit WrappedLabel(QWidget* parent = nullptr);
     /// Sets the text. Does nothing if the text is unchanged, because panels set the same text again and again.

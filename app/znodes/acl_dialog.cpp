@@ -4,7 +4,6 @@
 #include <QDialogButtonBox>
 #include <QHeaderView>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
@@ -13,7 +12,9 @@
 #include <algorithm>
 #include <array>
 
+#include "app/facts/plain_text.h"
 #include "app/models/window_client.h"
+#include "app/widgets/label.h"
 #include "app/znodes/discard_question.h"
 #include "engine/tree/acl.h"
 #include "engine/tree/acl_text.h"
@@ -75,17 +76,16 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
       m_user(new QLineEdit(this)),
       m_password(new QLineEdit(this)),
       m_identities(std::move(identities)),
-      m_who(new QLabel(this)),
+      m_who(new Label(this)),
       m_signOut(new QPushButton(tr("Sign ou&t"), this)),
-      m_hint(new QLabel(this)),
-      m_refusal(new QLabel(this)),
+      m_hint(new Label(this)),
+      m_refusal(new Label(this)),
       m_below(new QCheckBox(this)),
       m_save(nullptr) {
-    setWindowTitle(tr("ACL of %1").arg(QString::fromStdString(path)));
+    setWindowTitle(tr("ACL of %1").arg(abbreviated(QString::fromStdString(path))));
     m_hint->setObjectName(u"aclHint"_s);
     m_refusal->setObjectName(u"aclRefusal"_s);
     for (QLabel* label : {m_hint, m_refusal}) {
-        label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
     }
     m_refusal->hide();
@@ -93,9 +93,9 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
     m_below->hide();
     connect(m_below, &QCheckBox::toggled, this, &AclDialog::validate);
     auto* note =
-        new QLabel(tr("An ACL counts for this znode alone, not for those below it. The permission to delete is the "
-                      "parent's: whoever may delete there may delete this one."),
-                   this);
+        new Label(tr("An ACL counts for this znode alone, not for those below it. The permission to delete is the "
+                     "parent's: whoever may delete there may delete this one."),
+                  this);
     note->setWordWrap(true);
     note->setForegroundRole(QPalette::PlaceholderText);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
@@ -170,10 +170,10 @@ QWidget* AclDialog::makeIdentity() {
     auto* bar = new QWidget(this);
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(0, 0, 0, 0);
-    auto* label = new QLabel(tr("&User"), bar);
+    auto* label = new Label(tr("&User"), bar);
     label->setBuddy(m_user);
     m_user->setObjectName(u"aclUser"_s);
-    auto* second = new QLabel(tr("&Password"), bar);
+    auto* second = new Label(tr("&Password"), bar);
     second->setBuddy(m_password);
     m_password->setObjectName(u"aclPassword"_s);
     m_password->setEchoMode(QLineEdit::Password);
@@ -208,7 +208,6 @@ QWidget* AclDialog::makeUsers() {
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(0, 0, 0, 0);
     m_who->setObjectName(u"aclWho"_s);
-    m_who->setTextFormat(Qt::PlainText);
     m_signOut->setObjectName(u"aclSignOut"_s);
     m_signOut->setAutoDefault(false);
     m_signOut->setToolTip(tr("Ends the session of this window's client; its ephemeral znodes go with it"));

@@ -5,12 +5,13 @@
 #include <QDialogButtonBox>
 #include <QFontDatabase>
 #include <QFormLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSpinBox>
 #include <limits>
 
+#include "app/facts/plain_text.h"
+#include "app/widgets/label.h"
 #include "app/widgets/long_line_edit.h"
 #include "app/znodes/data_format.h"
 #include "app/znodes/discard_question.h"
@@ -29,10 +30,10 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
       m_data(new LongLineEdit(this)),
       m_hex(new QCheckBox(tr("The data above is &hex"), this)),
       m_acl(new QLineEdit(this)),
-      m_hint(new QLabel(this)),
+      m_hint(new Label(this)),
       m_create(nullptr),
       m_later(new QPushButton(tr("Late&r"), this)) {
-    setWindowTitle(tr("New znode under %1").arg(QString::fromStdString(parentPath)));
+    setWindowTitle(tr("New znode under %1").arg(abbreviated(QString::fromStdString(parentPath))));
     m_name->setObjectName(u"newZnodeName"_s);
     m_name->setPlaceholderText(tr("name, or a/b"));
     m_name->setToolTip(tr("a/b stands for b below a, which exists"));
@@ -51,7 +52,6 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
     m_acl->setPlaceholderText(u"world:anyone:cdrwa"_s);
     m_hint->setObjectName(u"newZnodeHint"_s);
     m_hint->setWordWrap(true);
-    m_hint->setTextFormat(Qt::PlainText);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_create = buttons->addButton(tr("&Create"), QDialogButtonBox::AcceptRole);
     m_create->setDefault(true);

@@ -1,12 +1,12 @@
 #include "app/znodes/delete_dialog.h"
 
 #include <QDialogButtonBox>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
 
 #include "app/models/window_client.h"
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
@@ -35,23 +35,22 @@ DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWid
     const auto others = static_cast<int>(paths.size()) - MostNames;
     if (others > 0) names = tr("%1 and %n more znode(s)", nullptr, others).arg(names);
     const int below = m_count - static_cast<int>(paths.size());
-    auto* question = new QLabel(below <= 0 ? tr("Delete %1?").arg(names)
-                                           : tr("Delete %1 and the %n znode(s) below?", nullptr, below).arg(names),
-                                this);
+    auto* question = new Label(below <= 0 ? tr("Delete %1?").arg(names)
+                                          : tr("Delete %1 and the %n znode(s) below?", nullptr, below).arg(names),
+                               this);
     question->setObjectName(u"deleteQuestion"_s);
     QFont bold = question->font();
     bold.setBold(true);
     question->setFont(bold);
-    auto* how = new QLabel(tr("%1 A delete that is committed cannot be undone.").arg(howWords(plan)), this);
+    auto* how = new Label(tr("%1 A delete that is committed cannot be undone.").arg(howWords(plan)), this);
     for (QLabel* label : {question, how}) {
         label->setWordWrap(true);
-        label->setTextFormat(Qt::PlainText);
     }
     auto* column = new QVBoxLayout(this);
     column->addWidget(question);
     column->addWidget(how);
     if (m_count >= LargeCount) {
-        auto* ask = new QLabel(tr("&Type %1, the number of znodes that go:").arg(m_count), this);
+        auto* ask = new Label(tr("&Type %1, the number of znodes that go:").arg(m_count), this);
         m_typed = new QLineEdit(this);
         m_typed->setObjectName(u"deleteCount"_s);
         ask->setBuddy(m_typed);

@@ -1,10 +1,10 @@
 #include "app/znodes/find_bar.h"
+#include "app/widgets/label.h"
 #include "app/widgets/second_click.h"
 
 #include <QCheckBox>
 #include <QGridLayout>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QLineEdit>
 #include <QToolButton>
 
@@ -14,20 +14,18 @@ using namespace Qt::StringLiterals;
 
 FindBar::FindBar(QWidget* parent)
     : QWidget(parent),
-      m_where(new QLabel(this)),
+      m_where(new Label(this)),
       m_edit(new QLineEdit(this)),
       m_data(new QCheckBox(tr("Also &in data"), this)),
-      m_state(new QLabel(this)),
+      m_state(new Label(this)),
       m_start(new QToolButton(this)),
       m_stop(new QToolButton(this)) {
     m_where->setWordWrap(true);
-    m_where->setTextFormat(Qt::PlainText);
     m_edit->setObjectName(u"znodeFind"_s);
     m_edit->setClearButtonEnabled(true);
     m_edit->installEventFilter(this);
     m_data->setObjectName(u"znodeFindData"_s);
     m_state->setObjectName(u"znodeFindState"_s);
-    m_state->setTextFormat(Qt::PlainText);
     m_state->setForegroundRole(QPalette::PlaceholderText);
     m_start->setObjectName(u"znodeFindStart"_s);
     m_start->setText(tr("Search"));

@@ -3,13 +3,13 @@
 #include <QCheckBox>
 #include <QHBoxLayout>
 #include <QHeaderView>
-#include <QLabel>
 #include <QPushButton>
 #include <QTreeView>
 #include <QVBoxLayout>
 #include <utility>
 
 #include "app/models/window_client.h"
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
@@ -32,7 +32,7 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
       m_facts(facts),
       m_state(state),
       m_model(new HistoryModel(index.tables(), this)),
-      m_words(new QLabel(this)),
+      m_words(new Label(this)),
       m_view(new LowList(this)),
       m_children(new QCheckBox(tr("&Children, too"), this)),
       m_compare(new QPushButton(tr("Compare…"), this)),

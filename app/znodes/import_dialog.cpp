@@ -3,10 +3,11 @@
 #include <QCheckBox>
 #include <QDialogButtonBox>
 #include <QFormLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <utility>
+
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
@@ -19,7 +20,7 @@ ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, const tr
       m_target(new QLineEdit(QString::fromStdString(target), this)),
       m_overwrite(new QCheckBox(tr("&Overwrite the data of znodes that exist"), this)),
       m_ephemerals(new QCheckBox(tr("&Ephemerals become persistent, instead of being left out"), this)),
-      m_summary(new QLabel(this)),
+      m_summary(new Label(this)),
       m_import(nullptr) {
     setWindowTitle(tr("Import znodes"));
     m_target->setObjectName(u"importTarget"_s);
@@ -28,9 +29,9 @@ ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, const tr
     m_summary->setObjectName(u"importSummary"_s);
     m_summary->setWordWrap(true);
     auto* from =
-        new QLabel(tr("%n znode(s) of %1, as of zxid %2", nullptr, static_cast<int>(m_file->znodes.size()))
-                       .arg(QString::fromStdString(m_file->root), QString::fromStdString(toString(m_file->zxid))),
-                   this);
+        new Label(tr("%n znode(s) of %1, as of zxid %2", nullptr, static_cast<int>(m_file->znodes.size()))
+                      .arg(QString::fromStdString(m_file->root), QString::fromStdString(toString(m_file->zxid))),
+                  this);
     from->setWordWrap(true);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_import = buttons->addButton(tr("&Import"), QDialogButtonBox::AcceptRole);

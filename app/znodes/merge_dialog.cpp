@@ -2,11 +2,12 @@
 
 #include <QDialogButtonBox>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
 
+#include "app/facts/plain_text.h"
 #include "app/models/znode_text.h"
+#include "app/widgets/label.h"
 #include "app/widgets/long_line_edit.h"
 #include "app/znodes/discard_question.h"
 #include "app/znodes/side_by_side.h"
@@ -20,9 +21,9 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
     : QDialog(parent),
       m_sides(std::move(sides)),
       m_panes(new SideBySide({&m_sides.base, &m_sides.mine, &m_sides.theirs}, view, this)),
-      m_hint(new QLabel(this)),
-      m_newer(new QLabel(this)) {
-    setWindowTitle(tr("Merge %1").arg(path));
+      m_hint(new Label(this)),
+      m_newer(new Label(this)) {
+    setWindowTitle(tr("Merge %1").arg(abbreviated(path)));
     m_hint->setObjectName(u"mergeHint"_s);
     m_hint->setWordWrap(true);
     m_newer->setObjectName(u"mergeNewer"_s);

@@ -2,9 +2,10 @@
 
 #include <QAbstractItemView>
 #include <QComboBox>
-#include <QLabel>
 #include <QToolButton>
 #include <QVBoxLayout>
+
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
@@ -15,7 +16,7 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
       m_index(index),
       m_replica(new QComboBox(this)),
       m_other(new QComboBox(this)),
-      m_count(new QLabel(this)),
+      m_count(new Label(this)),
       m_previous(new QToolButton(this)),
       m_next(new QToolButton(this)),
       m_first(new QHBoxLayout) {

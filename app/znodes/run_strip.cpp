@@ -1,9 +1,10 @@
 #include "app/znodes/run_strip.h"
 
 #include <QGridLayout>
-#include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
+
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
@@ -18,7 +19,7 @@ constexpr int ToldMs = 10'000;  ///< time to read a sentence
 RunStrip::RunStrip(WriteRun& run, QWidget* parent)
     : QWidget(parent),
       m_run(run),
-      m_words(new QLabel(this)),
+      m_words(new Label(this)),
       m_bar(new QProgressBar(this)),
       m_stop(new QPushButton(tr("Stop"), this)) {
     m_words->setObjectName(u"runWords"_s);

@@ -4,7 +4,6 @@
 #include <QDialog>
 #include <QDialogButtonBox>
 #include <QFontDatabase>
-#include <QLabel>
 #include <QScrollBar>
 #include <QSplitter>
 #include <QToolButton>
@@ -12,6 +11,8 @@
 #include <algorithm>
 #include <optional>
 
+#include "app/facts/plain_text.h"
+#include "app/widgets/label.h"
 #include "app/widgets/long_line_edit.h"
 
 namespace qs::app {
@@ -44,7 +45,7 @@ void showPlace(LongLineEdit& edit, int line, int column) {
 }  // namespace
 
 SideBySide::SideBySide(const std::vector<const std::string*>& values, DataView wanted, QWidget* parent)
-    : QWidget(parent), m_view(wanted), m_count(new QLabel(this)), m_splitter(new QSplitter(this)) {
+    : QWidget(parent), m_view(wanted), m_count(new Label(this)), m_splitter(new QSplitter(this)) {
     for (const std::string* value : values) {
         if (!isEditableText(*value)) m_view = {DataFormat::Hex};
         m_view.formatted = m_view.formatted && canBeFormatted(*value);
@@ -82,7 +83,7 @@ LongLineEdit* SideBySide::addPane(const QString& title, const QString& name) {
     auto* box = new QWidget(m_splitter);
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(0, 0, 0, 0);
-    auto* label = new QLabel(title, box);
+    auto* label = new Label(title, box);
     label->setWordWrap(true);
     auto* edit = new LongLineEdit(box);
     edit->setObjectName(name);
@@ -249,7 +250,7 @@ void SideBySide::showCount() {
 void compareValues(const QString& path, const TitledValue& before, const TitledValue& now, QWidget* parent) {
     auto* dialog = new QDialog(parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(SideBySide::tr("Compare %1").arg(path));
+    dialog->setWindowTitle(SideBySide::tr("Compare %1").arg(abbreviated(path)));
     auto* panes = new SideBySide({&before.bytes, &now.bytes}, {DataFormat::Json, true}, dialog);
     LongLineEdit* left = panes->addPane(before.title, u"comparedBefore"_s);
     LongLineEdit* right = panes->addPane(now.title, u"comparedNow"_s);

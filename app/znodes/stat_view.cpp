@@ -2,10 +2,10 @@
 
 #include <QCheckBox>
 #include <QFormLayout>
-#include <QLabel>
 #include <QVBoxLayout>
 
 #include "app/models/znode_text.h"
+#include "app/widgets/label.h"
 #include "app/widgets/wrapped_label.h"
 
 namespace qs::app {
@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 StatView::StatView(QWidget* parent)
     : SteadyScrollArea(parent),
-      m_empty(new QLabel(tr("Choose a znode to see its stat."), this)),
+      m_empty(new Label(tr("Choose a znode to see its stat."), this)),
       m_form(new QFormLayout),
       m_epoch(new QCheckBox(tr("Times in &ms since 1970"), this)) {
     m_form->setHorizontalSpacing(10);
@@ -52,7 +52,7 @@ void StatView::show() {
         words->setTextFormat(Qt::RichText);
         words->setTextInteractionFlags(Qt::TextBrowserInteraction);
         connect(words, &QLabel::linkActivated, this, &StatView::follow);
-        auto* label = new QLabel(this);
+        auto* label = new Label(this);
         label->setForegroundRole(QPalette::PlaceholderText);
         label->setBuddy(words);
         m_form->addRow(label, words);

@@ -2,11 +2,12 @@
 
 #include <QDialogButtonBox>
 #include <QFormLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 
+#include "app/facts/plain_text.h"
 #include "app/models/window_client.h"
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
@@ -18,16 +19,15 @@ TargetDialog::TargetDialog(Purpose purpose, const std::string& path, const tree:
       m_path(path),
       m_tree(tree),
       m_target(new QLineEdit(this)),
-      m_hint(new QLabel(this)),
+      m_hint(new Label(this)),
       m_go(nullptr) {
     const QString from = QString::fromStdString(path);
     const bool moves = purpose == Purpose::Move;
-    setWindowTitle(moves ? tr("Move %1").arg(from) : tr("Duplicate %1").arg(from));
+    setWindowTitle(moves ? tr("Move %1").arg(abbreviated(from)) : tr("Duplicate %1").arg(abbreviated(from)));
     m_target->setObjectName(u"targetPath"_s);
     m_target->setText(moves ? from : from + u"-copy"_s);
     m_hint->setObjectName(u"targetHint"_s);
     m_hint->setWordWrap(true);
-    m_hint->setTextFormat(Qt::PlainText);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_go = buttons->addButton(moves ? tr("&Move") : tr("&Duplicate"), QDialogButtonBox::AcceptRole);
     m_go->setObjectName(u"targetConfirm"_s);

@@ -2,7 +2,6 @@
 
 #include <QAction>
 #include <QHeaderView>
-#include <QLabel>
 #include <QResizeEvent>
 #include <QScrollBar>
 #include <QStackedWidget>
@@ -11,6 +10,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "app/widgets/label.h"
 #include "app/widgets/type.h"
 #include "app/znodes/find_bar.h"
 #include "app/znodes/steady_rows.h"
@@ -65,7 +65,7 @@ TreePage::TreePage(QWidget* parent)
       m_stack(new QStackedWidget(this)),
       m_view(new LimitedView([this] { sayTooMany(); }, m_stack)),
       m_results(makeHitList(*m_search, m_stack)),
-      m_empty(new QLabel(m_stack)) {
+      m_empty(new Label(m_stack)) {
     makeView();
     makeResults();
     m_empty->setAlignment(Qt::AlignCenter);

@@ -4,6 +4,8 @@
 #include <QResizeEvent>
 #include <algorithm>
 
+#include "app/facts/plain_text.h"
+
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
@@ -22,12 +24,10 @@ std::vector<std::string> joined(std::vector<std::string> first, const std::vecto
 
 QString pathsInWords(const std::vector<std::string>& paths) {
     constexpr std::size_t Most = 5;
-    constexpr qsizetype LongestPath = 100;
     QStringList out;
     for (const std::string& path : paths) {
         if (static_cast<std::size_t>(out.size()) == Most) break;
-        const QString words = QString::fromStdString(path);
-        out << (words.size() > LongestPath ? words.left(LongestPath) + u'\u2026' : words);
+        out << abbreviated(QString::fromStdString(path));
     }
     if (paths.size() > Most) out << UnsavedLine::tr("%n more", nullptr, static_cast<int>(paths.size() - Most));
     return out.join(u", "_s);
@@ -45,7 +45,7 @@ UnsavedLine::UnsavedLine(QWidget* parent) : QLabel(parent) {
 void UnsavedLine::setPaths(const std::vector<std::string>& paths) {
     if (paths == m_paths) return;
     m_paths = paths;
-    setToolTip(pathsInWords(paths).toHtmlEscaped());
+    setToolTip(pathsInWords(paths));
     showPaths();
     setVisible(!paths.empty());
 }
@@ -54,7 +54,7 @@ void UnsavedLine::offerAll() {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     for (const std::string& path : m_paths)
-        menu->addAction(pathsInWords({path}).replace(u'&', u"&&"_s), this, [this, path] { emit chosen(path); });
+        menu->addAction(buttonText(QString::fromStdString(path)), this, [this, path] { emit chosen(path); });
     menu->popup(mapToGlobal(rect().topLeft()));
 }
 

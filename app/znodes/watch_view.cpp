@@ -4,12 +4,12 @@
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QHeaderView>
-#include <QLabel>
 #include <QPushButton>
 #include <QTreeView>
 #include <QVBoxLayout>
 
 #include "app/models/znode_text.h"
+#include "app/widgets/label.h"
 
 namespace qs::app {
 
@@ -22,7 +22,7 @@ WatchView::WatchView(const TraceIndex& index, const ClientFacts& facts, ViewStat
       m_client(client),
       m_holders(new WatchHolders(index, facts, this)),
       m_fired(new FiredWatches(index, facts, this)),
-      m_nobody(new QLabel(this)),
+      m_nobody(new Label(this)),
       m_holdersView(makeTable(u"watchHolders"_s, tr("Who holds a watch on this znode"), m_holders)),
       m_kind(new QComboBox(this)),
       m_arm(new QPushButton(tr("&Watch"), this)),

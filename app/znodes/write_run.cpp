@@ -48,16 +48,15 @@ bool WriteRun::awaits(const command::ClientRequest& request) const {
 void WriteRun::refused(const command::ClientRequest& request, const QString& why) {
     if (!awaits(request)) return;
     const QString reason = request.path.empty() ? why : tr("at %1: %2").arg(QString::fromStdString(request.path), why);
-    stop(false, tr("%1: refused at step %2 of %3, %4.").arg(m_title).arg(m_next).arg(m_requests.size()).arg(reason));
+    stop(false, tr("%1: refused at step %2 of %3, %4.")
+                    .arg(m_title, QString::number(m_next), QString::number(m_requests.size()), reason));
 }
 
 void WriteRun::answered(const RequestAnswer& answer) {
     if (!awaits(answer.request)) return;
     if (!answer.known) {
         stop(false, tr("%1: the connection was lost. Whether step %2 of %3 happened is unknown.")
-                        .arg(m_title)
-                        .arg(m_next)
-                        .arg(m_requests.size()));
+                        .arg(m_title, QString::number(m_next), QString::number(m_requests.size())));
     } else if (answer.error != tree::ErrorCode::Ok) {
         refused(answer.request, reasonInWords(answer.error));
     } else if (m_next == m_requests.size()) {
@@ -70,9 +69,7 @@ void WriteRun::answered(const RequestAnswer& answer) {
 void WriteRun::cancel() {
     if (!running()) return;
     stop(false, tr("%1: stopped. %2 of %3 steps are done; the one under way may still happen.")
-                    .arg(m_title)
-                    .arg(done())
-                    .arg(total()));
+                    .arg(m_title, QString::number(done()), QString::number(total())));
 }
 
 void WriteRun::stop(bool ok, const QString& sentence) {

@@ -4,7 +4,6 @@
 #include <QComboBox>
 #include <QFontDatabase>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QToolButton>
@@ -12,6 +11,7 @@
 #include <utility>
 
 #include "app/models/window_client.h"
+#include "app/widgets/label.h"
 #include "app/znodes/aside.h"
 #include "app/znodes/discard_question.h"
 #include "app/znodes/text_find.h"
@@ -33,12 +33,12 @@ std::string bytesOf(const tree::Znode& znode) {
 
 ZnodeEditor::ZnodeEditor(QWidget* parent)
     : QWidget(parent),
-      m_empty(new QLabel(this)),
+      m_empty(new Label(this)),
       m_formatBox(new QComboBox(this)),
       m_pretty(new QToolButton(this)),
       m_save(new QPushButton(tr("Save"), this)),
       m_noticeBar(new QWidget(this)),
-      m_notice(new QLabel(m_noticeBar)),
+      m_notice(new Label(m_noticeBar)),
       m_merge(new QPushButton(tr("Merge…"), m_noticeBar)),
       m_theirs(new QPushButton(tr("Discard mine…"), m_noticeBar)),
       m_create(new QPushButton(tr("Create it again"), m_noticeBar)),
@@ -46,7 +46,7 @@ ZnodeEditor::ZnodeEditor(QWidget* parent)
       m_stack(new QStackedWidget(this)),
       m_text(new DataEdit(m_stack)),
       m_prettyText(new LongLineEdit(m_stack)),
-      m_problem(new QLabel(this)) {
+      m_problem(new Label(this)) {
     makeHead();
     layOut();
     connectAll();
@@ -82,6 +82,7 @@ void ZnodeEditor::makeHead() {
     m_prettyText->setReadOnly(true);
     m_problem->setObjectName(u"znodeProblem"_s);
     m_problem->setWordWrap(true);
+    m_problem->setTextFormat(Qt::RichText);
     m_problem->setTextInteractionFlags(Qt::TextBrowserInteraction);
 }
 

@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/facts/plain_text.h"
 #include "app/znodes/aside.h"
 #include "app/znodes/find_bar.h"
 #include "app/znodes/text_find.h"
@@ -147,7 +148,7 @@ void ZnodeEditor::showProblem() {
         words = tr("\u26a0 <a href=\"problem\">Line %1, column %2</a>: %3")
                     .arg(problem->line)
                     .arg(problem->column)
-                    .arg(problem->words.toHtmlEscaped());
+                    .arg(wrappable(problem->words, 4 * MaxNameLength).toHtmlEscaped());
     }
     m_problem->setText(words);
     m_problem->setVisible(!words.isEmpty());

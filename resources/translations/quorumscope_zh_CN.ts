@@ -2054,12 +2054,12 @@
         <translation>图表已保存到 %1</translation>
     </message>
     <message>
-        <source>%1 could not be written: %2</source>
-        <translation>无法写入 %1：%2</translation>
-    </message>
-    <message>
         <source>The activity of the run is saved in %1</source>
         <translation>全程数据已导出到 %1</translation>
+    </message>
+    <message>
+        <source>Could not save %1</source>
+        <translation>无法保存 %1</translation>
     </message>
 </context>
 <context>
@@ -6789,10 +6789,6 @@ token (czxid) %4</source>
         <translation>关于 Quorumscope</translation>
     </message>
     <message>
-        <source>&lt;b&gt;Quorumscope %1&lt;/b&gt;&lt;p&gt;Runs a real ZAB ensemble in this process and lets you see it think.&lt;/p&gt;&lt;p&gt;The sources are under the Apache License 2.0. This program links Qt Charts and is as a whole under the GNU General Public License 3.0.&lt;/p&gt;</source>
-        <translation>&lt;b&gt;Quorumscope %1&lt;/b&gt;&lt;p&gt;在本进程内运行真实的 ZAB 集群，让你看见它如何思考。&lt;/p&gt;&lt;p&gt;源代码采用 Apache License 2.0 许可。本程序链接了 Qt Charts，整体采用 GNU General Public License 3.0 许可。&lt;/p&gt;</translation>
-    </message>
-    <message>
         <source>Logs</source>
         <translation>日志</translation>
     </message>
@@ -7307,10 +7303,6 @@ token (czxid) %4</source>
         <translation>已保存：%1</translation>
     </message>
     <message>
-        <source>%1 is not saved: %2</source>
-        <translation>%1 未保存：%2</translation>
-    </message>
-    <message>
         <source>In a lesson</source>
         <translation>在课程中</translation>
     </message>
@@ -7345,6 +7337,22 @@ token (czxid) %4</source>
     <message>
         <source>To redo %1 kills the process of at least one server.</source>
         <translation>重做 %1 会终止至少一台服务器的进程。</translation>
+    </message>
+    <message>
+        <source>Could not save %1</source>
+        <translation>无法保存 %1</translation>
+    </message>
+    <message>
+        <source>Quorumscope %1
+
+A desktop application for learning, visualizing and testing consensus.
+
+The source code is licensed under the Apache License 2.0. This program links Qt Charts, so the program as a whole is licensed under the GNU General Public License 3.0.</source>
+        <translation>Quorumscope %1
+
+用于学习、可视化和测试共识协议的桌面应用程序。
+
+源代码采用 Apache License 2.0 许可。本程序链接了 Qt Charts，因此整体采用 GNU General Public License 3.0 许可。</translation>
     </message>
 </context>
 <context>
@@ -14404,10 +14412,6 @@ token (czxid) %4</source>
     <message>
         <source>Not saved</source>
         <translation>未保存</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
     </message>
     <message>
         <source>Zoom &amp;in</source>

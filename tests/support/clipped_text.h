@@ -31,6 +31,8 @@ inline void look(const QLabel& label, QStringList& found) {
     if (label.text().isEmpty() || dynamic_cast<const app::ElidedLabel*>(&label)) return;
     const int width = label.wordWrap() ? label.minimumSizeHint().width() : label.sizeHint().width();
     if (label.width() < width) found << without(u"label"_s, label.text(), label.width(), width);
+    if (const auto* own = dynamic_cast<const app::Label*>(&label); own && own->isElided())
+        found << u"label \"%1\" is elided"_s.arg(label.text());
     const int height = label.wordWrap() ? label.heightForWidth(label.width()) : label.sizeHint().height();
     if (label.height() < height) found << without(u"height of label"_s, label.text(), label.height(), height);
 }

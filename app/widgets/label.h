@@ -1,0 +1,42 @@
+// A QLabel that is safe for external text. Use it instead of QLabel.
+//
+// The text is plain unless the caller sets another format. A long text cannot enlarge the window: the label wraps long
+// words, draws an ellipsis in place of what does not fit, and shows the rest as its tooltip. text() returns the whole
+// text.
+#pragma once
+
+#include <QLabel>
+
+namespace qs::app {
+
+class Label : public QLabel {
+public:
+    explicit Label(QWidget* parent = nullptr);
+    explicit Label(const QString& text, QWidget* parent = nullptr);
+
+    /// Returns true if a part of the text is replaced by an ellipsis.
+    bool isElided() const;
+
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override;
+    int heightForWidth(int width) const override;
+
+protected:
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    /// Returns the text after shortening it, but before eliding it to the current width.
+    const QString& shownText() const;
+    qsizetype maxLength() const;
+    /// Returns true if the label must measure and draw shownText() itself.
+    bool isRewritten() const;
+    QSize sizeOfShownText(int width) const;
+    int columns(int count) const;
+
+    mutable QString m_source;             ///< The text from which m_shown was computed.
+    mutable qsizetype m_sourceLimit = 0;  ///< The limit with which m_shown was computed.
+    mutable QString m_shown;
+};
+
+}  // namespace qs::app
