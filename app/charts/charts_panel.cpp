@@ -1,7 +1,6 @@
 #include "app/charts/charts_panel.h"
 
 #include <QPixmap>
-#include <QSaveFile>
 #include <QSettings>
 #include <QVBoxLayout>
 #include <algorithm>
@@ -11,6 +10,7 @@
 #include "app/charts/charts_bar.h"
 #include "app/charts/plot_view.h"
 #include "app/charts/time_chart.h"
+#include "app/facts/save_file.h"
 #include "app/widgets/file_dialog.h"
 
 namespace qs::app {
@@ -258,18 +258,14 @@ void ChartsPanel::askForFile(const QString& title, const QString& filter, const 
 }
 
 void ChartsPanel::savePng(const QString& file) {
-    QSaveFile out(file);
-    const bool written = out.open(QIODevice::WriteOnly) && m_area->grab().save(&out, "PNG") && out.commit();
-    emit said(written ? tr("The charts are saved in %1").arg(file)
-                      : tr("%1 could not be written: %2").arg(file, out.errorString()));
+    const QString problem = saveFile(file, [this](QIODevice& out) { m_area->grab().save(&out, "PNG"); });
+    emit said(problem.isEmpty() ? tr("The charts are saved in %1").arg(file) : tr("Could not save %1").arg(problem));
 }
 
 void ChartsPanel::saveCsv(const QString& file) {
-    QSaveFile out(file);
-    const QByteArray text = csvOf(m_index.activity(), m_index.live().now());
-    const bool written = out.open(QIODevice::WriteOnly) && out.write(text) == text.size() && out.commit();
-    emit said(written ? tr("The activity of the run is saved in %1").arg(file)
-                      : tr("%1 could not be written: %2").arg(file, out.errorString()));
+    const QString problem = saveFile(file, csvOf(m_index.activity(), m_index.live().now()));
+    emit said(problem.isEmpty() ? tr("The activity of the run is saved in %1").arg(file)
+                                : tr("Could not save %1").arg(problem));
 }
 
 }  // namespace qs::app

@@ -8,7 +8,6 @@
 #include <QLocale>
 #include <QPdfWriter>
 #include <QPixmap>
-#include <QSaveFile>
 #include <QScreen>
 #include <QTextBlock>
 #include <QTextDocument>
@@ -22,6 +21,7 @@
 #include "app/compare/compare_words.h"
 #include "app/compare/distance_plots.h"
 #include "app/compare/followed_run.h"
+#include "app/facts/save_file.h"
 #include "app/models/text.h"
 #include "app/widgets/type.h"
 #include "engine/base/check.h"
@@ -334,9 +334,8 @@ QString reportOf(const ComparedMoment& moment) {
 }
 
 QString writeReport(const QString& file, const ComparedMoment& moment) {
-    QSaveFile out(file);
-    if (!out.open(QIODevice::WriteOnly)) return out.errorString();
-    if (file.endsWith(u".pdf"_s, Qt::CaseInsensitive)) {
+    if (!file.endsWith(u".pdf"_s, Qt::CaseInsensitive)) return saveFile(file, reportOf(moment).toUtf8());
+    return saveFile(file, [&moment](QIODevice& out) {
         QPdfWriter pdf(&out);
         pdf.setPageSize(QPageSize(QPageSize::A4));
         pdf.setTitle(Report(moment).title());
@@ -348,10 +347,7 @@ QString writeReport(const QString& file, const ComparedMoment& moment) {
         document.setHtml(reportOf(moment));
         keepWhole(document, pdf);
         document.print(&pdf);
-    } else {
-        out.write(reportOf(moment).toUtf8());
-    }
-    return out.commit() ? QString() : out.errorString();
+    });
 }
 
 QString playAndReport(const QString& comparison, const QString& report) {

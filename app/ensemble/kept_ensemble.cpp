@@ -3,7 +3,6 @@
 #include <signal.h>
 
 #include <QCoreApplication>
-#include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QProcess>
@@ -12,8 +11,11 @@
 #include <utility>
 
 #include "app/ensemble/kept_socket.h"
+#include "app/ensemble/own_lines.h"
+#include "app/facts/save_file.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
+#include "engine/files/trusted_path.h"
 
 namespace qs::app {
 
@@ -41,10 +43,9 @@ QStringList argumentsFor(const LocalEnsembleOptions& options) {
                        out << u"--data-dir"_s << own.folder << u"--replicas"_s << QString::number(own.voters)
                            << u"--observers"_s << QString::number(own.observers) << u"--client-port"_s
                            << QString::number(own.clientPort) << u"--listen"_s << options.listen.toString();
-                       // Passes at least one --set, perhaps an empty one. Without a --set, the keeper would take the
-                       // lines that it finds in the folder.
-                       for (const QString& line : own.ownLines.split(u'\n'))
-                           out << u"--set"_s << line;
+                       // The lines can contain secrets, so they are passed in the environment. The empty --set keeps
+                       // the daemon from reusing the lines that are stored in the directory.
+                       out << u"--set"_s << QString();
                    },
                    [&](const ServerSet& set) { out << u"--configs"_s << set.folder; },
                },
@@ -94,8 +95,15 @@ void KeptEnsemble::onConnected() {
 }
 
 void KeptEnsemble::beginKeeper() {
-    QDir().mkpath(folderOf(m_options));
+    const auto* own = std::get_if<OwnServers>(&m_options.servers);
+    const QString folder = folderOf(m_options);
+    std::optional<Error> unsafe = own ? ServerFiles::claimFolder(folder) : files::checkTrustedPath(nativePath(folder));
+    if (!unsafe) unsafe = files::checkOwnedTree(nativePath(keeperLog()));
+    if (unsafe) return giveUp(unsafe->message());
     QProcess keeper;
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QString::fromLatin1(ConfigLinesVariable), own ? own->ownLines : QString());
+    keeper.setProcessEnvironment(environment);
     keeper.setProgram(QCoreApplication::applicationFilePath());
     keeper.setArguments(argumentsFor(m_options));
     keeper.setStandardInputFile(QProcess::nullDevice());

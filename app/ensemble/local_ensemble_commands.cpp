@@ -154,7 +154,7 @@ LocalEnsemble::Answer LocalEnsemble::wipe(const command::DiskFault& command) {
         command.nodes, Phrase::IsAlive, Phrase::DiskDamaged, [](const ServerProcess& s) { return !s.alive(); },
         [this](NodeId n, ServerProcess&) {
             const Text problem = m_files->wipe(n).toStdString();
-            write(n, {trace::DiskDamaged{{}, true}, nullptr, qs::say<Phrase::DiskNew>()});
+            if (problem.empty()) write(n, {trace::DiskDamaged{{}, true}, nullptr, qs::say<Phrase::DiskNew>()});
             return problem;
         });
 }

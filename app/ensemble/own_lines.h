@@ -9,6 +9,10 @@
 
 namespace qs::app {
 
+/// The environment variable that holds zoo.cfg lines in addition to those of --set. Unlike a command line, the
+/// environment of a process is not visible to other users.
+inline constexpr const char* ConfigLinesVariable = "QUORUMSCOPE_SET";
+
 struct OwnLines {
     TimeLimits limits;     ///< time limits: the defaults of this program, overridden by the lines
     QStringList warnings;  ///< warnings about the lines, like "own lines:2: ..."

@@ -2,10 +2,11 @@
 
 #include <QDir>
 #include <QFile>
-#include <QSaveFile>
 
+#include "app/facts/save_file.h"
 #include "app/facts/supplied_scenarios.h"
 #include "engine/base/phrases.h"
+#include "engine/files/output_file.h"
 #include "engine/scenario/runner.h"
 
 namespace qs::app {
@@ -52,9 +53,7 @@ std::optional<Error> writeScenario(const QString& file, const QString& text) {
     const QByteArray bytes = text.toUtf8();
     if (static_cast<std::size_t>(bytes.size()) > scenario::LongestText)
         return Error{file.toStdString(), say<Phrase::ScenarioTooLong>(scenario::LongestText >> 20U)};
-    QSaveFile out(file);
-    const bool written = out.open(QIODevice::WriteOnly) && out.write(bytes) == bytes.size() && out.commit();
-    return written ? std::nullopt : std::optional(Error{file.toStdString(), out.errorString().toStdString()});
+    return files::saveFile(nativePath(file), bytes.toStdString());
 }
 
 std::optional<scenario::Scenario> withoutLastMove(scenario::Scenario run) {

@@ -2,17 +2,20 @@
 
 #include <fcntl.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-#include <QSaveFile>
 #include <cerrno>
 #include <cstring>
 #include <utility>
 
+#include "app/facts/save_file.h"
 #include "engine/config/zoo_config.h"
+#include "engine/files/output_file.h"
+#include "engine/files/trusted_path.h"
 
 namespace qs::app {
 
@@ -26,13 +29,11 @@ constexpr const char* Common =
     "preAllocSize=1024\n"
     "extendedTypesEnabled=true\n";
 constexpr const char* OwnLinesBegin = "\n# Own lines\n";
+constexpr qint64 MaxConfigBytes = 1 << 20;
 constexpr QLatin1String InUse("another window uses this folder");
 
-std::optional<Error> write(const QString& path, const QString& text) {
-    QSaveFile out(path);
-    const QByteArray bytes = text.toUtf8();
-    const bool written = out.open(QIODevice::WriteOnly) && out.write(bytes) == bytes.size() && out.commit();
-    return written ? std::nullopt : std::optional(fileError(path, out.errorString()));
+std::optional<Error> write(const QString& path, const QString& text, files::Access access) {
+    return files::saveFile(nativePath(path), text.toStdString(), access);
 }
 
 QString words(const Membership& membership) {
@@ -68,13 +69,44 @@ QString serverLines(const ServerPlan& plan) {
     return out;
 }
 
+/// Escapes the characters that have a meaning in the value of a Java properties file.
+QString escapedProperty(QString value) {
+    return value.replace(u'\\', u"\\\\"_s).replace(u'\n', u"\\n"_s).replace(u'\r', u"\\r"_s);
+}
+
 QString configIn(const QString& folder, NodeId server) {
     return folder + u'/' + QString::number(server.value) + u"/zoo.cfg"_s;
 }
 
-/// The path of the lock file. Its presence also marks a folder that this program configured.
 QString lockIn(const QString& folder) {
     return folder + u"/lock"_s;
+}
+
+QString markerIn(const QString& folder) {
+    return folder + u"/.quorumscope-cluster"_s;
+}
+
+/// Returns true if Quorumscope created the cluster in `folder`.
+bool isClusterDirectory(const QString& folder) {
+    if (QFileInfo(markerIn(folder)).isFile()) return true;
+    // Earlier versions wrote no marker. Their directories have a lock file and a zoo.cfg with our standard lines.
+    QFile config(configIn(folder, NodeId{1}));
+    return QFileInfo(lockIn(folder)).isFile() && QFileInfo(config).isFile() && config.open(QIODevice::ReadOnly) &&
+           config.read(MaxConfigBytes).contains(Common);
+}
+
+/// Checks that no entry of the cluster directory is a symbolic link or belongs to another user.
+std::optional<Error> checkEntries(const QString& folder) {
+    std::error_code error;
+    const std::filesystem::path directory = std::filesystem::canonical(nativePath(folder), error);
+    return error ? fileError(folder, QString::fromStdString(error.message())) : files::checkOwnedTree(directory);
+}
+
+/// Creates the directory and its missing parents with mode 0700.
+bool makePrivateDirectory(const QString& folder) {
+    if (QFileInfo(folder).isDir()) return true;
+    return makePrivateDirectory(QFileInfo(folder).absolutePath()) &&
+           (::mkdir(nativePath(folder).c_str(), S_IRWXU) == 0 || QFileInfo(folder).isDir());
 }
 
 }  // namespace
@@ -83,7 +115,7 @@ QString lockIn(const QString& folder) {
 class ServerFiles::Lock {
 public:
     explicit Lock(const QString& path)
-        : m_fd(::open(QFile::encodeName(path).constData(), O_CREAT | O_RDWR | O_CLOEXEC, 0644)) {}
+        : m_fd(::open(QFile::encodeName(path).constData(), O_CREAT | O_RDWR | O_CLOEXEC | O_NOFOLLOW, 0600)) {}
     ~Lock() {
         if (m_fd >= 0) ::close(m_fd);
     }
@@ -109,7 +141,8 @@ QString zooConfigText(NodeId server, const QString& dataDir, const ServerPlan& p
     out += QString::fromLatin1(Common);
     if (plan.snapCount) out += u"snapCount=%1\n"_s.arg(*plan.snapCount);
     if (plan.readOnly) out += u"readonlymode.enabled=true\n"_s;
-    out += u"dataDir=%1\nclientPort=%2\n"_s.arg(dataDir).arg(plan.ports.at(server.value - 1U).client);
+    out += u"dataDir=%1\nclientPort=%2\n"_s.arg(escapedProperty(dataDir),
+                                                QString::number(plan.ports.at(server.value - 1U).client));
     if (members.observers.contains(server)) out += u"peerType=observer\n"_s;
     if (members.all().size() > 1) out += serverLines(plan) + quorumLines(members);
     return plan.ownLines.isEmpty() ? out : out + QString::fromLatin1(OwnLinesBegin) + plan.ownLines + u'\n';
@@ -118,10 +151,11 @@ QString zooConfigText(NodeId server, const QString& dataDir, const ServerPlan& p
 Result<std::optional<ServerFiles::Held>> ServerFiles::heldIn(const QString& folder) {
     const QString whole = QDir(folder).absolutePath();
     const QString firstConfig = configIn(whole, NodeId{1});
+    if (const auto error = files::checkTrustedPath(nativePath(whole))) return *error;
     QFile in(firstConfig);
-    if (!QFile::exists(lockIn(whole)) || !in.exists()) return std::optional<Held>();
+    if (!isClusterDirectory(whole) || !QFileInfo(in).isFile()) return std::optional<Held>();
     if (!in.open(QIODevice::ReadOnly)) return fileError(firstConfig, in.errorString());
-    const QString text = QString::fromUtf8(in.readAll());
+    const QString text = QString::fromUtf8(in.read(MaxConfigBytes));
     const auto config = config::parseZooConfig(text.toStdString(), firstConfig.toStdString());
     if (!config) return config.error();
     Held out{config->isEnsemble() ? config->ensemble.membership() : Membership::ofSize(1, 0),
@@ -134,17 +168,37 @@ Result<std::optional<ServerFiles::Held>> ServerFiles::heldIn(const QString& fold
 
 std::optional<Error> ServerFiles::inUse(const QString& folder) {
     const QString path = lockIn(QDir(folder).absolutePath());
-    const int fd = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC);
+    const int fd = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
     if (fd < 0) return std::nullopt;
     const bool taken = ::flock(fd, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
     ::close(fd);
     return taken ? std::optional(fileError(path, InUse)) : std::nullopt;
 }
 
-std::optional<Error> ServerFiles::makeFolder(const QString& folder) {
+std::optional<Error> ServerFiles::checkFolder(const QString& folder) {
     const QString whole = QDir(folder).absolutePath();
-    if (!QDir().mkpath(whole)) return fileError(whole, u"cannot be made"_s);
-    if (!QFileInfo(whole).isWritable()) return fileError(whole, u"cannot be written"_s);
+    if (auto error = files::checkTrustedPath(nativePath(whole))) return error;
+    const QDir::Filters everything = QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot;
+    if (QDir(whole).isEmpty(everything) || isClusterDirectory(whole)) return std::nullopt;
+    return fileError(
+        whole, u"the directory is not empty and Quorumscope did not create it; choose a new or empty directory"_s);
+}
+
+std::optional<Error> ServerFiles::claimFolder(const QString& folder) {
+    const QString whole = QDir(folder).absolutePath();
+    if (auto error = checkFolder(whole)) return error;
+    if (!makePrivateDirectory(whole)) return fileError(whole, u"cannot be made"_s);
+    // Another user may have created a part of the path since the first check.
+    if (auto error = checkFolder(whole)) return error;
+    const QFileInfo info(whole);
+    if (!info.isReadable() || !info.isWritable()) return fileError(whole, u"cannot be written"_s);
+    // The data contains secrets. From here on, no other user can reach any entry, whatever its own mode is.
+    if (::chmod(nativePath(whole).c_str(), S_IRWXU) != 0)
+        return fileError(whole, QString::fromLocal8Bit(std::strerror(errno)));
+    if (auto error = checkEntries(whole)) return error;
+    // The marker is empty and is created in one step, so a concurrent start never sees a directory without it.
+    QFile marker(markerIn(whole));
+    if (!marker.open(QIODevice::Append)) return fileError(marker.fileName(), marker.errorString());
     return std::nullopt;
 }
 
@@ -156,8 +210,11 @@ Result<ServerEntries> writeServers(const QString& folder, const ServerPlan& plan
         const ServerEntry entry{configIn(whole, server), data, ServerFiles::logIn(whole, server),
                                 plan.ports.at(server.value - 1U)};
         if (!QDir().mkpath(entry.data)) return fileError(entry.data, u"cannot be made"_s);
-        if (const auto error = write(entry.data + u"/myid"_s, QString::number(server.value) + u'\n')) return *error;
-        if (const auto error = write(entry.config, zooConfigText(server, entry.data, plan))) return *error;
+        if (const auto error =
+                write(entry.data + u"/myid"_s, QString::number(server.value) + u'\n', files::Access::Default))
+            return *error;
+        if (const auto error = write(entry.config, zooConfigText(server, entry.data, plan), files::Access::OwnerOnly))
+            return *error;
         out.emplace(server, entry);
     }
     return out;
@@ -165,12 +222,7 @@ Result<ServerEntries> writeServers(const QString& folder, const ServerPlan& plan
 
 Result<ServerFiles> ServerFiles::open(const QString& folder, const ServerPlan& plan) {
     const QString whole = QDir(folder).absolutePath();
-    for (const NodeId server : plan.membership.all().nodes()) {
-        const QString config = configIn(whole, server);
-        if (!QFile::exists(lockIn(whole)) && QFile::exists(config))
-            return fileError(config, u"it was not made here; such configurations can be started as they are"_s);
-    }
-    if (const auto error = makeFolder(whole)) return *error;
+    if (const auto error = claimFolder(whole)) return *error;
     auto lock = std::make_unique<Lock>(lockIn(whole));
     if (const QString problem = lock->take(); !problem.isEmpty()) return fileError(lockIn(whole), problem);
     const auto held = heldIn(whole);
@@ -195,8 +247,12 @@ QString ServerFiles::logIn(const QString& folder, NodeId server) {
 }
 
 QString ServerFiles::wipe(NodeId server) const {
-    QDir version(m_servers.at(server).data + u"/version-2"_s);
-    return !version.exists() || version.removeRecursively() ? QString() : version.path() + u": cannot be removed"_s;
+    const std::filesystem::path data = nativePath(m_servers.at(server).data);
+    // A link may have been added since open().
+    if (const auto unsafe = files::checkOwnedTree(data.parent_path())) return QString::fromStdString(unsafe->message());
+    std::error_code error;
+    std::filesystem::remove_all(data / "version-2", error);
+    return error ? QString::fromStdString((data / "version-2").string() + ": " + error.message()) : QString();
 }
 
 }  // namespace qs::app

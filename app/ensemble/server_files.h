@@ -2,6 +2,9 @@
 // and N/log. A lock lets only one process at a time run the servers.
 //
 // A folder that holds such an ensemble already is used again with its data, if the ensemble has the same members.
+//
+// A marker file shows that Quorumscope created the directory. The directory has mode 0700 and contains no symbolic
+// links.
 #pragma once
 
 #include <QString>
@@ -51,8 +54,12 @@ public:
     static Result<std::optional<Held>> heldIn(const QString& folder);
     /// The error of open() if a process runs the servers in the folder, and holds the lock. None: no process does.
     static std::optional<Error> inUse(const QString& folder);
-    /// Makes the folder, if there is none. Errors name the path: it cannot be created, or not be written.
-    static std::optional<Error> makeFolder(const QString& folder);
+    /// Checks that `folder` may hold a cluster: no other user can change it, and it is missing, is empty or has our
+    /// marker. Changes nothing. Returns an error that names the path, or nullopt.
+    static std::optional<Error> checkFolder(const QString& folder);
+    /// Runs checkFolder(), creates the directory if necessary, makes it private and adds the marker. Also fails if the
+    /// directory contains a symbolic link or another user's file.
+    static std::optional<Error> claimFolder(const QString& folder);
     static QString logIn(const QString& folder, NodeId server);
 
     const ServerEntries& servers() const { return m_servers; }

@@ -8,7 +8,9 @@
 #include <utility>
 #include <vector>
 
+#include "app/facts/save_file.h"
 #include "engine/config/zoo_config.h"
+#include "engine/files/trusted_path.h"
 
 namespace qs::app {
 
@@ -80,6 +82,12 @@ Result<Read> read(const QString& path) {
     Read out{NodeId{1}, std::move(config).value(), {path, {}, {}, {}}};
     out.entry.data = QDir(QString::fromStdString(out.config.dataDir)).absolutePath();
     out.entry.log = out.entry.data + u"/quorumscope.log"_s;
+    // Whoever controls these paths decides which files the server overwrites.
+    const QString logDir =
+        out.config.dataLogDir.empty() ? out.entry.data : QString::fromStdString(out.config.dataLogDir);
+    for (const QString& used : {QFileInfo(path).absolutePath(), path, out.entry.data, logDir})
+        if (const auto unsafe = files::checkTrustedPath(nativePath(used))) return *unsafe;
+    if (const auto unsafe = files::checkOwnedTree(nativePath(out.entry.log))) return *unsafe;
     std::optional<config::HostPort> client = out.config.client;
     if (out.config.isEnsemble()) {
         const QString idFile = out.entry.data + u"/myid"_s;

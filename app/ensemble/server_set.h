@@ -40,7 +40,8 @@ Error fileError(const QString& path, const QString& what);
 /// The ensemble whose existing configurations lie in `folder` or at most three folders below. Configurations are
 /// zoo*.cfg except zoo_sample.cfg, and other *.cfg files that set dataDir. None: the first 300 folders hold no
 /// configuration. Errors name the file or folder: a file cannot be read, a server has no configuration or two,
-/// configurations contradict each other, a port is used twice, or clients cannot reach a server at 127.0.0.1.
+/// configurations contradict each other, a port is used twice, clients cannot reach a server at 127.0.0.1, or another
+/// user can change a configuration or a data directory.
 Result<std::optional<ServerSet>> findServerSet(const QString& folder);
 /// Same as findServerSet(), but it is an error if there are no configurations.
 Result<ServerSet> openServerSet(const QString& folder);

@@ -1,11 +1,11 @@
 #include "app/headless/headless.h"
 
 #include <QCoreApplication>
-#include <QSaveFile>
 #include <algorithm>
 #include <csignal>
 #include <cstdio>
 
+#include "app/facts/save_file.h"
 #include "app/headless/headless_run.h"
 
 namespace qs::app {
@@ -54,11 +54,8 @@ int playHeadless(const std::vector<HeadlessPlay>& futures, const QString& traceF
         played.push_back({future.scenario, *report});
     }
     if (junit.isEmpty()) return worst;
-    QSaveFile out(junit);
-    const QByteArray bytes = QByteArray::fromStdString(scenario::inJunit(played));
-    if (!out.open(QIODevice::WriteOnly) || out.write(bytes) != bytes.size() || !out.commit())
-        return refuse(QStringLiteral("%1: %2").arg(junit, out.errorString()));
-    return worst;
+    const QString problem = saveFile(junit, scenario::inJunit(played));
+    return problem.isEmpty() ? worst : refuse(problem);
 }
 
 }  // namespace qs::app

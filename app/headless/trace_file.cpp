@@ -1,21 +1,29 @@
 #include "app/headless/trace_file.h"
 
+#include "app/facts/save_file.h"
+
 namespace qs::app {
 
-TraceFile::TraceFile(const QString& name, const trace::Setting& setting) : m_file(name), m_writer(m_bytes, setting) {
-    if (!m_file.open(QIODevice::WriteOnly | QIODevice::Truncate | QIODevice::Unbuffered)) {
-        m_problem = QStringLiteral("the trace %1 cannot be written: %2").arg(name, m_file.errorString());
+TraceFile::TraceFile(const QString& name, const trace::Setting& setting) : m_writer(m_bytes, setting) {
+    if (auto created = files::OutputFile::create(nativePath(name))) {
+        m_file.emplace(std::move(created).value());
+    } else {
+        fail(created.error());
     }
 }
 
 bool TraceFile::write(const trace::Batch& batch) {
     m_writer.write(batch);
-    const auto size = static_cast<qint64>(m_bytes.size());
-    if (m_file.write(m_bytes.data(), size) != size) {
-        m_problem = QStringLiteral("the trace %1 cannot be written: %2").arg(m_file.fileName(), m_file.errorString());
-    }
+    std::optional<Error> error = m_file->write(m_bytes);
+    if (!error) error = m_file->commit();
+    if (error) fail(*error);
     m_bytes.clear();
     return m_problem.isEmpty();
+}
+
+void TraceFile::fail(const Error& error) {
+    m_problem =
+        QString::fromStdString("the trace " + error.place.english + " cannot be written: " + error.text.english);
 }
 
 }  // namespace qs::app

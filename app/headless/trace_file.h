@@ -1,10 +1,11 @@
 // Writes the trace of a run to a file, batch after batch. Format: engine/trace/stream_writer.h.
 #pragma once
 
-#include <QFile>
 #include <QString>
+#include <optional>
 #include <string>
 
+#include "engine/files/output_file.h"
 #include "engine/trace/batch.h"
 #include "engine/trace/stream_writer.h"
 
@@ -12,7 +13,8 @@ namespace qs::app {
 
 class TraceFile {
 public:
-    /// Creates or truncates the file `name`. problem() tells whether that worked.
+    /// Prepares to write the file `name`; problem() reports a failure. An existing file stays intact until the first
+    /// batch has been written.
     TraceFile(const QString& name, const trace::Setting& setting);
 
     /// Appends the batch. False: the file could not be written; problem() says why.
@@ -21,7 +23,9 @@ public:
     const QString& problem() const { return m_problem; }
 
 private:
-    QFile m_file;
+    void fail(const Error& error);
+
+    std::optional<files::OutputFile> m_file;
     std::string m_bytes;  ///< encoded bytes that are not written yet
     trace::StreamWriter m_writer;
     QString m_problem;

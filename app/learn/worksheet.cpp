@@ -3,9 +3,9 @@
 #include <QCoreApplication>
 #include <QPageSize>
 #include <QPdfWriter>
-#include <QSaveFile>
 #include <QTextDocument>
 
+#include "app/facts/save_file.h"
 #include "app/learn/lesson_column.h"
 #include "app/learn/task_card.h"
 #include "app/models/text.h"
@@ -69,18 +69,17 @@ QString worksheetOf(const Lesson& lesson) {
 }
 
 QString saveWorksheet(const Lesson& lesson, const QString& file) {
-    QSaveFile out(file);
-    if (!out.open(QIODevice::WriteOnly)) return out.errorString();
-    QPdfWriter paper(&out);
-    paper.setPageSize(QPageSize(QPageSize::A4));
-    paper.setTitle(inWindowLanguage(lesson.name));
-    QTextDocument document;
-    QFont font = document.defaultFont();
-    font.setPointSize(FontPoints);
-    document.setDefaultFont(font);
-    document.setHtml(worksheetOf(lesson));
-    document.print(&paper);
-    return out.commit() ? QString() : out.errorString();
+    return saveFile(file, [&lesson](QIODevice& out) {
+        QPdfWriter paper(&out);
+        paper.setPageSize(QPageSize(QPageSize::A4));
+        paper.setTitle(inWindowLanguage(lesson.name));
+        QTextDocument document;
+        QFont font = document.defaultFont();
+        font.setPointSize(FontPoints);
+        document.setDefaultFont(font);
+        document.setHtml(worksheetOf(lesson));
+        document.print(&paper);
+    });
 }
 
 }  // namespace qs::app

@@ -34,6 +34,8 @@ FolderFacts factsOf(const QString& folder) {
     } else {
         out.problem = QString::fromStdString(set.error().message());
     }
+    if (out.set || !out.problem.isEmpty()) return out;
+    if (const auto error = ServerFiles::checkFolder(folder)) out.problem = QString::fromStdString(error->message());
     return out;
 }
 

@@ -7,7 +7,6 @@
 #include <QFontDatabase>
 #include <QFormLayout>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -17,6 +16,7 @@
 
 #include "app/ensemble/own_lines.h"
 #include "app/ensemble/port_block.h"
+#include "app/widgets/label.h"
 #include "app/widgets/theme.h"
 #include "engine/sim/lab_bounds.h"
 
@@ -54,7 +54,7 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
       m_lines(new QPlainTextEdit(begin.ownLines, this)),
       m_production(new QCheckBox(tr("T&imes as in production"), this)),
       m_keep(new QCheckBox(tr("&Keep running when this window closes"), this)),
-      m_says(new QLabel(this)) {
+      m_says(new Label(this)) {
     setWindowTitle(tr("Server processes"));
     m_folder->setObjectName(u"localFolder"_s);
     m_folder->setMinimumWidth(FolderColumns * fontMetrics().averageCharWidth());
@@ -78,7 +78,6 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
         tr("The servers belong to a process of their own. Whoever opens the folder takes them up again."));
     m_says->setObjectName(u"localSays"_s);
     m_says->setWordWrap(true);
-    m_says->setTextFormat(Qt::PlainText);
     m_says->setMinimumHeight(2 * fontMetrics().lineSpacing());
     m_says->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_says->setForegroundRole(QPalette::PlaceholderText);
@@ -190,7 +189,8 @@ void LocalEnsembleDialog::accept() {
 
 /// Makes the folder before the dialog closes, because the present run ends then.
 void LocalEnsembleDialog::finish() {
-    const auto error = m_facts.set || m_facts.kept ? std::nullopt : ServerFiles::makeFolder(m_folder->text().trimmed());
+    const auto error =
+        m_facts.set || m_facts.kept ? std::nullopt : ServerFiles::claimFolder(m_folder->text().trimmed());
     if (!error) return QDialog::accept();
     m_facts.problem = QString::fromStdString(error->message());
     refresh();

@@ -93,11 +93,13 @@ QStringList Profiles::names() const {
     return out;
 }
 
-void Profiles::save(const QString& name, const BegunWith& ensemble) {
-    remove(name);
+QString Profiles::save(const QString& name, const BegunWith& ensemble) {
     QSettings settings;
+    settings.remove(groupOf(name));
     settings.beginGroup(groupOf(name));
     std::visit([&](const auto& each) { write(settings, each); }, ensemble);
+    settings.sync();
+    return settings.status() == QSettings::AccessError ? settings.fileName() + u": cannot be written"_s : QString();
 }
 
 void Profiles::remove(const QString& name) {
@@ -116,6 +118,7 @@ Result<BegunWith> Profiles::read(const QString& name) const {
 
 Result<ServerEntries> exportServers(const QString& folder, const BegunWith& ensemble) {
     if (!QDir(folder).isEmpty() && QDir(folder).exists()) return Error{folder.toStdString(), "it is not empty"};
+    if (const auto error = ServerFiles::checkFolder(folder)) return *error;
     ServerPlan plan = std::visit([](const auto& each) { return planOf(each); }, ensemble);
     const int count = plan.membership.all().size();
     int first = firstPort(ensemble);

@@ -20,7 +20,8 @@ public:
     /// Names of all profiles, in alphabetical order.
     QStringList names() const;
     /// Replaces a profile of the same name. Requires: !name.isEmpty().
-    void save(const QString& name, const BegunWith& ensemble);
+    /// Returns an error message, or an empty string on success.
+    QString save(const QString& name, const BegunWith& ensemble);
     void remove(const QString& name);
     /// Reads a profile. If this program did not write the zoo.cfg files of its servers, they are read again. Errors: no
     /// such profile, numbers of servers out of range, or zoo.cfg files that cannot be used.

@@ -1,6 +1,8 @@
 // quorumscope: reads the command line and starts the window, the headless ensemble, the screenshot or the worksheet.
 #include <QApplication>
+#include <QRegularExpression>
 #include <cstdio>
+#include <cstring>
 
 #include "app/compare/compare_report.h"
 #include "app/ensemble/kept_socket.h"
@@ -13,6 +15,7 @@
 #include "app/shell/options.h"
 #include "app/shell/print_worksheet.h"
 #include "app/shell/screenshot.h"
+#include "app/shell/settings_file.h"
 #include "app/widgets/theme.h"
 #include "engine/base/overload.h"
 
@@ -27,6 +30,16 @@ void nameTheApplication() {
     QCoreApplication::setApplicationName(u"quorumscope"_s);
     QCoreApplication::setOrganizationName(u"Quorumscope"_s);
     QCoreApplication::setApplicationVersion(QStringLiteral(QS_VERSION));
+}
+
+/// Overwrites the value of a secret zoo.cfg key in a command-line argument, which every user can read with ps.
+void maskSecret(char* argument) {
+    static const QRegularExpression secretKey(uR"((?:^|^--?set=|\n)\s*[\w.]*(?:secret|password|digest)\s*[=:\s])"_s,
+                                              QRegularExpression::CaseInsensitiveOption);
+    const QRegularExpressionMatch match = secretKey.match(QString::fromLatin1(argument));
+    if (!match.hasMatch()) return;
+    char* value = argument + match.capturedEnd();
+    std::memset(value, 'x', std::strlen(value));
 }
 
 LabEnsembleOptions headlessLab(const Options& options, quint16 clientPort) {
@@ -123,6 +136,7 @@ int window(int argc, char** argv, const Options& options) {
         return ExitBadArguments;
     }
     const QApplication application(argc, argv);
+    importIniSettings();
     return options.connect.isEmpty() ? runWindow(options) : runAttached(options);
 }
 
@@ -138,9 +152,11 @@ int run(int argc, char** argv, const Options& options) {
 
 int main(int argc, char** argv) {
     nameTheApplication();
+    useJsonSettings();
     QStringList arguments;
     for (int i = 0; i < argc; ++i) {
         arguments.append(QString::fromLocal8Bit(argv[i]));
+        maskSecret(argv[i]);
     }
     return std::visit(qs::overload{
                           [&](const Options& options) { return run(argc, argv, options); },

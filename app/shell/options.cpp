@@ -4,6 +4,7 @@
 #include <QRegularExpression>
 
 #include "app/ensemble/lab_ensemble.h"
+#include "app/ensemble/own_lines.h"
 #include "app/ensemble/port_block.h"
 #include "engine/client/connect_string.h"
 #include "engine/sim/lab_bounds.h"
@@ -39,7 +40,9 @@ void addOptions(QCommandLineParser& parser) {
         {u"data-dir"_s, u"Where server processes keep their data; a Lab keeps none."_s, u"DIR"_s},
         {u"configs"_s, u"With --world local: start the servers whose zoo.cfg files lie below DIR, as they are."_s,
          u"DIR"_s},
-        {u"set"_s, u"With --data-dir: one more line of zoo.cfg; may be repeated."_s, u"KEY=VALUE"_s},
+        {u"set"_s,
+         u"With --data-dir: add a line to zoo.cfg; may be repeated. Pass secrets in the environment variable QUORUMSCOPE_SET instead."_s,
+         u"KEY=VALUE"_s},
         {u"production-times"_s,
          u"With --data-dir: times as in production. A tick lasts 2 s, a session 4 to 40 s, and after the death of the "
          u"leader nobody writes for more than half a second."_s},
@@ -111,6 +114,10 @@ void readWorld(Reader& reader, const QString& world, Options& options) {
     options.keepRunning = reader.parser.isSet(u"keep-running"_s);
     if (options.keepRunning && world != u"local") reader.refuse(u"--keep-running goes with --world local"_s);
     if (!options.ownLines.isEmpty() && options.dataDir.isEmpty()) reader.refuse(u"--set goes with --data-dir"_s);
+    if (const QString lines = qEnvironmentVariable(ConfigLinesVariable); !lines.isEmpty()) {
+        options.ownLines.removeAll(QString());
+        options.ownLines << lines;
+    }
     options.productionTimes = reader.parser.isSet(u"production-times"_s);
     if (options.productionTimes && options.dataDir.isEmpty())
         reader.refuse(u"--production-times goes with --world local --data-dir DIR"_s);

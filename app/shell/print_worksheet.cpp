@@ -10,8 +10,8 @@ namespace qs::app {
 
 namespace {
 
-int refuse(int status, const QString& file, const char* why) {
-    std::fprintf(stderr, "quorumscope: %s: %s\n", qPrintable(file), why);
+int refuse(int status, const QString& line) {
+    std::fprintf(stderr, "quorumscope: %s\n", qPrintable(line));
     return status;
 }
 
@@ -25,9 +25,10 @@ int printWorksheet(const Options& options) {
         return 2;
     }
     const Lesson lesson{options.scenario, scenario->name, lessonPages(*scenario)};
-    if (lesson.pages.empty()) return refuse(2, options.scenario, "it asks no questions, so it has no worksheet");
+    if (lesson.pages.empty())
+        return refuse(2, options.scenario + QStringLiteral(": it asks no questions, so it has no worksheet"));
     const QString problem = saveWorksheet(lesson, options.worksheet);
-    return problem.isEmpty() ? 0 : refuse(1, options.worksheet, qPrintable(problem));
+    return problem.isEmpty() ? 0 : refuse(1, problem);
 }
 
 }  // namespace qs::app

@@ -16,6 +16,7 @@
 #include "app/ensemble/kept_socket.h"
 #include "app/ensemble/port_block.h"
 #include "app/ensemble/scenario_file.h"
+#include "app/facts/plain_text.h"
 #include "app/facts/supplied_scenarios.h"
 #include "app/setup/new_ensemble_dialog.h"
 #include "app/shell/future_choice.h"
@@ -103,7 +104,7 @@ void RunFiles::fillRecent() {
     const QStringList names = namesApart(paths);
     for (int i = 0; i < names.size(); ++i) {
         const RecentFile& file = m_files.files().at(i);
-        const QString name = QString(names.at(i)).replace(u'&', u"&&"_s);
+        const QString name = buttonText(names.at(i));
         const QString title =
             file.repeat ? tr("&%1  %2 (run)").arg(i + 1).arg(name) : tr("&%1  %2").arg(i + 1).arg(name);
         // Queued, because openRecent() rebuilds this menu if the file is gone, and so deletes the triggered action.
@@ -149,7 +150,7 @@ void RunFiles::fillProfiles() {
     const QStringList names = Profiles().names();
     m_removeProfile->setEnabled(!names.isEmpty());
     for (const QString& name : names) {
-        const QString title = QString(name).replace(u'&', u"&&"_s);
+        const QString title = buttonText(name);
         // Queued, because the receivers may rebuild this menu and delete the triggered action.
         connect(
             m_profiles->addAction(title), &QAction::triggered, this, [this, name] { openProfile(name); },
@@ -174,8 +175,9 @@ void RunFiles::askProfileName() {
     connect(box, &QInputDialog::textValueSelected, this, [this](const QString& text) {
         const QString name = text.simplified();
         if (name.isEmpty() || !m_begunWith) return;
-        Profiles().save(name, *m_begunWith);
+        const QString problem = Profiles().save(name, *m_begunWith);
         fillProfiles();
+        if (!problem.isEmpty()) return void(QMessageBox::warning(&m_window, tr("Not saved"), problem));
         emit said(tr("Saved: the profile %1").arg(name));
     });
     box->open();

@@ -2,10 +2,10 @@
 
 #include <QFile>
 #include <QFontDatabase>
-#include <QImageWriter>
 #include <QPixmap>
 #include <cstdio>
 
+#include "app/facts/save_file.h"
 #include "app/shell/still_window.h"
 
 namespace qs::app {
@@ -28,11 +28,8 @@ int renderScreenshot(const Options& options) {
     const auto scene = StillWindow::open({options.scenario, options.at, options.theme, options.language, options.size});
     if (!scene) return refuse(2, QString::fromStdString(scene.error().message()));
     const QPixmap picture = (*scene)->window().grab();
-    QImageWriter writer(options.screenshot, "png");
-    if (!writer.write(picture.toImage())) {
-        return refuse(1, u"%1: %2"_s.arg(options.screenshot, writer.errorString()));
-    }
-    return 0;
+    const QString problem = saveFile(options.screenshot, [&picture](QIODevice& out) { picture.save(&out, "PNG"); });
+    return problem.isEmpty() ? 0 : refuse(1, problem);
 }
 
 }  // namespace qs::app

@@ -2,9 +2,9 @@
 #include <QAction>
 #include <QApplication>
 #include <QClipboard>
-#include <QImageWriter>
 #include <QMessageBox>
 
+#include "app/facts/save_file.h"
 #include "app/topology/scene_words.h"
 #include "app/topology/topology_canvas.h"
 #include "app/widgets/file_dialog.h"
@@ -43,10 +43,8 @@ void TopologyCanvas::savePicture() {
     const QImage now = picture();
     const QString file = FileDialog(this, tr("Save picture"), tr("Pictures (*.png)"), u"quorumscope.png"_s).ask();
     if (file.isEmpty()) return;
-    QImageWriter writer(file, "png");
-    if (!writer.write(now)) {
-        QMessageBox::warning(this, tr("Not saved"), tr("%1: %2").arg(file, writer.errorString()));
-    }
+    const QString problem = saveFile(file, [&now](QIODevice& out) { now.save(&out, "PNG"); });
+    if (!problem.isEmpty()) QMessageBox::warning(this, tr("Not saved"), problem);
 }
 
 }  // namespace qs::app

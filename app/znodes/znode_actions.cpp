@@ -5,9 +5,9 @@
 #include <QGuiApplication>
 #include <QMessageBox>
 #include <QMimeData>
-#include <QSaveFile>
 #include <algorithm>
 
+#include "app/facts/save_file.h"
 #include "app/models/znode_text.h"
 #include "app/widgets/file_dialog.h"
 #include "app/znodes/acl_dialog.h"
@@ -318,11 +318,9 @@ void ZnodeActions::writeDataFile() {
     const tree::Znode* node = m_tree().find(path);
     if (file.isEmpty() || !node) return;
     const std::string_view bytes = *node->data;
-    const auto size = static_cast<qint64>(bytes.size());
-    QSaveFile out(file);
-    if (!out.open(QIODevice::WriteOnly) || out.write(bytes.data(), size) != size || !out.commit())
-        return void(QMessageBox::warning(m_window, tr("Not saved"), tr("%1: %2").arg(file, out.errorString())));
-    emit said(tr("%n byte(s) saved to %1.", nullptr, static_cast<int>(size)).arg(file));
+    if (const QString problem = saveFile(file, bytes); !problem.isEmpty())
+        return void(QMessageBox::warning(m_window, tr("Not saved"), problem));
+    emit said(tr("%n byte(s) saved to %1.", nullptr, static_cast<int>(bytes.size())).arg(file));
 }
 
 void ZnodeActions::readDataFile() {
@@ -376,14 +374,9 @@ void ZnodeActions::exportTo(const QString& file) {
     const auto content =
         awaitAside(m_window, isLong, [tree = m_tree(), path = m_path] { return exportOf(tree, path); });
     if (!content) return;
-    const auto problem = awaitAside(m_window, isLong, [file, bytes = content->first] {
-        QSaveFile out(file);
-        const bool isWritten = out.open(QIODevice::WriteOnly) && out.write(bytes) >= 0 && out.commit();
-        return isWritten ? QString() : out.errorString();
-    });
+    const auto problem = awaitAside(m_window, isLong, [file, bytes = content->first] { return saveFile(file, bytes); });
     if (!problem) return emit said(tr("%1 may be written all the same.").arg(file));
-    if (!problem->isEmpty())
-        return void(QMessageBox::warning(m_window, tr("Not exported"), tr("%1: %2").arg(file, *problem)));
+    if (!problem->isEmpty()) return void(QMessageBox::warning(m_window, tr("Not exported"), *problem));
     emit said(tr("%n znode(s) exported to %1.", nullptr, content->second).arg(file));
 }
 

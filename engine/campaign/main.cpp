@@ -6,7 +6,6 @@
 #include <clocale>
 #include <ctime>
 #include <filesystem>
-#include <fstream>
 #include <iostream>
 
 #include "engine/base/mutant.h"
@@ -18,6 +17,7 @@
 #include "engine/campaign/swarm.h"
 #include "engine/campaign/trace_json.h"
 #include "engine/explorer/explore.h"
+#include "engine/files/output_file.h"
 #include "engine/replay/replay.h"
 #include "engine/scenario/runner.h"
 #include "engine/trace/stream_writer.h"
@@ -46,11 +46,9 @@ int refuse(const std::string& text) {
 /// Writes a file; does nothing for an empty path. Reports a failure and returns false.
 bool writeFile(const std::string& path, const std::string& bytes) {
     if (path.empty()) return true;
-    std::ofstream out(path, std::ios::binary);
-    out << bytes;
-    if (out.flush()) return true;
-    refuse(path + ": cannot be written");
-    return false;
+    const std::optional<Error> error = files::saveFile(path, bytes);
+    if (error) refuse(error->message());
+    return !error;
 }
 
 // --- run -----------------------------------------------------------------------------------------------------------

@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "engine/base/mutant.h"
+#include "engine/files/output_file.h"
 #include "engine/host/data_directory.h"
 #include "engine/host/inventory.h"
 #include "engine/host/linked_copy.h"
@@ -60,7 +61,7 @@ std::string BeforeAlone::finish() const {
         if (fs::exists(directory, error)) fs::rename(directory, freeNameBeside(directory, Beside), error);
         if (!error) fs::rename(next, directory, error);
         if (error) return problem(directory, error);
-        if (!syncPath(directory.parent_path())) return directory.parent_path().string() + ": cannot be synced";
+        if (!files::syncPath(directory.parent_path())) return directory.parent_path().string() + ": cannot be synced";
     }
     return {};
 }

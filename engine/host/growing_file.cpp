@@ -50,6 +50,7 @@ Descriptor::~Descriptor() {
 
 bool GrowingFile::open(const std::string& name, const std::filesystem::path& path, int flags, Way way) {
     close();
+    if ((flags & O_TRUNC) != 0) flags |= O_NOFOLLOW;  // Never truncate the target of a symbolic link.
     m_file = Descriptor(::open(path.c_str(), flags | O_RDWR | O_CLOEXEC, 0644));
     struct statx is {};
     if (!m_file.ok() || ::statx(m_file.get(), "", AT_EMPTY_PATH, STATX_SIZE | STATX_DIOALIGN, &is) != 0) return false;

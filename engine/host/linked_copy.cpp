@@ -1,7 +1,7 @@
 #include "engine/host/linked_copy.h"
 
+#include "engine/files/output_file.h"
 #include "engine/host/data_directory.h"
-#include "engine/host/whole_file.h"
 
 namespace qs::host {
 
@@ -30,10 +30,11 @@ std::string linkAll(const fs::path& directory, const fs::path& into, const std::
         fs::create_hard_link(entry.path(), into / name, error);
         if (error) fs::copy_file(entry.path(), into / name, error);
         if (error) return problem(into / name, error);
-        if (!syncPath(into / name)) return into.string() + ": cannot be synced";
+        if (!files::syncPath(into / name)) return into.string() + ": cannot be synced";
     }
     if (error) return problem(directory, error);
-    return syncPath(into) && syncPath(into.parent_path()) ? std::string() : into.string() + ": cannot be synced";
+    return files::syncPath(into) && files::syncPath(into.parent_path()) ? std::string()
+                                                                        : into.string() + ": cannot be synced";
 }
 
 fs::path freeNameBeside(const fs::path& directory, const std::string& ending) {

@@ -15,6 +15,7 @@
 #include <variant>
 
 #include "engine/base/check.h"
+#include "engine/files/output_file.h"
 #include "engine/host/before_alone.h"
 #include "engine/host/control_link.h"
 #include "engine/host/data_directory.h"
@@ -89,12 +90,20 @@ End serve(const config::ZooConfig& config, NodeId self, const std::string& input
     });
     if (!control) return refuse(control.error());
     host::Server::Supervisor supervisor;
-    std::ofstream log;
+    std::optional<files::OutputFile> log;
+    std::optional<Error> logError;
     if (!inputs.empty()) {
-        log.open(inputs, std::ios::binary | std::ios::trunc);
-        if (!log) return refuse({inputs, "cannot be written"});
-        // Flushed after each frame, because the process may be killed.
-        supervisor.inputs = [&log](const std::string& frame) { log << frame << std::flush; };
+        // The log contains the session secret and the clients' credentials.
+        auto created = files::OutputFile::create(inputs, files::Access::OwnerOnly);
+        if (!created) return refuse(created.error());
+        log.emplace(std::move(created).value());
+        // The first frame replaces an existing log, so a server that fails to start leaves that log intact.
+        supervisor.inputs = [&log, &logError](const std::string& frame) {
+            if (logError) return;
+            logError = log->write(frame);
+            if (!logError) logError = log->commit();
+            if (logError) host::logLine(host::Level::Error, "inputs are no longer recorded: " + logError->message());
+        };
     }
     if (host::ControlLink* link = control->get()) {
         const auto level = host::ControlLink::wantedTrace();
@@ -117,7 +126,7 @@ End serve(const config::ZooConfig& config, NodeId self, const std::string& input
     }
     if (const auto with = (*server)->startsAgain()) return *with;
     const std::string& failure = (*server)->failure();
-    if (failure.empty()) return 0;
+    if (failure.empty()) return logError ? Failed : 0;
     host::logLine(host::Level::Error, failure);
     return Failed;
 }

@@ -1,23 +1,15 @@
 #include "engine/host/whole_file.h"
 
-#include <fcntl.h>
 #include <unistd.h>
 
-#include <cerrno>
-#include <cstring>
 #include <fstream>
 #include <sstream>
+
+#include "engine/files/output_file.h"
 
 namespace qs::host {
 
 namespace fs = std::filesystem;
-
-bool syncPath(const fs::path& path) {
-    const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-    const bool synced = fd >= 0 && ::fsync(fd) == 0;
-    if (fd >= 0) ::close(fd);
-    return synced;
-}
 
 std::string textOf(const fs::path& path) {
     std::ifstream in(path, std::ios::binary);
@@ -29,19 +21,16 @@ std::string textOf(const fs::path& path) {
 std::string replaceFile(const fs::path& path, const std::string& text, const fs::path& like) {
     std::error_code error;
     if (fs::exists(path, error) && textOf(path) == text) return {};
-    const fs::path beside = path.string() + ".tmp";
-    {
-        std::ofstream out(beside, std::ios::binary | std::ios::trunc);
-        const fs::perms rights = fs::status(like, error).permissions();
-        if (!error && rights != fs::perms::unknown) fs::permissions(beside, rights, error);
-        out << text << std::flush;
-        if (!out) return path.string() + ": " + std::strerror(errno);
-    }
-    if (!syncPath(beside)) return beside.string() + ": " + std::strerror(errno);
-    fs::rename(beside, path, error);
-    if (error) return path.string() + ": " + error.message();
-    if (!syncPath(path.parent_path())) return path.string() + ": " + std::strerror(errno);
-    return {};
+    const fs::path temporary = path.string() + ".tmp";
+    ::unlink(temporary.c_str());  // A crash may have left it behind.
+    const fs::file_status model = fs::status(like, error);
+    const auto mode = error ? std::nullopt : std::optional(static_cast<mode_t>(model.permissions()));
+    auto created = files::OutputFile::replace(path, temporary, mode);
+    if (!created) return created.error().message();
+    files::OutputFile file = std::move(created).value();
+    std::optional<Error> problem = file.write(text);
+    if (!problem) problem = file.commit();
+    return problem ? problem->message() : std::string();
 }
 
 std::string replaceFile(const fs::path& path, const std::string& text) {

@@ -6,8 +6,6 @@
 
 namespace qs::host {
 
-/// Makes a file or directory durable. Returns false, with errno set, after an error.
-bool syncPath(const std::filesystem::path& path);
 /// The content of a file; empty if it cannot be read.
 std::string textOf(const std::filesystem::path& path);
 /// Replaces a file by a new one with the permissions of the file `like`, if there is one. After a crash, `path` holds

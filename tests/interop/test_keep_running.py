@@ -20,6 +20,8 @@ class KeepRunning(unittest.TestCase):
         self.folder = tempfile.mkdtemp(prefix="kept-")
         self.port = free_block(len(SERVERS))
         self.addCleanup(shutil.rmtree, self.folder, True)
+        self.home = tempfile.mkdtemp(prefix="home-")
+        self.addCleanup(shutil.rmtree, self.home, True)
         self.addCleanup(self.clear)
 
     def clear(self):
@@ -43,7 +45,7 @@ class KeepRunning(unittest.TestCase):
         before = set(self.keepers())
         window = subprocess.Popen([PROGRAM, "--world", "local", "--data-dir", self.folder, "--client-port", str(self.port),
                                    "--keep-running", *more],
-                                  env={**os.environ, "HOME": self.folder}, stdout=subprocess.DEVNULL,
+                                  env={**os.environ, "HOME": self.home}, stdout=subprocess.DEVNULL,
                                   stderr=subprocess.DEVNULL)
         try:
             require(lambda: set(self.keepers()) - before, "the window has begun one")
@@ -168,7 +170,7 @@ class KeepRunning(unittest.TestCase):
     def test_two_windows_begin_it_at_once(self):
         """Exactly one process keeps the ensemble, whichever window started it."""
         windows = [subprocess.Popen([PROGRAM, "--world", "local", "--data-dir", self.folder, "--client-port",
-                                     str(self.port), "--keep-running"], env={**os.environ, "HOME": self.folder},
+                                     str(self.port), "--keep-running"], env={**os.environ, "HOME": self.home},
                                     stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) for _ in range(2)]
         try:
             require(self.serves, "the ensemble serves")

@@ -31,6 +31,8 @@ class Kills(unittest.TestCase):
     def setUp(self):
         self.folder = tempfile.mkdtemp(prefix="kills-")
         self.addCleanup(shutil.rmtree, self.folder, True)
+        self.home = tempfile.mkdtemp(prefix="home-")
+        self.addCleanup(shutil.rmtree, self.home, True)
         self.acknowledged = {}  # path of a round -> names of the znodes whose creation was acknowledged
         self.counts = collections.Counter()
 
@@ -125,7 +127,7 @@ class Kills(unittest.TestCase):
         for number in range(max(2, ROUNDS // WINDOW_EVERY)):
             rng = random.Random(SEED * 1_000_003 + number)
             window = subprocess.Popen([PROGRAM, "--world", "local", "--data-dir", self.folder, "--client-port", str(port)],
-                                      env={**os.environ, "HOME": self.folder}, stdout=subprocess.DEVNULL,
+                                      env={**os.environ, "HOME": self.home}, stdout=subprocess.DEVNULL,
                                       stderr=subprocess.DEVNULL)
             try:
                 require(lambda: self.serves(port), "the ensemble of the window serves")

@@ -1,5 +1,5 @@
-"""Checks single files: a source in engine/ or app/ has at most 600 lines, and no text contains a path of one machine
-or an unfinished merge.
+"""Checks single files: a source in engine/ or app/ has at most 600 lines and uses no unsafe Qt class, and no
+text contains a path of one machine or an unfinished merge.
 
 usage: files.py ROOT"""
 
@@ -14,6 +14,9 @@ MERGE_MARK = re.compile(r"(?:<<<<<<<|>>>>>>>|\|\|\|\|\|\|\|) ")
 # Paths below the folders in which people and build machines keep checkouts. The names of znodes in tests must not look
 # like such a path.
 MACHINE_PATH = re.compile(r"(?<![\w.~<>*)}/-])/(?:home|Users|root|work|farm)/[\w.]+")
+# Qt classes that must not be used directly, and their replacements.
+UNSAFE = {re.compile(r"\b(QSaveFile|QImageWriter)\b"): "saveFile() from app/facts/save_file.h",
+          re.compile(r"\bnew (QLabel)\b"): "Label from app/widgets/label.h"}
 
 
 def check(root):
@@ -22,6 +25,9 @@ def check(root):
         lines = sources.read(root, path).count("\n")
         if lines > MOST_LINES:
             findings.append("%s: %d lines, more than %d" % (path, lines, MOST_LINES))
+        code = sources.blank(sources.read(root, path), literals=True)
+        findings += ["%s: use %s instead of %s" % (path, safe, match.group(1))
+                     for pattern, safe in UNSAFE.items() for match in pattern.finditer(code)]
     for path in sources.walk(root):
         text = sources.read(root, path) if not os.path.islink(os.path.join(root, path)) else None
         for number, line in enumerate((text or "").splitlines(), 1):

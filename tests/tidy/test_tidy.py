@@ -119,6 +119,9 @@ class Files(Tree):
         self.assertEqual(self.findings(**{"app/models/a.cpp": "\n" * files.MOST_LINES}), [])
         self.only_finding(self.findings(**{"app/models/a.cpp": "\n" * (files.MOST_LINES + 1)}), "app/models/a.cpp: 601 lines")
 
+    def test_unsafe_qt_class(self):
+        self.only_finding(self.findings(**{"app/shell/a.cpp": "QSaveFile out(file);\n"}), "app/shell/a.cpp: use saveFile()")
+
     def test_machine_path_in_any_text(self):
         for folder in ("home", "root", "work"):
             text = "first\nsee /%s/somebody/checkout\n" % folder

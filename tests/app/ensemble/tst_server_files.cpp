@@ -148,10 +148,35 @@ private slots:
         out.close();
         const auto files = ServerFiles::open(home.path(), plan(3, 0));
         QVERIFY(!files.ok());
-        QVERIFY2(QString::fromStdString(files.error().message()).startsWith(config + u": it was not made here"_s),
-                 files.error().message().c_str());
+        QVERIFY2(
+            QString::fromStdString(files.error().message()).startsWith(home.path() + u": the directory is not empty"_s),
+            files.error().message().c_str());
         QCOMPARE(textOf(config), u"dataDir=/d\n"_s);
         QVERIFY(!QFile::exists(home.filePath(u"lock"_s)));
+    }
+
+    void acceptsADirectoryOfAnEarlierVersion() {
+        const QTemporaryDir home;
+        QVERIFY(ServerFiles::open(home.path(), plan(3, 0)).ok());
+        QVERIFY(QFile::remove(home.filePath(u".quorumscope-cluster"_s)));
+        QVERIFY(ServerFiles::open(home.path(), plan(3, 0)).ok());
+    }
+
+    void wipeDoesNotFollowALinkThatWasAddedLater() {
+        const QTemporaryDir home;
+        const QTemporaryDir victim;
+        QVERIFY(QDir(victim.path()).mkdir(u"precious"_s));
+        const auto files = ServerFiles::open(home.path(), plan(3, 0));
+        QVERIFY(QFile::link(victim.path(), home.filePath(u"3/data/version-2"_s)));
+        QVERIFY(!files->wipe(NodeId{3}).isEmpty());
+        QVERIFY(QFile::exists(victim.filePath(u"precious"_s)));
+    }
+
+    void escapesTheDataDirectoryInTheConfiguration() {
+        const QString directory = u"/a%2F\\b\ntickTime=1"_s;
+        const auto config = config::parseZooConfig(zooConfigText(NodeId{1}, directory, plan(1, 0)).toStdString(), "");
+        QVERIFY(config.ok());
+        QCOMPARE(config->dataDir, directory.toStdString());
     }
 
     void whatCannotBeWrittenIsNamed() {

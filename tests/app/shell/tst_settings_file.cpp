@@ -1,0 +1,73 @@
+// Tests that the settings survive a full disk and that other users cannot read them.
+#include <QFile>
+#include <QSettings>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include "app/setup/profiles.h"
+#include "app/shell/settings_file.h"
+#include "tests/support/full_disk.h"
+
+namespace tst_settings_file {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TstSettingsFile : public QObject {
+    Q_OBJECT
+private slots:
+    void initTestCase() {
+        QCoreApplication::setOrganizationName(u"quorumscope-test"_s);
+        useJsonSettings();
+        for (const auto format : {QSettings::NativeFormat, QSettings::defaultFormat()})
+            QSettings::setPath(format, QSettings::UserScope, m_directory.path());
+    }
+
+    void importsIniSettingsOnce() {
+        QSettings ini(QCoreApplication::organizationName(), QCoreApplication::applicationName());
+        ini.setValue("window/theme", u"dark"_s);
+        importIniSettings();
+        ini.setValue("window/theme", u"light"_s);
+        importIniSettings();
+        QCOMPARE(QSettings().value("window/theme").toString(), u"dark"_s);
+    }
+
+    void readsWhatItWrote() {
+        const QByteArray bytes("\0\xff", 2);
+        const QStringList list{u"a, b"_s, u"节点"_s};
+        QSettings settings;
+        settings.setValue("bytes", bytes);
+        settings.setValue("group/list", list);
+        settings.setValue("number", quint16{2181});
+        settings.sync();
+        // QSettings caches each file, so only a copy is read from the disk.
+        QVERIFY(QFile::copy(settings.fileName(), m_directory.filePath(u"copy.json"_s)));
+        const QSettings copy(m_directory.filePath(u"copy.json"_s), QSettings::defaultFormat());
+        QCOMPARE(copy.value("bytes").toByteArray(), bytes);
+        QCOMPARE(copy.value("group/list").toStringList(), list);
+        QCOMPARE(copy.value("number").toInt(), 2181);
+        QVERIFY(!(QFile::permissions(settings.fileName()) & (QFile::ReadGroup | QFile::ReadOther)));
+    }
+
+    void fullDiskKeepsTheFileAndIsReported() {
+        QCOMPARE(Profiles().save(u"first"_s, NewEnsemble{}), QString());
+        QFile file(QSettings().fileName());
+        const qint64 size = file.size();
+        // The lock file still fits.
+        const QString error =
+            test::onFullDisk([] { return Profiles().save(u"second"_s, NewEnsemble{}); }, static_cast<rlim_t>(size) - 1);
+        QVERIFY2(error.contains(file.fileName()), qPrintable(error));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(file.readAll().size(), size);
+    }
+
+private:
+    QTemporaryDir m_directory;
+};
+
+QTEST_GUILESS_MAIN(TstSettingsFile)
+
+}  // namespace tst_settings_file
+
+#include "tst_settings_file.moc"

@@ -1,0 +1,146 @@
+"""Tests how the three programs treat files: a failed write keeps the old file, a cluster directory must be private and
+our own, and secrets are not visible to other users."""
+
+import os
+import pathlib
+import resource
+import signal
+import subprocess
+import tempfile
+import unittest
+
+from harness import PROGRAM, free_block, main, require, servers_of
+
+SIMULATOR = os.path.join(os.path.dirname(PROGRAM), "quorumscope-sim")
+REPLICA = os.path.join(os.path.dirname(PROGRAM), "quorumscope-replica")
+RESOURCES = pathlib.Path(__file__).resolve().parents[2] / "resources"
+LESSON = str(RESOURCES / "scenarios" / "two_of_three.scenario")
+SECRET = "correct-horse-battery"
+
+
+def fill_disk():
+    signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
+    resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))
+
+
+def contents(directory):
+    return {path: path.read_bytes() for path in directory.rglob("*") if path.is_file()}
+
+
+def command_lines():
+    out = []
+    for path in pathlib.Path("/proc").glob("[0-9]*/cmdline"):
+        try:
+            out.append(path.read_bytes().decode(errors="replace"))
+        except OSError:
+            pass  # The process has exited.
+    return out
+
+
+class Files(unittest.TestCase):
+    def setUp(self):
+        temporary = tempfile.TemporaryDirectory()
+        self.addCleanup(temporary.cleanup)
+        self.home = pathlib.Path(temporary.name)
+        self.cluster = self.home / "cluster"
+        self.port = str(free_block(3))
+        self.local = [PROGRAM, "--world", "local", "--data-dir", str(self.cluster), "--client-port", self.port]
+
+    def run_program(self, command, commands="quit\n", **options):
+        return subprocess.run(command, input=commands, capture_output=True, text=True, timeout=120, check=False,
+                              env={**os.environ, "HOME": str(self.home)}, **options)
+
+    def create_cluster(self):
+        result = self.run_program(self.local + ["--headless"])
+        self.assertEqual(result.returncode, 0, result.stderr)
+
+    def assert_refused(self, reason, protected):
+        """Checks that neither a headless run nor the window's daemon touches the directory `protected`."""
+        before = contents(protected)
+        for extra in [], ["--keep-running"]:
+            result = self.run_program(self.local + ["--headless"] + extra, "kill 3\ndisk 3 wipe\nend\n")
+            self.assertNotEqual(result.returncode, 0)
+            self.assertIn(reason, result.stderr)
+        self.assertEqual(contents(protected), before)
+
+    def test_failed_write_keeps_the_old_file(self):
+        scenario = self.home / "short.scenario"
+        scenario.write_text('scenario "short"\nwait 10ms\n')
+        comparison = self.home / "short.comparison"
+        comparison.write_text('scenario "short"\nsystem zab replicas=3\nsystem eventual replicas=3\nat 1s\n')
+        headless = [PROGRAM, "--headless", "--client-port", self.port]
+        for command in (headless + [scenario, "--trace"],
+                        [PROGRAM, "--headless", "compare", comparison, "--report"],
+                        [PROGRAM, LESSON, "--worksheet"],
+                        [PROGRAM, LESSON, "--at", "1s", "--screenshot"],
+                        [SIMULATOR, "run", LESSON, "--trace"],
+                        [SIMULATOR, "run", LESSON, "--transcript"]):
+            with self.subTest(command=command):
+                output = self.home / "output"
+                output.write_text("old")
+                result = self.run_program(command + [output], "", preexec_fn=fill_disk)
+                self.assertGreater(result.returncode, 0)
+                self.assertIn("File too large", result.stderr)
+                self.assertEqual(output.read_text(), "old")
+                self.assertEqual(list(self.home.glob(".quorumscope-*")), [])
+
+    def test_failed_start_keeps_the_configuration(self):
+        self.create_cluster()
+        before = contents(self.cluster)
+        result = self.run_program(self.local + ["--headless"], preexec_fn=fill_disk)
+        self.assertGreater(result.returncode, 0)
+        self.assertEqual(contents(self.cluster), before)
+
+    def test_failed_start_keeps_the_input_log(self):
+        log = self.home / "inputs"
+        log.write_text("old")
+        config = self.home / "zoo.cfg"
+        config.write_text("dataDir=/proc/nowhere\nclientPort=%s\n" % self.port)
+        self.assertGreater(self.run_program([REPLICA, config, "--inputs", log]).returncode, 0)
+        self.assertEqual(log.read_text(), "old")
+
+    def test_refuses_symbolic_links(self):
+        victim = self.home / "victim"
+        (victim / "directory").mkdir(parents=True)
+        (victim / "directory" / "file").write_text("precious")
+        self.create_cluster()
+        for name in "2/zoo.cfg", "2/data/myid", "2/log", "lock", "3/data/version-2", "3/data":
+            with self.subTest(name=name):
+                entry = self.cluster / name
+                entry.rename(self.home / "moved")
+                entry.symlink_to(victim / ("directory" if (self.home / "moved").is_dir() else "directory/file"))
+                self.assert_refused("%s: refusing to follow" % entry, victim)
+                entry.unlink()
+                (self.home / "moved").rename(entry)
+
+    def test_refuses_a_shared_directory(self):
+        self.cluster.mkdir()
+        self.cluster.chmod(0o777)
+        self.assert_refused("other users can write", self.cluster)
+
+    def test_refuses_data_of_other_programs(self):
+        for number, names in enumerate((["1/conf/zoo.cfg", "1/data/myid", "3/data/version-2/log.1"],
+                                        ["myid", "version-2/log.1"], ["lock", "1/zoo.cfg"], [".hidden"])):
+            with self.subTest(names=names):
+                for name in names:
+                    (self.cluster / name).parent.mkdir(parents=True, exist_ok=True)
+                    (self.cluster / name).write_text("7\n")
+                self.assert_refused("Quorumscope did not create it", self.cluster)
+                self.cluster.rename(self.home / str(number))
+
+    def test_secret_is_private(self):
+        window = subprocess.Popen(self.local + ["--keep-running", "--set", "sessionSecret=" + SECRET],
+                                  env={**os.environ, "HOME": str(self.home)}, stderr=subprocess.DEVNULL)
+        self.addCleanup(self.run_program, self.local + ["--headless"], "end\n")
+        self.addCleanup(window.wait)
+        self.addCleanup(window.kill)
+        require(lambda: len(servers_of(str(self.cluster))) == 3, "the servers are running")
+        self.assertEqual([line for line in command_lines() if SECRET in line], [])
+        self.assertEqual(self.cluster.stat().st_mode & 0o777, 0o700)
+        config = self.cluster / "1" / "zoo.cfg"
+        self.assertIn("sessionSecret=" + SECRET, config.read_text())
+        self.assertEqual(config.stat().st_mode & 0o777, 0o600)
+
+
+if __name__ == "__main__":
+    main()
