@@ -14,7 +14,8 @@ namespace qs::test {
 
 class FolderServer {
 public:
-    FolderServer() : m_server(new QTcpServer) {
+    /// `text` is the data of every znode. If it is not empty, it also appears in ACLs and four-letter word responses.
+    explicit FolderServer(std::string text = {}) : m_server(new QTcpServer), m_text(std::move(text)) {
         if (!m_server->listen(QHostAddress::LocalHost)) qFatal("no port is free");
         m_address = QStringLiteral("127.0.0.1:%1").arg(m_server->serverPort());
         QObject::connect(m_server, &QTcpServer::newConnection, m_server, [this] { accept(); });
@@ -57,12 +58,26 @@ private:
                                          : codec::encodeConnectResponse({30'000, SessionId{1}, {}});
                                  if (!holdsChildren || childrenAsked == 0) send(*socket, frame);
                              }
-                             if (frames.broken()) socket->close();  // a four-letter word
+                             if (frames.broken()) respondToFourLetterWord(*socket);
                          });
+    }
+
+    /// Sends one response that is valid for both srvr and cons.
+    void respondToFourLetterWord(QTcpSocket& socket) const {
+        if (!m_text.empty()) {
+            send(socket, "Zookeeper version: " + m_text + "\nZxid: 0x1\nMode: " + m_text + "\nNode count: 1\n /" +
+                             m_text.substr(0, m_text.find(' ')) +
+                             ":1[1](queued=0,recved=1,sent=1,sid=0x1,lop=" + m_text + ",est=1,to=1)\n");
+        }
+        socket.close();
     }
 
     std::string reply(QTcpSocket& socket, const codec::ClientFrame& frame) {
         codec::ReplyBody body;
+        if (!m_text.empty()) {
+            body.data = tree::Data(m_text);
+            body.acl = {{tree::AllPerms, "world", "anyone"}, {tree::AllPerms, m_text, m_text}};
+        }
         if (std::holds_alternative<tree::CloseSessionRequest>(frame.request)) ++closedSessions;
         const auto* exists = std::get_if<codec::ExistsRequest>(&frame.request);
         const auto* get = std::get_if<codec::GetDataRequest>(&frame.request);
@@ -82,6 +97,7 @@ private:
 
     QThread m_thread;
     QTcpServer* m_server;  ///< lives on m_thread, as do the names and the watcher
+    const std::string m_text;
     QString m_address;
     std::vector<std::string> m_names;
     QPointer<QTcpSocket> m_watcher;
