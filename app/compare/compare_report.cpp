@@ -25,6 +25,7 @@
 #include "app/models/text.h"
 #include "app/widgets/type.h"
 #include "engine/base/check.h"
+#include "engine/base/printable.h"
 
 namespace qs::app {
 
@@ -327,10 +328,10 @@ QString reportOf(const ComparedMoment& moment) {
     QFile file(u":/comparisons/report.html"_s);
     QS_CHECK(file.open(QIODevice::ReadOnly));
     const Report report(moment);
-    QString out = QString::fromUtf8(file.readAll());
-    out.replace(u"{language}"_s, QLocale().bcp47Name());
-    out.replace(u"{title}"_s, report.title().toHtmlEscaped());
-    return out.replace(u"{body}"_s, report.body());
+    // All placeholders are replaced in one pass, because the title and the body contain text from the comparison file.
+    const QString html =
+        QString::fromUtf8(file.readAll()).arg(QLocale().bcp47Name(), report.title().toHtmlEscaped(), report.body());
+    return QString::fromStdString(printableLines(html.toStdString()));
 }
 
 QString writeReport(const QString& file, const ComparedMoment& moment) {

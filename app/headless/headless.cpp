@@ -4,8 +4,8 @@
 #include <QSaveFile>
 #include <algorithm>
 #include <csignal>
-#include <cstdio>
 
+#include "app/headless/diagnostic.h"
 #include "app/headless/headless_run.h"
 
 namespace qs::app {
@@ -15,7 +15,7 @@ namespace {
 constexpr int CannotWrite = 2;
 
 int refuse(const QString& why) {
-    std::fprintf(stderr, "quorumscope: %s\n", qUtf8Printable(why));
+    printError(why.toStdString());
     return CannotWrite;
 }
 

@@ -5,9 +5,10 @@
 #include <QCoreApplication>
 #include <QTimer>
 #include <cerrno>
-#include <cstdio>
 
 #include "app/ensemble/listen_address.h"
+#include "app/headless/diagnostic.h"
+#include "engine/base/printable.h"
 
 namespace qs::app {
 
@@ -30,10 +31,6 @@ constexpr const char* Help =
 // Time in which the ensemble should have a leader, before commands are carried out without one.
 constexpr int StartPatienceMs = 30'000;
 constexpr int TakenUpPatienceMs = 5'000;  ///< for servers that were running before
-
-void logLine(const QString& line) {
-    std::fprintf(stderr, "%s\n", qUtf8Printable(line));
-}
 
 bool isKeptByAnother(const World& world) {
     const auto* local = std::get_if<LocalEnsembleOptions>(&world);
@@ -121,25 +118,27 @@ void HeadlessRun::connectEnsemble() {
         if (leader) serve();
     });
     connect(ensemble, &Ensemble::batchReady, this, &HeadlessRun::onBatch);
-    connect(ensemble, &Ensemble::logged, this, [](const Text& line) { logLine(QString::fromStdString(line.english)); });
+    connect(ensemble, &Ensemble::logged, this,
+            [](const Text& line) { printDiagnostic(QString::fromStdString(line.english)); });
     connect(ensemble, &Ensemble::portsBusy, this, [this](const Text& text) {
-        logLine(QStringLiteral("quorumscope: ") + QString::fromStdString(text.english));
+        printDiagnostic(QStringLiteral("quorumscope: ") + QString::fromStdString(text.english));
         finish(2);
     });
     connect(ensemble, &Ensemble::failed, this, [this](const Text& text) {
         if (m_finished) return;
-        logLine(QStringLiteral("quorumscope: the ensemble ended: ") + QString::fromStdString(text.english));
+        printDiagnostic(QStringLiteral("quorumscope: the ensemble ended: ") + QString::fromStdString(text.english));
         QTimer::singleShot(0, this, [this] { finish(1); });  // after the answer to the command that broke the ensemble
     });
 }
 
 void HeadlessRun::start() {
-    if (!m_warning.isEmpty()) logLine(m_warning);
+    if (!m_warning.isEmpty()) printDiagnostic(m_warning);
     m_ensemble.start();
     const int patienceMs = m_takesUp ? TakenUpPatienceMs : StartPatienceMs;
     QTimer::singleShot(patienceMs, this, [this, patienceMs] {
         if (m_serving || m_finished) return;
-        logLine(QStringLiteral("no leader within %1 s; commands are carried out without one").arg(patienceMs / 1000));
+        printDiagnostic(
+            QStringLiteral("no leader within %1 s; commands are carried out without one").arg(patienceMs / 1000));
         m_goesOn = true;
         beginPlay();
         proceed();
@@ -209,7 +208,7 @@ void HeadlessRun::onEndpoints(const QList<Endpoint>& endpoints) {
     if (m_isLeaderless && !m_addresses.isEmpty()) serve();
     if (!m_kept || m_finished) return;
     if (const Text problem = m_kept->listen(); !problem.empty()) {
-        logLine(QStringLiteral("quorumscope: ") + QString::fromStdString(problem.english));
+        printDiagnostic(QStringLiteral("quorumscope: ") + QString::fromStdString(problem.english));
         finish(2);
     }
 }
@@ -225,15 +224,15 @@ void HeadlessRun::serve() {
 void HeadlessRun::onBatch(const trace::BatchPtr& batch) {
     m_ensemble.ensemble().acknowledge();
     for (const trace::Finding& finding : batch->findings) {
-        logLine(QStringLiteral("check %1 violated at record %2: %3")
-                    .arg(QString::fromStdString(finding.check))
-                    .arg(finding.record)
-                    .arg(QString::fromStdString(finding.text.english)));
+        printDiagnostic(QStringLiteral("check %1 violated at record %2: %3")
+                            .arg(QString::fromStdString(finding.check))
+                            .arg(finding.record)
+                            .arg(QString::fromStdString(finding.text.english)));
     }
     if (m_serverPlay) m_serverPlay->take(*batch);
     if (m_kept) m_kept->feed(*batch);
     if (m_trace && !m_trace->write(*batch)) {
-        logLine(QStringLiteral("quorumscope: ") + m_trace->problem());
+        printDiagnostic(QStringLiteral("quorumscope: ") + m_trace->problem());
         m_trace.reset();
         finish(2);
     }
@@ -248,7 +247,7 @@ void HeadlessRun::answer(bool ok, const QString& text) {
 
 /// A run of commands ends when nobody reads its answers. A scenario plays on, for its exit code tells the result.
 void HeadlessRun::print(const QString& line) {
-    if (!writeAll(line.toUtf8() + '\n') && !m_play) finish(0);
+    if (!writeAll(QByteArray::fromStdString(printableLines(line.toStdString()) + '\n')) && !m_play) finish(0);
 }
 
 void HeadlessRun::finish(int status) {

@@ -4,12 +4,12 @@
 #include <QIcon>
 #include <QSettings>
 #include <QTimer>
-#include <cstdio>
 #include <memory>
 
 #include "app/attach/attach_window.h"
 #include "app/ensemble/port_block.h"
 #include "app/ensemble/scenario_file.h"
+#include "app/headless/diagnostic.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/live_session.h"
 #include "app/shell/local_options.h"
@@ -70,7 +70,7 @@ int runWindow(const Options& options) {
     if (!options.scenario.isEmpty()) {
         const auto futures = readFutures(options.scenario);
         if (!futures) {
-            std::fprintf(stderr, "quorumscope: %s\n", futures.error().message().c_str());
+            printError(futures.error().message());
             return ExitBadFile;
         }
         lab.scenario = futures->front();
@@ -78,13 +78,13 @@ int runWindow(const Options& options) {
         lab.page = isLesson(*lab.scenario) ? 1 : 0;
         const Text problem = roomProblem(lab.clientPort, lab.scenario->config.membership().all().size());
         if (options.clientPort && !problem.empty()) {
-            std::fprintf(stderr, "quorumscope: %s\n", problem.english.c_str());
+            printError(problem.english);
             return ExitBadFile;
         }
     }
     const auto local = localOptions(options, lab.clientPort);
     if (!local) {
-        std::fprintf(stderr, "quorumscope: %s\n", local.error().message().c_str());
+        printError(local.error().message());
         return ExitBadFile;
     }
     World world = lab;

@@ -5,6 +5,7 @@
 #include "app/compare/compare_report.h"
 #include "app/ensemble/kept_socket.h"
 #include "app/ensemble/scenario_file.h"
+#include "app/headless/diagnostic.h"
 #include "app/headless/headless.h"
 #include "app/headless/server_play.h"
 #include "app/shell/language_choice.h"
@@ -43,7 +44,7 @@ LabEnsembleOptions headlessLab(const Options& options, quint16 clientPort) {
 }
 
 int refuse(const std::string& why) {
-    std::fprintf(stderr, "quorumscope: %s\n", why.c_str());
+    printError(why);
     return ExitBadArguments;
 }
 
@@ -84,8 +85,7 @@ int headless(int argc, char** argv, const Options& options) {
         LocalEnsembleOptions servers = **local;
         const bool alreadyKept = isKept(folderOf(servers));
         if (alreadyKept && options.keepRunning) {
-            std::fprintf(stderr, "quorumscope: the servers in %s are kept running already\n",
-                         qPrintable(folderOf(servers)));
+            printError("the servers in " + folderOf(servers).toStdString() + " are kept running already");
             return ExitBadArguments;
         }
         servers.keepRunning = alreadyKept;  // true: take over the running servers; false: run them from this process
@@ -100,7 +100,7 @@ int report(const Options& options) {
     applyTheme(lightTheme());
     const QString problem = playAndReport(options.comparison, options.report);
     if (problem.isEmpty()) return 0;
-    std::fprintf(stderr, "quorumscope: %s\n", qUtf8Printable(problem));
+    printError(problem.toStdString());
     return ExitBadArguments;
 }
 
@@ -137,6 +137,7 @@ int run(int argc, char** argv, const Options& options) {
 }  // namespace
 
 int main(int argc, char** argv) {
+    escapeQtMessages();
     nameTheApplication();
     QStringList arguments;
     for (int i = 0; i < argc; ++i) {
@@ -154,7 +155,7 @@ int main(int argc, char** argv) {
                               return 0;
                           },
                           [](const BadArguments& bad) {
-                              std::fprintf(stderr, "quorumscope: %s\n", qPrintable(bad.line));
+                              printError(bad.line.toStdString());
                               return ExitBadArguments;
                           },
                       },

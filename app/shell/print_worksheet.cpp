@@ -1,8 +1,7 @@
 #include "app/shell/print_worksheet.h"
 
-#include <cstdio>
-
 #include "app/ensemble/scenario_file.h"
+#include "app/headless/diagnostic.h"
 #include "app/learn/worksheet.h"
 #include "app/shell/language_choice.h"
 
@@ -11,7 +10,7 @@ namespace qs::app {
 namespace {
 
 int refuse(int status, const QString& file, const char* why) {
-    std::fprintf(stderr, "quorumscope: %s: %s\n", qPrintable(file), why);
+    printError(file.toStdString() + ": " + why);
     return status;
 }
 
@@ -21,7 +20,7 @@ int printWorksheet(const Options& options) {
     const LanguageChoice language(options.language);
     const auto scenario = readScenario(options.scenario);
     if (!scenario) {
-        std::fprintf(stderr, "quorumscope: %s\n", scenario.error().message().c_str());
+        printError(scenario.error().message());
         return 2;
     }
     const Lesson lesson{options.scenario, scenario->name, lessonPages(*scenario)};

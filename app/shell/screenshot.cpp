@@ -4,8 +4,8 @@
 #include <QFontDatabase>
 #include <QImageWriter>
 #include <QPixmap>
-#include <cstdio>
 
+#include "app/headless/diagnostic.h"
 #include "app/shell/still_window.h"
 
 namespace qs::app {
@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 int refuse(int status, const QString& line) {
-    std::fprintf(stderr, "quorumscope: %s\n", qPrintable(line));
+    printError(line.toStdString());
     return status;
 }
 

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "engine/base/printable.h"
 #include "engine/compare/breach.h"
 #include "engine/compare/linearizable.h"
 #include "engine/trace/stream_writer.h"
@@ -142,9 +143,8 @@ std::string toJson(const compare::Comparison& comparison) {
     nlohmann::json systems = nlohmann::json::array();
     for (const compare::System& system : comparison.systems())
         systems.push_back(jsonOf(system, comparison.plan()));
-    return nlohmann::json{
-        {"name", comparison.plan().name.text}, {"endUs", comparison.now().us}, {"systems", std::move(systems)}}
-        .dump();
+    return printableJson(nlohmann::json{
+        {"name", comparison.plan().name.text}, {"endUs", comparison.now().us}, {"systems", std::move(systems)}});
 }
 
 std::string historyLines(const compare::System& system) {
@@ -190,7 +190,7 @@ std::string historyLines(const compare::System& system) {
     std::ranges::stable_sort(lines, {}, [](const auto& line) { return line.first; });
     std::string out;
     for (const auto& [at, event] : lines)
-        out += event.dump() + "\n";
+        out += printableJson(event) + "\n";
     return out;
 }
 

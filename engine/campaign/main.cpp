@@ -10,6 +10,7 @@
 #include <iostream>
 
 #include "engine/base/mutant.h"
+#include "engine/base/printable.h"
 #include "engine/campaign/compare_report.h"
 #include "engine/campaign/input_file.h"
 #include "engine/campaign/operators.h"
@@ -39,7 +40,7 @@ constexpr const char* Program = "quorumscope-sim";
 #endif
 
 int refuse(const std::string& text) {
-    std::cerr << Program << ": " << text << "\n";
+    std::cerr << Program << ": " << printable(text) << "\n";
     return BadInput;
 }
 
@@ -99,7 +100,7 @@ int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& 
         runner.takeAnswers();
         runner.lab().takeClientOutput();
     }
-    transcript += runner.transcript();
+    transcript += printableLines(runner.transcript());
     if (!writeTrace(options, runner)) return BadInput;
     std::cout << scenario::inWords(s, runner.report());
     return runner.exitCode();
@@ -142,7 +143,7 @@ int run(const RunOptions& options) {
     int worst = 0;
     std::string transcript;
     for (const scenario::Scenario& future : futures) {
-        if (futures.size() > 1) transcript += "=== " + future.name.text + "\n";
+        if (futures.size() > 1) transcript += "=== " + printable(future.name.text) + "\n";
         const int exitCode = runOne(options, future, transcript);
         if (exitCode == BadInput) return BadInput;
         worst = std::max(worst, exitCode);
@@ -368,7 +369,7 @@ int listScenarios(const std::string& chosen) {
     for (const auto& file : files) {
         const auto parsed = readScenario(file);
         if (!parsed) return refuse(parsed.error().message());
-        std::cout << file << "  " << parsed->name.text << "\n";
+        std::cout << printable(file + "  " + parsed->name.text) << "\n";
     }
     return 0;
 }
@@ -398,6 +399,7 @@ int list(const std::string& what, const std::string& folder) {
 }
 
 int dispatch(int argc, char** argv) {
+    const PrintableFilter output(std::cout);
     CLI::App app{"Runs Quorumscope's ensembles under virtual time, without a window.", Program};
     app.set_version_flag("--version", "quorumscope-sim " QS_VERSION);
     app.require_subcommand(1);
@@ -512,7 +514,7 @@ int main(int argc, char** argv) {
     try {
         return dispatch(argc, argv);
     } catch (const CheckFailed& failed) {
-        std::cerr << Program << ": " << failed.what() << "\n";
+        std::cerr << Program << ": " << printableLines(failed.what()) << "\n";
         return Violation;
     }
 }

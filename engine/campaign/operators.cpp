@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "engine/base/printable.h"
 #include "engine/campaign/meta_checks.h"
 #include "engine/campaign/operators_run.h"
 
@@ -92,7 +93,7 @@ std::string toJson(const OperatorsResult& r, const std::string& replay, double c
                                 {"acts", acts},
                                 {"log", r.log},
                                 {"failures", failures}};
-    return out.dump();
+    return printableJson(out);
 }
 
 }  // namespace qs::campaign

@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "engine/base/printable.h"
 #include "engine/scenario/report.h"
 
 namespace qs::campaign {
@@ -182,7 +183,7 @@ std::string toJson(const SwarmResult& r, const std::string& replay, double cpuSe
                                 {"checks", checks},
                                 {"traceHashes", hashesJson(r)},
                                 {"failures", failures}};
-    return out.dump();
+    return printableJson(out);
 }
 
 }  // namespace qs::campaign

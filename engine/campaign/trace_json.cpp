@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "engine/base/printable.h"
 #include "engine/trace/fields.h"
 
 namespace qs::campaign {
@@ -53,7 +54,7 @@ std::string toJsonLines(const trace::Batch& batch, const trace::Tables& tables) 
         trace::Event event = r.event;
         const auto put = [&](const char* name, const auto& field) { line[name] = value(field, tables); };
         std::visit([&](auto& e) { trace::fields(put, e); }, event);
-        out += line.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
+        out += printableJson(line) + "\n";
     }
     return out;
 }

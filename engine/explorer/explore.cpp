@@ -5,6 +5,7 @@
 #include <ctime>
 #include <nlohmann/json.hpp>
 
+#include "engine/base/printable.h"
 #include "engine/explorer/explore_paxos.h"
 #include "engine/scenario/runner.h"
 
@@ -164,7 +165,7 @@ std::string toJson(const Exploration& e, const std::string& file) {
                                 {"depth", s.depth},           {"complete", s.complete},
                                 {"cpuSeconds", e.cpuSeconds}, {"statesPerSecond", perSecond(e)},
                                 {"violation", violation}};
-    return out.dump();
+    return printableJson(out);
 }
 
 }  // namespace qs::explorer

@@ -8,6 +8,8 @@
 #include <ctime>
 #include <string>
 
+#include "engine/base/printable.h"
+
 namespace qs::host {
 
 void logLine(Level level, std::string_view text) {
@@ -26,7 +28,7 @@ void logLine(Level level, std::string_view text) {
     line += ' ';
     line += Names[static_cast<std::size_t>(level)];
     line += ' ';
-    line += text;
+    line += printable(text);
     line += '\n';
     // One write: lines of two threads do not mix. A line that cannot be written is lost.
     [[maybe_unused]] const auto written = ::write(STDERR_FILENO, line.data(), line.size());

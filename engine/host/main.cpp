@@ -15,6 +15,7 @@
 #include <variant>
 
 #include "engine/base/check.h"
+#include "engine/base/printable.h"
 #include "engine/host/before_alone.h"
 #include "engine/host/control_link.h"
 #include "engine/host/data_directory.h"
@@ -29,7 +30,7 @@ constexpr int Failed = 1;
 constexpr int BadInput = 2;
 
 int refuse(const Error& error) {
-    std::cerr << "quorumscope-replica: " << error.message() << "\n";
+    std::cerr << "quorumscope-replica: " << printable(error.message()) << "\n";
     return BadInput;
 }
 
@@ -174,6 +175,7 @@ int main(int argc, char** argv) {
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {
+        const PrintableFilter errors(std::cerr);  // The message quotes the arguments.
         return app.exit(error) == 0 ? 0 : BadInput;
     }
     std::signal(SIGPIPE, SIG_IGN);

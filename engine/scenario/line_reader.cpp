@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "engine/base/utf8.h"
 #include "engine/command/select.h"
-#include "engine/scenario/utf8.h"
 #include "engine/tree/txn.h"
 
 namespace qs::scenario {

@@ -6,7 +6,6 @@
 #include "engine/scenario/ensemble_line.h"
 #include "engine/scenario/line_reader.h"
 #include "engine/scenario/scenario.h"
-#include "engine/scenario/utf8.h"
 #include "engine/scenario/words.h"
 
 namespace qs::scenario {

@@ -1,15 +1,16 @@
 #include "engine/scenario/report.h"
 
+#include "engine/base/printable.h"
 #include "engine/scenario/judge.h"
 
 namespace qs::scenario {
 
 namespace {
 
-/// The text for an attribute of XML. Control characters, which XML cannot have, become blanks.
+/// Escapes `text` for use as the value of an XML attribute.
 std::string escaped(const std::string& text) {
     std::string out;
-    for (const char c : text) {
+    for (const char c : printable(text)) {
         if (c == '&') {
             out += "&amp;";
         } else if (c == '<') {
@@ -19,7 +20,7 @@ std::string escaped(const std::string& text) {
         } else if (c == '"') {
             out += "&quot;";
         } else {
-            out += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
+            out += c;
         }
     }
     return out;
@@ -67,10 +68,10 @@ std::string lampLine(const trace::CheckStatus& c) {
 std::string inWords(const Scenario& scenario, const Report& report) {
     std::string out;
     // The reason comes first, because test programs show the first line of what they caught.
-    if (report.failure) out += report.failure->message() + "\n";
+    if (report.failure) out += printable(report.failure->message()) + "\n";
     for (const trace::CheckStatus& check : report.checks)
         if (!report.failure || check.violations > 0) out += lampLine(check) + "\n";
-    const std::string& name = scenario.name.text;
+    const std::string name = printable(scenario.name.text);
     return out +
            (report.exitCode() == 0  ? "ok: "
             : report.violations > 0 ? "violated: "

@@ -43,6 +43,21 @@ class Arguments(unittest.TestCase):
             # Qt may say before that there is no runtime folder.
             self.assertEqual(err[-1], "quorumscope: client port 65531 leaves no room below 65536 for 9 nodes")
 
+    def test_control_characters_in_errors_are_escaped(self):
+        self.assertIn(r"/\x1b\x7f", self.refused("--headless", "/\x1b\x7f"))
+        self.assertIn(r"\x1b", self.refused("--headless", "--replicas", "\x1b"))
+
+    def test_name_of_a_scenario_is_escaped(self):
+        with tempfile.TemporaryDirectory() as folder:
+            with open(folder + "/s.scenario", "w") as file:
+                file.write(r'scenario "\xff\x1b\xc2\x9b\xef\xbf\xbf"' + "\nverify\n")
+            status, out, err = run(["--headless", "--client-port", str(free_block(3)), file.name,
+                                    "--junit", folder + "/out.xml"])
+            self.assertEqual(status, 0, err)
+            escaped = r"\xff\x1b\xc2\x9b\xef\xbf\xbf"
+            self.assertEqual(xml.parse(folder + "/out.xml").getroot().get("name"), escaped)
+            self.assertIn("ok: " + escaped, "\n".join(out))
+
     def test_unknown_world(self):
         self.assertIn("world", self.refused("--headless", "--world", "mars"))
 

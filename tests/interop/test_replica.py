@@ -137,6 +137,7 @@ class BadInput(unittest.TestCase):
                 (three + "server.4=a:1\n", "zoo.cfg:6: expected server.N=HOST:PORT:PORT"),
                 ("dataDir=DATA\ndynamicConfigFile=/nowhere/x\n",
                  "zoo.cfg:2: dynamicConfigFile: /nowhere/x: cannot be read"),
+                ("dataDir=DATA\ndynamicConfigFile=/nowhere/\x1b\x7f\n", r"/nowhere/\\x1b\\x7f: cannot be read"),
                 ("dataDir=/proc/nowhere\nclientPort=1\n", "/proc/nowhere/version-2: cannot be made: ")]:
             with self.subTest(text):
                 self.refused(text, expected)

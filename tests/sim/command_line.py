@@ -167,6 +167,21 @@ class CommandLine(unittest.TestCase):
         self.assertEqual(done.stdout, whole)
         self.assertTrue(done.stderr.startswith("quorumscope-sim: %s: byte %d: expected a text" % (path, size)), done.stderr)
 
+    def test_external_text_is_escaped(self):
+        name = rb'scenario "\xff\x1b\x7f\xc2\x9b\n"' + b"\n"
+        escaped = r"\xff\x1b\x7f\xc2\x9b\x0a"
+        path = self.scenario(name + rb'say "\x1b"' + b"\n")
+        transcript = os.path.join(self.folder, "transcript")
+        self.assertIn("ok: " + escaped, sim("run", path, "--transcript", transcript).stdout)
+        with open(transcript) as file:
+            self.assertIn(r"says: \x1b", file.read())
+        self.assertIn(escaped, sim("list", "scenarios", "--scenarios", self.folder).stdout)
+        self.assertEqual(self.refused("run", b"/\xff\x1b\n"), r"/\xff\x1b\x0a: cannot be read")
+        self.assertIn(r"--\x1b", self.refused("run", path, "--\x1b"))
+        done = sim("compare", self.scenario(name + b"system zab\nsystem eventual\nat 4s\n"), "--json")
+        self.assertRegex(done.stdout, r"^[ -~]+\n$")
+        self.assertEqual(json.loads(done.stdout)["name"], "\ufffd\x1b\x7f\x9b\n")
+
     def test_a_file_without_end(self):
         self.assertEqual(self.refused("run", "/dev/zero"), "/dev/zero: longer than a scenario file may be")
 

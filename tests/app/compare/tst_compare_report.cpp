@@ -44,7 +44,7 @@ private slots:
               u"ZAB left requests at nodes 1 and 2 without an answer"_s, u"The AP store answered everywhere"_s,
               u"ZAB has lost no confirmed write"_s, u"at 8s cut 1,2&lt;-&gt;3,4,5"_s})
             QVERIFY2(html.contains(words), qPrintable(words));
-        QVERIFY(!html.contains(u'{' + u"body}"_s));
+        QVERIFY(!html.contains(u"%3"_s));
         QVERIFY(!html.contains(u"http"_s));  // nothing in the page is somewhere else
     }
 
@@ -104,6 +104,16 @@ private slots:
         FollowedRun again(*plan);
         again.runFor(plan->end);
         QCOMPARE(reportOf(*again.moment()), html);
+    }
+
+    void theNameIsInsertedAsPlainText() {
+        const auto plan = compare::parsePlan(
+            "scenario \"{body} %3 </title><script>\\x1b\"\nsystem zab\nsystem eventual\nat 4s\n", "f");
+        FollowedRun run(*plan);
+        const QString html = reportOf(*run.moment());
+        QCOMPARE(lastIn(html, u"title"_s), u"{body} %3 &lt;/title&gt;&lt;script&gt;\\x1b"_s);
+        QCOMPARE(html.count(u"<h1>"_s), 1);
+        QVERIFY(!html.contains(u"<script"_s) && !html.contains(u'\x1b'));
     }
 
     void it_can_be_a_pdf() {

@@ -1,9 +1,11 @@
 // Tests of texts that are made of phrases.
 #include <QTest>
 #include <set>
+#include <sstream>
 
 #include "engine/base/ids.h"
 #include "engine/base/phrases.h"
+#include "engine/base/printable.h"
 
 namespace tst_text {
 
@@ -13,6 +15,26 @@ class TestText : public QObject {
     Q_OBJECT
 
 private slots:
+    void printableEscapesControlsAndInvalidUtf8() {
+        const std::string valid = "a \\ \xc2\xa0 \xe4\xbd\xa0 \xef\xbf\xbd \xf0\x9f\x98\x80";
+        QCOMPARE(printable(valid), valid);
+        QCOMPARE(printable(std::string("\0\t\n\r\x1b\x7f", 6)), std::string(R"(\x00\x09\x0a\x0d\x1b\x7f)"));
+        QCOMPARE(printable("\xc2\x9b \xef\xbf\xbf"), std::string(R"(\xc2\x9b \xef\xbf\xbf)"));
+        QCOMPARE(printable("\xff \xc0\xaf \xed\xa0\x80 \xe4\xbd"),
+                 std::string(R"(\xff \xc0\xaf \xed\xa0\x80 \xe4\xbd)"));
+        QCOMPARE(printableLines("\xe4\n\r"), std::string("\\xe4\n\\x0d"));
+    }
+    void filterEscapesAStreamAndKeepsItsErrorState() {
+        std::ostringstream out;
+        {
+            const PrintableFilter filter(out);
+            out << "a\x1b" << 7;
+            out.put('\a').put('\n');
+            out.setstate(std::ios::badbit);
+        }
+        QCOMPARE(out.str(), std::string("a\\x1b7\\x07\n"));
+        QVERIFY(out.bad());
+    }
     void partsStandInTheirPlaces() {
         const Text text = say<Phrase::DiskMisdirected>("log.1%2", 512);
         QCOMPARE(text.english, std::string("log.1%2 holds what was meant for elsewhere at byte 512"));

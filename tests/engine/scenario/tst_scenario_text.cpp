@@ -4,9 +4,9 @@
 #include <QRegularExpression>
 #include <QTest>
 
+#include "engine/base/utf8.h"
 #include "engine/scenario/ensemble_line.h"
 #include "engine/scenario/scenario.h"
-#include "engine/scenario/utf8.h"
 
 namespace tst_scenario_text {
 

@@ -1,6 +1,6 @@
-#include "engine/scenario/utf8.h"
+#include "engine/base/utf8.h"
 
-namespace qs::scenario {
+namespace qs {
 
 namespace {
 
@@ -48,4 +48,4 @@ std::optional<std::size_t> firstBadUtf8(std::string_view text) {
     return std::nullopt;
 }
 
-}  // namespace qs::scenario
+}  // namespace qs

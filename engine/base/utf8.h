@@ -5,9 +5,9 @@
 #include <optional>
 #include <string_view>
 
-namespace qs::scenario {
+namespace qs {
 
 /// Offset of the first invalid byte sequence; nullopt if the whole text is well-formed UTF-8.
 std::optional<std::size_t> firstBadUtf8(std::string_view text);
 
-}  // namespace qs::scenario
+}  // namespace qs

@@ -1,0 +1,64 @@
+#include "engine/base/printable.h"
+
+#include "engine/base/utf8.h"
+
+namespace qs {
+
+namespace {
+
+/// Returns the length in bytes of the first character of `text`, or 0 if its first byte must be escaped.
+std::size_t printableLength(std::string_view text) {
+    const auto lead = static_cast<unsigned char>(text.front());
+    if (lead < 0x80) return lead >= 0x20 && lead != 0x7f ? 1 : 0;
+    const std::string_view character = text.substr(0, lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4);
+    if (firstBadUtf8(character)) return 0;
+    const bool isC1 = lead == 0xc2 && static_cast<unsigned char>(character[1]) < 0xa0;
+    return isC1 || character == "\xef\xbf\xbe" || character == "\xef\xbf\xbf" ? 0 : character.size();
+}
+
+std::string escapeUnprintable(std::string_view text, bool keepLineFeeds) {
+    constexpr std::string_view Digits = "0123456789abcdef";
+    std::string out;
+    out.reserve(text.size());
+    while (!text.empty()) {
+        const auto byte = static_cast<unsigned char>(text.front());
+        const std::size_t length = keepLineFeeds && byte == '\n' ? 1 : printableLength(text);
+        if (length > 0) {
+            out += text.substr(0, length);
+        } else {
+            out += {'\\', 'x', Digits[byte >> 4U], Digits[byte & 15U]};
+        }
+        text.remove_prefix(length > 0 ? length : 1);
+    }
+    return out;
+}
+
+}  // namespace
+
+std::string printable(std::string_view text) {
+    return escapeUnprintable(text, false);
+}
+
+std::string printableLines(std::string_view text) {
+    return escapeUnprintable(text, true);
+}
+
+PrintableFilter::~PrintableFilter() {
+    const std::ios::iostate state = m_stream.rdstate();
+    m_stream.rdbuf(m_target);
+    m_stream.setstate(state);
+}
+
+std::streamsize PrintableFilter::xsputn(const char* text, std::streamsize size) {
+    const std::string escaped = printableLines({text, static_cast<std::size_t>(size)});
+    const auto length = static_cast<std::streamsize>(escaped.size());
+    return m_target->sputn(escaped.data(), length) == length ? size : 0;
+}
+
+PrintableFilter::int_type PrintableFilter::overflow(int_type c) {
+    if (c == traits_type::eof()) return traits_type::not_eof(c);
+    const char byte = traits_type::to_char_type(c);
+    return xsputn(&byte, 1) == 1 ? c : traits_type::eof();
+}
+
+}  // namespace qs
