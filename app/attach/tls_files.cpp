@@ -1,9 +1,11 @@
 #include "app/attach/tls_files.h"
 
+#include <QBuffer>
 #include <QCoreApplication>
-#include <QFile>
 #include <QSslCertificate>
 #include <QSslKey>
+
+#include "engine/files/read_file.h"
 
 namespace qs::app {
 
@@ -41,13 +43,15 @@ private:
     }
 
     QByteArray contentOf(const QString& name) {
-        QFile file(name);
-        if (!file.open(QIODevice::ReadOnly)) refuse(name, file.errorString());
-        return file.isOpen() ? file.readAll() : QByteArray();
+        constexpr std::size_t MaxBytes = std::size_t{4} << 20U;
+        const auto content = files::readFile(name.toStdString(), MaxBytes);
+        if (!content) refuse(name, QString::fromStdString(content.error().text.english));
+        return content ? QByteArray::fromStdString(*content) : QByteArray();
     }
 
     void addPkcs12(const QString& name, QSslConfiguration& out) {
-        QFile file(name);
+        QBuffer file;
+        file.setData(contentOf(name));
         QSslKey key;
         QSslCertificate certificate;
         const bool isOpen = file.open(QIODevice::ReadOnly);

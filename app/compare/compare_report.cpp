@@ -26,6 +26,7 @@
 #include "app/widgets/type.h"
 #include "engine/base/check.h"
 #include "engine/base/printable.h"
+#include "engine/files/read_file.h"
 
 namespace qs::app {
 
@@ -356,9 +357,8 @@ QString writeReport(const QString& file, const ComparedMoment& moment) {
 }
 
 QString playAndReport(const QString& comparison, const QString& report) {
-    QFile file(comparison);
-    if (!file.open(QIODevice::ReadOnly)) return comparison + u": "_s + file.errorString();
-    const auto plan = compare::parsePlan(file.readAll().toStdString(), comparison.toStdString());
+    const auto text = files::readFile(comparison.toStdString(), scenario::LongestText, files::Pipes::Allow);
+    const auto plan = text ? compare::parsePlan(*text, comparison.toStdString()) : text.error();
     if (!plan) return QString::fromStdString(plan.error().message());
     FollowedRun run(*plan);
     run.runFor(plan->end);

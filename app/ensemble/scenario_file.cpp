@@ -28,13 +28,12 @@ bool isLesson(const scenario::Scenario& scenario) {
     return !lessonPages(scenario).empty();
 }
 
-Result<scenario::Scenario> readScenario(const QString& file, const std::function<bool(int percent)>& goesOn) {
+Result<scenario::Scenario> readScenario(const QString& file, files::Pipes pipes,
+                                        const std::function<bool(int percent)>& goesOn) {
     constexpr std::size_t Portion = std::size_t{1} << 18U;
-    QFile in(file);
-    if (!in.open(QIODevice::ReadOnly)) return Error{file.toStdString(), in.errorString().toStdString()};
-    constexpr qint64 Most = qint64{scenario::LongestText} + 1;  // one byte too many is refused
-    const QByteArray text = in.read(in.isSequential() ? Most : std::min(in.size(), Most));
-    const std::string_view view(text.data(), static_cast<std::size_t>(text.size()));
+    const auto text = files::readFile(file.toStdString(), scenario::LongestText, pipes);
+    if (!text) return text.error();
+    const std::string_view view = *text;
     scenario::Reading reading(view, file.toStdString());
     for (std::size_t done = Portion; reading.goOn(Portion); done += Portion)
         if (goesOn && !goesOn(static_cast<int>(std::min(done, view.size()) * 100 / view.size())))
@@ -43,7 +42,7 @@ Result<scenario::Scenario> readScenario(const QString& file, const std::function
 }
 
 Result<std::vector<scenario::Scenario>> readFutures(const QString& file) {
-    const auto scenario = readScenario(file);
+    const auto scenario = readScenario(file, files::Pipes::Allow);
     if (!scenario) return scenario.error();
     return scenario::futures(*scenario);
 }

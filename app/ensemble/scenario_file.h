@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "engine/base/result.h"
+#include "engine/files/read_file.h"
 #include "engine/scenario/scenario.h"
 #include "engine/trace/batch.h"
 #include "engine/trace/setting.h"
@@ -30,8 +31,10 @@ bool isLesson(const scenario::Scenario& scenario);
 /// Reads a scenario. Errors: "FILE:LINE:COLUMN" and what was expected there, or why the file cannot be read. `goesOn`
 /// is called now and then with the part of the file that is read, in percent; if it returns false, the reading ends
 /// with some error.
-Result<scenario::Scenario> readScenario(const QString& file, const std::function<bool(int percent)>& goesOn = {});
-/// Reads a scenario, and returns one scenario for each of its branches, or the scenario if it has none.
+Result<scenario::Scenario> readScenario(const QString& file, files::Pipes pipes = files::Pipes::Refuse,
+                                        const std::function<bool(int percent)>& goesOn = {});
+/// Reads a scenario that is named on the command line, so the file may be a pipe. Returns one scenario for each of its
+/// branches, or the scenario if it has none.
 Result<std::vector<scenario::Scenario>> readFutures(const QString& file);
 /// Writes the file. An existing file is replaced only if all of `text` could be written. Errors: why the file cannot be
 /// written.

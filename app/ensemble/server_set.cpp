@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "engine/config/zoo_config.h"
+#include "engine/files/read_file.h"
 
 namespace qs::app {
 
@@ -19,13 +20,9 @@ namespace {
 constexpr int Depth = 3;
 /// Bounds the search, because the user may name a folder that holds half of the disk.
 constexpr int MostFolders = 300;
-constexpr qint64 LongestConfig = 1 << 20;
 
 Result<std::string> textOf(const QString& path) {
-    QFile in(path);
-    if (!in.open(QIODevice::ReadOnly)) return fileError(path, in.errorString());
-    if (in.size() > LongestConfig) return fileError(path, u"it is too long for a configuration"_s);
-    return in.readAll().toStdString();
+    return files::readFile(path.toStdString(), files::MaxConfigBytes);
 }
 
 /// True: the file configures a server of ZooKeeper. Other programs use *.cfg files, too.

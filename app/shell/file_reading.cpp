@@ -27,7 +27,7 @@ FileReading::FileReading(const QString& file, QWidget& window, Done done) : m_do
     connect(&m_look, &QTimer::timeout, this, [this] { m_dialog->setValue(m_percent); });
     m_look.start(LookMs);
     m_thread.reset(QThread::create([this, file] {
-        m_scenario = readScenario(file, [this](int percent) {
+        m_scenario = readScenario(file, files::Pipes::Refuse, [this](int percent) {
             m_percent = percent;
             return m_goesOn.load();
         });

@@ -18,7 +18,7 @@ int refuse(int status, const QString& file, const char* why) {
 
 int printWorksheet(const Options& options) {
     const LanguageChoice language(options.language);
-    const auto scenario = readScenario(options.scenario);
+    const auto scenario = readScenario(options.scenario, files::Pipes::Allow);
     if (!scenario) {
         printError(scenario.error().message());
         return 2;

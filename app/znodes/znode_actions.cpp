@@ -1,7 +1,7 @@
 #include "app/znodes/znode_actions.h"
 
 #include <QClipboard>
-#include <QFile>
+#include <QFileInfo>
 #include <QGuiApplication>
 #include <QMessageBox>
 #include <QMimeData>
@@ -18,6 +18,7 @@
 #include "app/znodes/import_dialog.h"
 #include "app/znodes/subtree_file.h"
 #include "app/znodes/target_dialog.h"
+#include "engine/files/read_file.h"
 
 namespace qs::app {
 
@@ -26,7 +27,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Largest file that importFrom() takes, as it reads the file as a whole.
-constexpr qint64 MostFileBytes = 256 * 1024 * 1024;
+constexpr std::size_t MostFileBytes = 256 * 1024 * 1024;
 const QString SubtreeMime = u"application/x-quorumscope-znodes"_s;
 constexpr qsizetype LongFileBytes = 256 * 1024;  ///< size above which reading a file takes longer than a key may take
 
@@ -328,11 +329,10 @@ void ZnodeActions::writeDataFile() {
 void ZnodeActions::readDataFile() {
     const QString file = FileDialog(m_window, tr("Data from a file"), tr("All files (*)")).ask();
     if (file.isEmpty()) return;
-    constexpr qint64 Most = 16 * 1024 * 1024;  // more than a znode can hold; the editor names the limit
-    QFile in(file);
-    if (in.open(QIODevice::ReadOnly) && in.size() <= Most) return emit dataRead(in.readAll().toStdString());
-    const QString why = in.isOpen() ? tr("no znode can hold that much") : in.errorString();
-    QMessageBox::warning(m_window, tr("Not read"), tr("%1: %2").arg(file, why));
+    constexpr std::size_t Most = 16 * 1024 * 1024;  // more than a znode can hold; the editor names the limit
+    const auto data = files::readFile(file.toStdString(), Most);
+    if (data) return emit dataRead(*data);
+    QMessageBox::warning(m_window, tr("Not read"), QString::fromStdString(data.error().message()));
 }
 
 /// Puts the content of an exported file on the clipboard, from which the window of another ensemble can take it.
@@ -393,15 +393,10 @@ void ZnodeActions::askImport() {
 }
 
 void ZnodeActions::importFrom(const QString& file) {
-    QFile in(file);
-    if (!in.open(QIODevice::ReadOnly) || in.size() > MostFileBytes) {
-        const QString why = in.isOpen() ? tr("the file is larger than 256 MiB") : in.errorString();
-        QMessageBox::warning(m_window, tr("Not imported"), tr("%1: %2").arg(file, why));
-        return;
-    }
-    auto read = awaitAside(m_window, in.size() > LongFileBytes, [file] {
-        QFile again(file);
-        return readSubtree(again.open(QIODevice::ReadOnly) ? again.readAll() : QByteArray());
+    auto read = awaitAside(m_window, QFileInfo(file).size() > LongFileBytes, [file]() -> Result<SubtreeFile> {
+        const auto bytes = files::readFile(file.toStdString(), MostFileBytes);
+        if (!bytes) return Error{{}, bytes.error().text};
+        return readSubtree(QByteArray::fromRawData(bytes->data(), static_cast<qsizetype>(bytes->size())));
     });
     if (!read) return;
     auto& subtree = *read;

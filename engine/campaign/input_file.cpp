@@ -4,7 +4,8 @@
 
 #include <cstdio>
 #include <filesystem>
-#include <fstream>
+
+#include "engine/files/read_file.h"
 
 namespace qs::campaign {
 
@@ -19,29 +20,23 @@ struct CloseFile {
 Result<InputFile> InputFile::open(const std::string& file, const std::string& kind, std::size_t longest) {
     std::error_code error;
     if (std::filesystem::is_directory(file, error)) return Error{file, "a directory, not a " + kind + " file"};
-    const std::unique_ptr<std::FILE, CloseFile> in(std::fopen(file.c_str(), "rb"));
-    if (!in) return Error{file, "cannot be read"};
     InputFile out;
-    if (std::filesystem::is_regular_file(file, error)) {
-        out.m_size = std::filesystem::file_size(file, error);
-        if (error) return Error{file, "cannot be read"};
-        if (out.m_size == 0) return out;
-        void* mapped = ::mmap(nullptr, out.m_size, PROT_READ, MAP_PRIVATE, fileno(in.get()), 0);
-        if (mapped == MAP_FAILED) return Error{file, "cannot be read"};
-        out.m_bytes = {static_cast<const char*>(mapped),
-                       [size = out.m_size](const char* bytes) { ::munmap(const_cast<char*>(bytes), size); }};
+    if (std::filesystem::is_other(file, error)) {
+        auto piped = files::readFile(file, longest, files::Pipes::Allow);
+        if (!piped) return piped.error();
+        const auto bytes = std::make_shared<std::string>(std::move(piped).value());
+        out.m_size = bytes->size();
+        out.m_bytes = {bytes, bytes->data()};
         return out;
     }
-    auto bytes = std::make_shared<std::string>();
-    std::string piece(std::size_t{1} << 16U, '\0');
-    while (bytes->size() <= longest) {
-        const std::size_t count = std::fread(piece.data(), 1, piece.size(), in.get());
-        if (count == 0) break;
-        bytes->append(piece, 0, count);
-    }
-    if (bytes->size() > longest) return Error{file, "longer than a " + kind + " file may be"};
-    out.m_size = bytes->size();
-    out.m_bytes = {bytes, bytes->data()};
+    const std::unique_ptr<std::FILE, CloseFile> in(std::fopen(file.c_str(), "rb"));
+    out.m_size = std::filesystem::file_size(file, error);
+    if (!in || error) return Error{file, "cannot be read"};
+    if (out.m_size == 0) return out;
+    void* mapped = ::mmap(nullptr, out.m_size, PROT_READ, MAP_PRIVATE, fileno(in.get()), 0);
+    if (mapped == MAP_FAILED) return Error{file, "cannot be read"};
+    out.m_bytes = {static_cast<const char*>(mapped),
+                   [size = out.m_size](const char* bytes) { ::munmap(const_cast<char*>(bytes), size); }};
     return out;
 }
 

@@ -1,5 +1,5 @@
 // The bytes of a file that is read as a whole. A regular file is mapped into memory, so that it may be larger than the
-// memory. What is no regular file, such as a pipe, is read up to a limit.
+// memory. A pipe is read up to a limit, and a device is refused.
 #pragma once
 
 #include <memory>
@@ -12,8 +12,8 @@ namespace qs::campaign {
 
 class InputFile {
 public:
-    /// `kind`: what the file should be, for errors. `longest`: most bytes to read from what is no regular file, so that
-    /// a device such as /dev/zero is not read for ever. Errors: the file cannot be read, or is longer.
+    /// `kind`: what the file should be, for errors. `longest`: the size limit for a pipe. Fails if the file cannot be
+    /// read, is a device, or is a pipe that exceeds the limit.
     static Result<InputFile> open(const std::string& file, const std::string& kind, std::size_t longest);
     /// Valid as long as this object or a copy of it exists.
     std::string_view bytes() const { return {m_bytes.get(), m_size}; }

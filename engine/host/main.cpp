@@ -11,11 +11,11 @@
 #include <fstream>
 #include <iostream>
 #include <optional>
-#include <sstream>
 #include <variant>
 
 #include "engine/base/check.h"
 #include "engine/base/printable.h"
+#include "engine/files/read_file.h"
 #include "engine/host/before_alone.h"
 #include "engine/host/control_link.h"
 #include "engine/host/data_directory.h"
@@ -35,13 +35,7 @@ int refuse(const Error& error) {
 }
 
 Result<std::string> readText(const std::string& file) {
-    std::error_code error;
-    if (std::filesystem::is_directory(file, error)) return Error{file, "a directory, not a file"};
-    std::ifstream in(file, std::ios::binary);
-    std::stringstream text;
-    text << in.rdbuf();
-    if (!in) return Error{file, "cannot be read"};
-    return text.str();
+    return files::readFile(file, files::MaxConfigBytes);
 }
 
 Result<NodeId> idOf(const config::ZooConfig& config) {

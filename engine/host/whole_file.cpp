@@ -6,7 +6,8 @@
 #include <cerrno>
 #include <cstring>
 #include <fstream>
-#include <sstream>
+
+#include "engine/files/read_file.h"
 
 namespace qs::host {
 
@@ -20,10 +21,9 @@ bool syncPath(const fs::path& path) {
 }
 
 std::string textOf(const fs::path& path) {
-    std::ifstream in(path, std::ios::binary);
-    std::stringstream out;
-    out << in.rdbuf();
-    return out.str();
+    constexpr std::size_t MaxBytes = std::size_t{256} << 20U;
+    auto text = files::readFile(path.string(), MaxBytes);
+    return text ? std::move(text).value() : std::string();
 }
 
 std::string replaceFile(const fs::path& path, const std::string& text, const fs::path& like) {

@@ -138,6 +138,7 @@ class BadInput(unittest.TestCase):
                 ("dataDir=DATA\ndynamicConfigFile=/nowhere/x\n",
                  "zoo.cfg:2: dynamicConfigFile: /nowhere/x: cannot be read"),
                 ("dataDir=DATA\ndynamicConfigFile=/nowhere/\x1b\x7f\n", r"/nowhere/\\x1b\\x7f: cannot be read"),
+                ("dataDir=DATA\ndynamicConfigFile=/dev/zero\n", "/dev/zero: not a regular file"),
                 ("dataDir=/proc/nowhere\nclientPort=1\n", "/proc/nowhere/version-2: cannot be made: ")]:
             with self.subTest(text):
                 self.refused(text, expected)

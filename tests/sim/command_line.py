@@ -183,7 +183,8 @@ class CommandLine(unittest.TestCase):
         self.assertEqual(json.loads(done.stdout)["name"], "\ufffd\x1b\x7f\x9b\n")
 
     def test_a_file_without_end(self):
-        self.assertEqual(self.refused("run", "/dev/zero"), "/dev/zero: longer than a scenario file may be")
+        for command in ("run", "compare", "trace", "check", "replay"):
+            self.assertEqual(self.refused(command, "/dev/zero"), "/dev/zero: not a regular file")
 
     def test_a_long_scenario(self):
         """A saved run may have 16 MiB."""
