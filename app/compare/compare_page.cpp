@@ -95,6 +95,7 @@ void ComparePage::connectPane(std::size_t system) {
     connect(&pane->systems(), &QMenu::aboutToShow, this, [this, system] { offerSystems(system); });
     connect(pane, &ComparePane::faultAsked, this, [this](const QString& fault) { execute({fault}); });
     connect(pane, &ComparePane::exploreAsked, this, [this, system] {
+        if (refuseWhileBusy()) return;
         emit exploreAsked(
             m_run.thread.alone(system, m_shown && m_shown->isPast() ? m_shown->now : VirtualTime::never()));
     });
@@ -293,7 +294,15 @@ void ComparePage::showWhy() {
     menu->popup(m_sentence->mapToGlobal(m_sentence->rect().topRight()) - QPoint(size.width(), size.height()));
 }
 
+/// After a system is replaced, the thread repeats the whole run. Reading the run then would block the window.
+bool ComparePage::refuseWhileBusy() {
+    if (m_run.thread.newest()) return false;
+    emit m_live.noticed(tr("The comparison is still being computed. Try again in a moment."));
+    return true;
+}
+
 void ComparePage::saveReport() {
+    if (refuseWhileBusy()) return;
     const QString filter = tr("Web page (*.html);;PDF (*.pdf)");
     const QString file =
         FileDialog(this, tr("Save report"), filter, tr("comparison", "name of a file") + u".html"_s).ask();

@@ -77,6 +77,7 @@ private:
     void showWhy();
     /// Gives all systems these commands now.
     void execute(const QStringList& commands);
+    bool refuseWhileBusy();
     void saveReport();
     bool isAwaited(std::size_t pane, const ComparedMoment* moment) const;
     void look();

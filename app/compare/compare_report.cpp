@@ -360,8 +360,12 @@ QString playAndReport(const QString& comparison, const QString& report) {
     const auto text = files::readFile(comparison.toStdString(), scenario::LongestText, files::Pipes::Allow);
     const auto plan = text ? compare::parsePlan(*text, comparison.toStdString()) : text.error();
     if (!plan) return QString::fromStdString(plan.error().message());
-    FollowedRun run(*plan);
+    constexpr std::uint64_t MaxRecords = 10'000'000;  // The report keeps the traces of all systems in memory.
+    FollowedRun run(*plan, [](std::uint64_t records) { return records > MaxRecords; });
     run.runFor(plan->end);
+    if (run.isStopped())
+        return u"%1: the run exceeds the limit of %2 trace records for a report"_s.arg(comparison,
+                                                                                       QString::number(MaxRecords));
     return writeReport(report, *run.moment());
 }
 

@@ -19,9 +19,9 @@ constexpr milliseconds MomentEvery{250};
 /// After making a moment the thread runs on for this many times as long, as the history that it judges grows.
 constexpr int RunsFactor = 4;
 
-std::unique_ptr<FollowedRun> begun(compare::Plan plan, const ComparedMoment* like) {
+std::unique_ptr<FollowedRun> begun(compare::Plan plan, const ComparedMoment* like, FollowedRun::ShouldStop shouldStop) {
     if (like) plan.script = like->plan.script;
-    auto out = std::make_unique<FollowedRun>(plan);
+    auto out = std::make_unique<FollowedRun>(plan, std::move(shouldStop));
     if (like) out->reach(like->newest);
     return out;
 }
@@ -124,6 +124,10 @@ ComparisonThread::Orders ComparisonThread::takeOrders() {
 }
 
 void ComparisonThread::work() {
+    const auto isObsolete = [this](std::uint64_t) {
+        const std::lock_guard lock(m_mutex);
+        return m_orders.ends || m_orders.beginsAnew;
+    };
     bool ran = false;
     Clock::time_point last;
     Clock::time_point nextMoment;
@@ -132,12 +136,13 @@ void ComparisonThread::work() {
         if (orders.ends) return;
         const std::lock_guard working(m_working);
         const Clock::time_point now = Clock::now();
-        if (orders.beginsAnew) m_run = begun(*orders.plan, orders.like.get());
+        if (orders.beginsAnew) m_run = begun(*orders.plan, orders.like.get(), isObsolete);
         if (orders.runs && ran && !orders.beginsAnew) {
             const Clock::duration passed = std::min<Clock::duration>(now - last, LongestTick);
             const double wallUs = std::chrono::duration<double, std::micro>(passed).count();
             m_run->runFor(VirtualTime{static_cast<std::int64_t>(wallUs * orders.speed)});
         }
+        if (m_run->isStopped()) continue;
         if (!orders.commands.empty()) m_run->execute(orders.commands);
         const bool isNew =
             orders.beginsAnew || !orders.commands.empty() || orders.looks || orders.runs != ran || m_run->isOver();

@@ -26,10 +26,29 @@ compare::History breachIn(const compare::System& system, compare::Consistency no
 
 }  // namespace
 
-FollowedRun::FollowedRun(const compare::Plan& plan) : m_comparison(plan) {
+FollowedRun::FollowedRun(const compare::Plan& plan, ShouldStop shouldStop)
+    : m_comparison(plan), m_shouldStop(std::move(shouldStop)) {
     for (const compare::System& system : m_comparison.systems())
         m_indices.emplace_back(system.lab().setting());
     runUntil(plan.load.from);
+}
+
+void FollowedRun::runUntil(VirtualTime until) {
+    const VirtualTime end = std::min(until, m_comparison.plan().end);
+    while (!m_isStopped) {
+        m_comparison.runSlice(end);
+        collectTraces();
+        m_isStopped = m_shouldStop && m_shouldStop(m_records);
+        if (m_comparison.now() >= end) return;
+    }
+}
+
+void FollowedRun::collectTraces() {
+    for (std::size_t i = 0; i < m_indices.size(); ++i) {
+        const trace::Batch batch = m_comparison.systems()[i].takeBatch();
+        m_records += batch.records.size();
+        m_indices[i].append(batch);
+    }
 }
 
 void FollowedRun::execute(const std::vector<compare::Order>& orders) {
@@ -45,15 +64,16 @@ void FollowedRun::reach(VirtualTime moment) {
     const VirtualTime step = std::max(LeastStep, VirtualTime{(end - m_comparison.now()).us / MostSteps});
     while (m_comparison.now() < end) {
         runUntil(std::min(m_comparison.now() + step, end));
+        if (m_isStopped) return;
         note();
     }
 }
 
 void FollowedRun::note() {
+    collectTraces();
     Figures out{m_comparison.now(), {}, {}};
     for (std::size_t i = 0; i < m_indices.size(); ++i) {
-        compare::System& system = m_comparison.systems()[i];
-        m_indices[i].append(system.takeBatch());
+        const compare::System& system = m_comparison.systems()[i];
         out.meters.push_back(metersOf(system, m_comparison.plan().load.deadline));
         const compare::Consistency now = out.meters.back().consistency;
         const Figures* before = m_figures.empty() ? nullptr : &m_figures.back();

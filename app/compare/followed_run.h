@@ -3,6 +3,7 @@
 
 #include <QLocale>
 #include <deque>
+#include <functional>
 #include <optional>
 
 #include "app/compare/compared_moment.h"
@@ -12,9 +13,14 @@ namespace qs::app {
 
 class FollowedRun {
 public:
-    /// Stands where the clients begin to ask.
-    explicit FollowedRun(const compare::Plan& plan);
+    /// Called with the total number of trace records after each slice of a long run. Returns true to stop the run.
+    using ShouldStop = std::function<bool(std::uint64_t records)>;
 
+    /// Stands where the clients begin to ask.
+    explicit FollowedRun(const compare::Plan& plan, ShouldStop shouldStop = {});
+
+    /// Whether the ShouldStop function has stopped the run. A stopped run does not advance any more.
+    bool isStopped() const { return m_isStopped; }
     bool isOver() const { return m_comparison.now() >= m_comparison.plan().end; }
     void runFor(VirtualTime span) { runUntil(m_comparison.now() + span); }
     /// Runs up to that moment as if somebody had looked on, so that its past can be shown.
@@ -28,7 +34,8 @@ public:
     scenario::Scenario alone(std::size_t system, VirtualTime until = VirtualTime::never()) const;
 
 private:
-    void runUntil(VirtualTime until) { m_comparison.runUntil(std::min(until, m_comparison.plan().end)); }
+    void runUntil(VirtualTime until);
+    void collectTraces();
     void note();
     std::vector<ComparedFault> story();
 
@@ -40,6 +47,9 @@ private:
     };
 
     compare::Comparison m_comparison;
+    ShouldStop m_shouldStop;
+    bool m_isStopped = false;
+    std::uint64_t m_records = 0;  ///< The number of trace records in m_indices.
     std::deque<TraceIndex> m_indices;
     std::vector<Figures> m_figures;
     std::vector<ComparedFault> m_story;

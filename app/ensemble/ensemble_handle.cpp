@@ -48,6 +48,7 @@ EnsembleHandle::~EnsembleHandle() {
 
 void EnsembleHandle::stop() {
     if (!m_thread.isRunning()) return;
+    m_thread.requestInterruption();  // Cancels a scenario that is in the middle of a long step.
     m_ensemble->post([](Ensemble& ensemble) {
         ensemble.stop();
         QThread::currentThread()->quit();

@@ -1,5 +1,6 @@
 #include "app/ensemble/lab_ensemble.h"
 
+#include <QThread>
 #include <algorithm>
 #include <span>
 #include <utility>
@@ -46,6 +47,7 @@ void LabEnsemble::start() {
     guarded([this] {
         if (m_options.scenario) {
             m_run.emplace(*m_options.scenario);
+            if (m_options.repeat) m_run->limitReplay();
             if (m_options.page > 0) m_run->teach(m_options.page);
         } else {
             m_run.emplace(m_options.lab);
@@ -327,8 +329,10 @@ void LabEnsemble::collect() {
     const std::size_t before = m_batch.records.size();
     append(m_batch, m_run->takeBatch());
     m_clock.see(std::span(m_batch.records).subspan(before));
-    if ((m_run->failure() || m_run->isTakenOver()) && !std::exchange(m_endTold, true)) tellEnd();
-    if (m_run->report() && !std::exchange(m_reportTold, true)) emit scenarioEnded(*m_run->report());
+    if (!thread()->isInterruptionRequested()) {  // A canceled scenario has no result.
+        if ((m_run->failure() || m_run->isTakenOver()) && !std::exchange(m_endTold, true)) tellEnd();
+        if (m_run->report() && !std::exchange(m_reportTold, true)) emit scenarioEnded(*m_run->report());
+    }
     m_rateRecords += m_batch.records.size() - before;
     if (!m_batch.records.empty()) m_lastSeq = m_batch.records.back().seq;
 }

@@ -1,5 +1,6 @@
 #include "app/ensemble/lab_run.h"
 
+#include <QThread>
 #include <algorithm>
 #include <iterator>
 #include <utility>
@@ -34,7 +35,16 @@ ConnectionId lastOutsideConnection(const scenario::Scenario& scenario) {
 LabRun::LabRun(const sim::LabConfig& config) : m_lab(config), m_suite(m_lab->setting()), m_log(config) {}
 
 LabRun::LabRun(const scenario::Scenario& scenario)
-    : m_runner(std::in_place, scenario, scenario::Runner::Keeps::Sayings), m_log(scenario.config, scenario.question) {}
+    : m_runner(std::in_place, scenario, scenario::Runner::Keeps::Sayings), m_log(scenario.config, scenario.question) {
+    m_runner->cancelWhen([] { return QThread::currentThread()->isInterruptionRequested(); });
+}
+
+void LabRun::limitReplay() {
+    // A run with many commands may have a long trace. A small file must not have one.
+    constexpr std::uint64_t MaxIdleRecords = 5'000'000;
+    constexpr std::uint64_t MaxRecordsPerStep = 100;
+    m_runner->limitTrace(MaxIdleRecords + MaxRecordsPerStep * m_runner->scenario().steps.size(), "for this saved run");
+}
 
 void LabRun::takeCommands() {
     if (!m_runner) return;
@@ -90,9 +100,11 @@ void LabRun::read() {
 
 void LabRun::passFirstElection() {
     constexpr VirtualTime Longest = VirtualTime::ofMs(30'000);
+    constexpr std::uint64_t MaxEvents = 50'000;
     if (lab().config().protocol != Protocol::Zab) return;
     waitForReaders(true);
-    while (playing() && !unread() && !lab().leader() && nextAt().value_or(VirtualTime::never()) <= Longest)
+    while (playing() && !unread() && !lab().leader() && nextAt().value_or(VirtualTime::never()) <= Longest &&
+           lab().eventsHandled() < MaxEvents)
         step();
 }
 

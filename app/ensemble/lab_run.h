@@ -13,7 +13,8 @@ namespace qs::app {
 class LabRun {
 public:
     explicit LabRun(const sim::LabConfig& config);
-    /// Requires: the scenario has no branches (scenario::futures).
+    /// Requires: the scenario has no branches (scenario::futures). QThread::requestInterruption() on the calling
+    /// thread cancels the scenario.
     explicit LabRun(const scenario::Scenario& scenario);
     LabRun(LabRun&&) = default;
 
@@ -30,6 +31,9 @@ public:
     /// Plays the scenario at once up to its first leader or its first text, whatever comes first. An election at the
     /// beginning is news only to a scenario that says something before it.
     void passFirstElection();
+    /// Limits the trace of a saved run that is replayed at full speed, because the window keeps all of it. Requires:
+    /// playing().
+    void limitReplay();
     /// The reason for which a step of the scenario failed, which ended it; none: no step has failed.
     const std::optional<Error>& failure() const { return m_failure; }
     /// How the scenario has ended; none: it still plays, or there is none.

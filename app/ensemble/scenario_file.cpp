@@ -88,7 +88,10 @@ Result<PlayedScenario> playScenario(const QString& file, VirtualTime until) {
     const auto futures = readFutures(file);
     if (!futures) return futures.error();
     scenario::Runner runner(futures->front(), scenario::Runner::Keeps::Sayings);
+    constexpr std::uint64_t MaxRecords = 2'000'000;
+    runner.limitTrace(MaxRecords, "for a screenshot");
     runner.runUntil(until);
+    if (const auto exceeded = runner.exceededLimit()) return Error{file.toStdString(), *exceeded};
     return played(runner);
 }
 

@@ -54,8 +54,8 @@ struct PlayedScenario {
     LessonPlace place = {};
 };
 /// Plays a scenario, or the first of its futures, up to `until` in the calling thread, as fast as it can; screenshots
-/// use this. If the last step is done earlier, the Lab goes on until then; a step that fails ends the run. Errors: as
-/// readScenario.
+/// use this. If the last step is done earlier, the Lab goes on until then; a step that fails ends the run. Fails like
+/// readScenario(), and if the run exceeds a limit.
 Result<PlayedScenario> playScenario(const QString& file, VirtualTime until);
 /// Follows a lesson to this place, in the same way. Requires: it has such a page, and waits there at such a stage.
 Result<PlayedScenario> playLesson(const QString& file, std::size_t page, LessonPlace::Stage stage);

@@ -34,7 +34,7 @@ PaxosForm::PaxosForm(QWidget* parent)
       m_retry(addDuration(Right,
                           {tr("Ask again af&ter"), u"newRetry"_s,
                            tr("Time without an answer, after which a message is sent once more: retry=")},
-                          bounds::Duration)),
+                          bounds::Period)),
       m_lab(*this, u"newPaxos"_s) {
     connect(m_together, &QCheckBox::toggled, this, [this](bool on) {
         m_proposers->setDisabled(on);

@@ -30,7 +30,7 @@ StoreForm::StoreForm(QWidget* parent)
       m_entropy(addDuration(Right,
                             {tr("&Compare data every"), u"newEntropy"_s,
                              tr("So the nodes find out what one of them has missed: entropy=")},
-                            bounds::Duration)),
+                            bounds::Period)),
       m_grace(addDuration(Right,
                           {tr("For&get deletions after"), u"newGrace"_s,
                            tr("What a node that was away for longer still has comes back. 0ms: only once every node "

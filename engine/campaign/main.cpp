@@ -21,6 +21,7 @@
 #include "engine/explorer/explore.h"
 #include "engine/replay/replay.h"
 #include "engine/scenario/runner.h"
+#include "engine/sim/lab_bounds.h"
 #include "engine/trace/stream_writer.h"
 
 namespace {
@@ -31,6 +32,7 @@ constexpr int ExpectationFailed = 1;
 constexpr int BadInput = 2;
 constexpr int Violation = 3;
 constexpr std::size_t LongestPiped = std::size_t{1} << 31;  ///< trace or log that comes from a pipe
+constexpr std::uint64_t MaxTraceRecords = 10'000'000;       ///< `run` keeps the trace in memory until the end.
 /// Number of failures shrunk per swarm; the others most likely have the same cause.
 constexpr std::size_t ShrunkFailures = 3;
 #ifdef QS_MUTANTS
@@ -92,6 +94,7 @@ int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& 
     using Keeps = scenario::Runner::Keeps;
     const bool keepsTrace = !options.trace.empty() || !options.traceJson.empty();
     scenario::Runner runner(s, options.transcript.empty() ? Keeps::Sayings : Keeps::Transcript);
+    if (keepsTrace) runner.limitTrace(MaxTraceRecords, "for --trace and --trace-json");
     while (!runner.finished()) {
         runner.step();
         // A saved run of a day has more records, commands and answers than memory may hold.
@@ -331,7 +334,15 @@ int compareSystems(const CompareArguments& args) {
     const auto plan = compare::parsePlan(text->bytes(), args.file);
     if (!plan) return refuse(plan.error().message());
     compare::Comparison comparison(*plan);
-    comparison.runUntil(plan->end);
+    do {
+        comparison.runSlice(plan->end);
+        for (compare::System& system : comparison.systems()) {
+            system.takeBatch();  // Nothing reads the trace, and it would grow with the run.
+            if (system.lab().messagesInFlight() > sim::bounds::MaxMessagesInFlight)
+                return refuse(args.file + ": the run exceeds the limit of " +
+                              std::to_string(sim::bounds::MaxMessagesInFlight) + " messages in flight");
+        }
+    } while (comparison.now() < plan->end);
     std::cout << (args.json ? campaign::toJson(comparison) + "\n" : campaign::describe(comparison));
     if (!args.history.empty() && !writeHistories(args.history, comparison)) return BadInput;
     const auto isBroken = [](const compare::System& system) {

@@ -97,6 +97,8 @@ public:
 
     /// Gives the commands that are due up to and including `until`, and lets all systems run up to then.
     void runUntil(VirtualTime until);
+    /// Like runUntil(), but advances by at most one second. Between slices, the caller can take the trace or cancel.
+    void runSlice(VirtualTime until) { runUntil(std::min(until, m_now + VirtualTime::ofMs(1000))); }
     /// Adds a command for all systems to the plan, and gives it if it is due. Requires: order.at >= now().
     void add(const Order& order);
     /// Takes back the commands of the plan that are not due yet. Requires: the load has begun.

@@ -2,12 +2,15 @@
 
 #include "engine/scenario/ensemble_line.h"
 #include "engine/scenario/scenario.h"
+#include "engine/sim/lab_bounds.h"
 
 namespace qs::compare {
 
 namespace {
 
 constexpr std::size_t MostSystems = 4;
+/// Every system keeps each of its requests in memory until the comparison ends.
+constexpr std::int64_t MaxRequests = 500'000;
 
 class PlanReader {
 public:
@@ -82,6 +85,8 @@ private:
         if (const auto* delay = std::get_if<scenario::Delay>(&step.action)) {
             const VirtualTime next = delay->absolute ? delay->time : m_out.end + delay->time;
             if (next < m_out.end) return refuse(step, "this time is before that of the step above");
+            if (next > sim::bounds::LongestRun)
+                return refuse(step, "a run lasts at most " + formatDuration(sim::bounds::LongestRun));
             m_out.end = next;
         } else if (const auto* command = std::get_if<scenario::Do>(&step.action)) {
             for (int i = 0; i < command->times; ++i)
@@ -89,9 +94,17 @@ private:
         } else if (!std::holds_alternative<scenario::Say>(step.action)) {
             return refuse(step, "a comparison has commands, times and texts alone: no system waits for another");
         }
-        return true;
+        if (requests() <= MaxRequests) return true;
+        return refuse(step, "the comparison exceeds the limit of " + std::to_string(MaxRequests) +
+                                " requests and commands; lower the rate or shorten the load");
     }
-    bool refuse(const scenario::Step& step, const char* why) {
+    /// Returns the number of requests and commands that each system receives up to the last step read.
+    std::int64_t requests() const {
+        const Workload& load = m_out.load;
+        const std::int64_t ms = std::max<std::int64_t>(0, (std::min(load.until, m_out.end) - load.from).ms());
+        return ms * load.rate * m_out.systems.front().lab.membership().all().size() / 1000 + std::ssize(m_out.script);
+    }
+    bool refuse(const scenario::Step& step, const std::string& why) {
         m_error = Error{m_file + ":" + std::to_string(step.line), why};
         return false;
     }

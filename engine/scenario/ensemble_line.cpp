@@ -87,7 +87,7 @@ private:
                 number("proposers", proposers, bounds::Roles) || number("acceptors", acceptors, bounds::Roles) ||
                 number("learners", learners, bounds::Learners) || number("replicas", replicas, bounds::Voters) ||
                 number("seed", c.seed, sim::Bounds<std::uint64_t>{0, UINT64_MAX}) || time("latency", c.latency) ||
-                time("fsync", c.fsync) || time("retry", c.paxos.retry) ||
+                time("fsync", c.fsync) || limited("retry", c.paxos.retry, bounds::Period) ||
                 word("backoff", "none, fixed or random", parseBackoff, c.paxos.backoff) ||
                 word("variant", "none, notes, forgetful or half", parseVariant, c.variant);
             if (!known)
@@ -119,7 +119,7 @@ private:
                                number("w", c.eventual.rules.writes, bounds::Voters) ||
                                number("seed", c.seed, sim::Bounds<std::uint64_t>{0, UINT64_MAX}) ||
                                number("snapCount", c.snapCount, bounds::Transactions) || time("latency", c.latency) ||
-                               time("fsync", c.fsync) || time("entropy", c.eventual.entropy) ||
+                               time("fsync", c.fsync) || limited("entropy", c.eventual.entropy, bounds::Period) ||
                                limited("grace", c.eventual.grace, bounds::Grace) ||
                                onOff("handoff", c.eventual.handoff) || conflicts();
             if (!known)

@@ -11,7 +11,16 @@ using Stage = LessonPlace::Stage;
 
 void Runner::teach(std::size_t page) {
     m_firstPage = page;
+    skipToQuestion();
+}
+
+/// Runs without a pause up to the next question or the end. The caller cannot take the trace in between.
+void Runner::skipToQuestion() {
+    constexpr std::uint64_t MaxRecords = 200'000;
+    TraceLimit outer = m_traceLimit;
+    limitTrace(MaxRecords, "for the steps before a question");
     runUntil(VirtualTime::never());
+    m_traceLimit = std::move(outer);
 }
 
 /// Done at once without a pupil; otherwise when goOn() has been called.
@@ -90,7 +99,7 @@ void Runner::goOn() {
         ++m_place.page;  // it begins anew when the lesson is played up to it
         return fail("the ensemble is not as the next page expects it, because of a fault after the explanation");
     }
-    runUntil(VirtualTime::never());
+    skipToQuestion();
 }
 
 /// Whether a page is still to be explained.

@@ -37,25 +37,6 @@ bool isNameChar(char c) {
     return isParameterChar(c) || c == '_' || c == '-';
 }
 
-/// A value stays one word: a token that it leaves empty or with blanks counts as quoted.
-void replaceParameters(Token& token, const std::vector<Parameter>& parameters) {
-    std::string& text = token.text;
-    bool isReplaced = false;
-    for (std::size_t at = text.find('$'); at != std::string::npos; at = text.find('$', at + 1)) {
-        std::size_t end = at + 1;
-        while (end < text.size() && isParameterChar(text[end]))
-            ++end;
-        const std::string_view name = std::string_view(text).substr(at + 1, end - at - 1);
-        const auto known =
-            std::find_if(parameters.begin(), parameters.end(), [&](const auto& p) { return p.name == name; });
-        if (known == parameters.end()) continue;
-        text.replace(at, end - at, known->value);
-        at += known->value.size() - 1;
-        isReplaced = true;
-    }
-    if (isReplaced && (text.empty() || text.find_first_of(" \t") != std::string::npos)) token.quoted = true;
-}
-
 /// Names a node or a role of the selection that the ensemble never has, whatever happens to it; empty: there is none.
 std::string missingNode(const sim::LabConfig& ensemble, const command::Selection& nodes) {
     command::Standing whole{ensemble.membership(), {}, {}, {}};
@@ -76,8 +57,12 @@ bool isParameterChar(char c) {
 }
 
 LineReader::LineReader(std::string_view line, int number, const command::Bindings& names,
-                       const std::vector<Parameter>& parameters, const sim::LabConfig* ensemble)
-    : m_number(number), m_names(names), m_ensemble(ensemble), m_endColumn(static_cast<int>(line.size()) + 1) {
+                       const std::vector<Parameter>& parameters, const sim::LabConfig* ensemble, std::size_t expansion)
+    : m_number(number),
+      m_names(names),
+      m_ensemble(ensemble),
+      m_endColumn(static_cast<int>(line.size()) + 1),
+      m_expansion(expansion) {
     if (const auto bad = firstBadUtf8(line)) {
         failAt(static_cast<int>(*bad) + 1, "expected UTF-8 text, found a byte that is none");
         return;
@@ -90,6 +75,36 @@ LineReader::LineReader(std::string_view line, int number, const command::Binding
     } else {
         failAt(columnOf(tokens.error()), tokens.error().text.english);
     }
+}
+
+/// A value stays one word: a token that it leaves empty or with blanks counts as quoted.
+void LineReader::replaceParameters(Token& token, const std::vector<Parameter>& parameters) {
+    const std::string_view text = token.text;
+    std::string out;
+    std::size_t copied = 0;
+    for (std::size_t at = text.find('$'); at != text.npos; at = text.find('$', at + 1)) {
+        std::size_t end = at + 1;
+        while (end < text.size() && isParameterChar(text[end]))
+            ++end;
+        const auto known = std::ranges::find(parameters, text.substr(at + 1, end - at - 1), &Parameter::name);
+        if (known == parameters.end()) continue;
+        if (!expand(token, known->value.size())) return;
+        out.append(text.substr(copied, at - copied)).append(known->value);
+        copied = end;
+    }
+    if (copied == 0) return;
+    token.text = std::move(out.append(text.substr(copied)));
+    if (token.text.empty() || token.text.find_first_of(" \t") != std::string::npos) token.quoted = true;
+}
+
+bool LineReader::expand(const Token& at, std::uint64_t bytes) {
+    if (bytes > MaxExpansionBytes - m_expansion) {
+        fail(at, "param, repeat and branch expand the file by more than the limit of " +
+                     std::to_string(MaxExpansionBytes >> 20U) + " MiB");
+        return false;
+    }
+    m_expansion += bytes;
+    return true;
 }
 
 void LineReader::failAt(int column, std::string text) {

@@ -16,12 +16,22 @@ namespace qs::scenario {
 /// Whether the name of a parameter may hold the character: a letter or a digit.
 bool isParameterChar(char c);
 
+/// The limit for the text that parameters, `repeat` and branches together add to one file.
+inline constexpr std::size_t MaxExpansionBytes = std::size_t{16} << 20U;
+
 class LineReader {
 public:
     /// `names`: node names bound so far; they must outlive the reader. The reader replaces $NAME by the value of the
     /// parameter NAME. It refuses words and nodes that `ensemble` does not have; null: it takes those of all ensembles.
+    /// `expansion` is the expansion() of the previous line.
     LineReader(std::string_view line, int number, const command::Bindings& names,
-               const std::vector<Parameter>& parameters, const sim::LabConfig* ensemble = nullptr);
+               const std::vector<Parameter>& parameters, const sim::LabConfig* ensemble = nullptr,
+               std::size_t expansion = 0);
+
+    /// Adds `bytes` to expansion(). Fails at `at` and returns false if that would exceed MaxExpansionBytes.
+    bool expand(const command::Token& at, std::uint64_t bytes);
+    /// The number of bytes by which the file has expanded, up to and including this line.
+    std::size_t expansion() const { return m_expansion; }
 
     const std::optional<Error>& error() const { return m_error; }
     bool atEnd() const { return m_error || m_at >= m_tokens.size(); }
@@ -77,6 +87,7 @@ public:
     VirtualTime durationIn(const command::Token& t, std::string_view key);
 
 private:
+    void replaceParameters(command::Token& token, const std::vector<Parameter>& parameters);
     void failAt(int column, std::string text);
     void expectKnown(const std::optional<command::ForeignWord>& foreign, std::size_t from);
 
@@ -86,6 +97,7 @@ private:
     std::vector<command::Token> m_tokens;
     std::size_t m_at = 0;
     int m_endColumn = 1;
+    std::size_t m_expansion;
     std::optional<Error> m_error;
 };
 

@@ -17,6 +17,8 @@ using command::Token;
 constexpr VirtualTime DefaultPatience = VirtualTime::ofMs(10000);
 constexpr std::uint64_t MostEvents = 1'000'000'000;
 constexpr std::uint64_t MostRepeats = 10000;
+constexpr std::size_t MaxParameters = 100;
+constexpr std::size_t MaxBranches = 100;
 constexpr std::string_view ByteOrderMark = "\xef\xbb\xbf";
 
 }  // namespace
@@ -37,10 +39,15 @@ public:
         const std::size_t rest = m_text.size() - std::min(m_text.size(), bytes);
         while (!m_error && m_text.size() > rest) {
             const auto end = m_text.find('\n');
-            LineReader line(m_text.substr(0, end), ++m_line, m_names, m_out.parameters,
-                            m_ofAll ? nullptr : &m_out.config);
+            const std::string_view text = m_text.substr(0, end);
+            LineReader line(text, ++m_line, m_names, m_out.parameters, m_ofAll ? nullptr : &m_out.config, m_expansion);
             m_text.remove_prefix(end == std::string_view::npos ? m_text.size() : end + 1);
+            // futures() copies the whole scenario once for each branch.
+            const std::size_t size = text.size() + (line.expansion() - m_expansion);
+            m_size += size;
+            line.expand(line.peek(), size * m_out.branches.size());
             parseLine(line);
+            m_expansion = line.expansion();
             if (line.error()) m_error = inFile(*line.error());
         }
         return !m_error && !m_text.empty();
@@ -106,7 +113,9 @@ private:
         if (verb.text == "on") return on(in);
         if (verb.text == "repeat") {
             const auto times = static_cast<int>(in.number("a number of times", 1, MostRepeats));
-            return add(in, Do{in.commandText(), times});
+            Do repeated{in.commandText(), times};
+            in.expand(verb, repeated.text.size() * static_cast<std::uint64_t>(times - 1));
+            return add(in, std::move(repeated));
         }
         addCommand(in);
     }
@@ -196,6 +205,8 @@ private:
         if (!good)
             return in.fail(t, "expected NAME=VALUE, a name of letters and digits, found " + command::quote(t.text));
         if (isParameter(name)) return in.fail(t, "there is a parameter " + command::quote(name) + " already");
+        if (m_out.parameters.size() == MaxParameters)
+            return in.fail(t, "a scenario has at most " + std::to_string(MaxParameters) + " parameters");
         const auto set = m_settings.find(name);
         const std::string value = set == m_settings.end() ? t.text.substr(equals + 1) : set->second;
         if (value.find('$') != std::string::npos) return in.fail(t, "a value holds no $");
@@ -209,6 +220,9 @@ private:
         if (std::any_of(m_out.branches.begin(), m_out.branches.end(),
                         [&](const auto& b) { return b.text == name.text; }))
             return in.fail(first, "there is a branch " + command::quote(name.text) + " already");
+        if (m_out.branches.size() == MaxBranches)
+            return in.fail(verb, "a scenario has at most " + std::to_string(MaxBranches) + " branches");
+        in.expand(verb, m_size);
         m_out.branches.push_back(name);
         m_branch = m_out.branches.size();
         m_blocks.push_back(m_indent);
@@ -374,7 +388,9 @@ private:
     const Settings m_settings;
     const bool m_ofAll;
     std::optional<Error> m_error;
-    int m_line = 0;  ///< number of the last line that was read
+    int m_line = 0;               ///< number of the last line that was read
+    std::size_t m_size = 0;       ///< Bytes read so far, including the values of parameters.
+    std::size_t m_expansion = 0;  ///< LineReader::expansion() of the previous line.
     int m_indent = 1;
     std::vector<int> m_blocks;  ///< indents of the lines that opened the current blocks
     std::size_t m_branch = 0;

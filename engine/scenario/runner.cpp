@@ -3,6 +3,7 @@
 #include <iterator>
 
 #include "engine/base/overload.h"
+#include "engine/sim/lab_bounds.h"
 #include "engine/trace/stream_writer.h"
 
 namespace qs::scenario {
@@ -45,6 +46,31 @@ void Runner::collect() {
     move(batch.texts, m_pending.texts);
     move(batch.txns, m_pending.txns);
     move(batch.findings, m_pending.findings);
+    enforceLimits();
+}
+
+void Runner::limitTrace(std::uint64_t records, std::string purpose) {
+    m_traceLimit = {m_lastSeq, records, std::move(purpose)};
+}
+
+std::optional<std::string> Runner::exceededLimit() const {
+    const auto message = [](std::uint64_t limit, const std::string& what) {
+        return "the run exceeds the limit of " + std::to_string(limit) + " " + what;
+    };
+    if (m_lastSeq - m_traceLimit.fromSeq > m_traceLimit.records)
+        return message(m_traceLimit.records, "trace records " + m_traceLimit.purpose);
+    if (m_lab.messagesInFlight() > sim::bounds::MaxMessagesInFlight)
+        return message(sim::bounds::MaxMessagesInFlight, "messages in flight");
+    return std::nullopt;
+}
+
+void Runner::enforceLimits() {
+    if (finished()) return;
+    if (m_isCanceled && m_isCanceled()) {
+        m_failure = Error{m_scenario.file, "canceled"};
+    } else if (auto exceeded = exceededLimit()) {
+        fail(std::move(*exceeded));
+    }
 }
 
 void Runner::stepLab() {
@@ -56,8 +82,10 @@ void Runner::stepLab() {
 void Runner::runUntil(VirtualTime until) {
     runSteps(until);
     if (m_failure || stands() || until.isNever() || m_lab.now() >= until) return;
-    while (m_lab.nextEventAt() && *m_lab.nextEventAt() <= until)
+    while (m_lab.nextEventAt() && *m_lab.nextEventAt() <= until) {
+        if (exceededLimit()) return;
         stepLab();
+    }
     m_lab.runUntil(until);
 }
 

@@ -3,6 +3,7 @@
 // step succeeds or its time limit is over.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -38,8 +39,17 @@ public:
 
     explicit Runner(Scenario scenario, Keeps keeps = Keeps::Transcript);
 
+    /// Fails the current step as soon as the trace has grown by more than `records` from now on. Callers that keep the
+    /// whole trace in memory need this. `purpose` completes the error message, for example "for a screenshot".
+    void limitTrace(std::uint64_t records, std::string purpose);
+    /// Describes the exceeded limit, either that of limitTrace() or sim::bounds::MaxMessagesInFlight. Returns nullopt
+    /// if the run is within both limits.
+    std::optional<std::string> exceededLimit() const;
+    /// Calls `isCanceled` after every event and command, and ends the run with a failure as soon as it returns true.
+    void cancelWhen(std::function<bool()> isCanceled) { m_isCanceled = std::move(isCanceled); }
+
     /// Runs steps and events up to and including `until`. After the last step the events of the Lab go on, unless
-    /// `until` is never(). Stops at a step that fails.
+    /// `until` is never(). Stops at a step that fails, and when a limit is exceeded.
     void runUntil(VirtualTime until);
     /// Whether all steps are done, or one has failed.
     bool finished() const { return m_next >= m_scenario.steps.size() || m_failure.has_value(); }
@@ -101,7 +111,14 @@ public:
 
 private:
     enum class Progress { Done, Waiting };
+    struct TraceLimit {
+        std::uint64_t fromSeq = 0;
+        std::uint64_t records = UINT64_MAX;
+        std::string purpose = {};
+    };
 
+    void enforceLimits();
+    void skipToQuestion();
     void runSteps(VirtualTime until);
     bool waitForEvent(VirtualTime deadline, VirtualTime until);
     void takeSteps();
@@ -153,6 +170,8 @@ private:
     std::vector<ExecutedCommand> m_commands;
     std::vector<client::NamedAnswer> m_answers;
     std::uint64_t m_lastSeq = 0;
+    TraceLimit m_traceLimit;
+    std::function<bool()> m_isCanceled;
     trace::Batch m_pending;
     std::optional<Error> m_failure;
     std::size_t m_firstPage = 0;  ///< page from which on a pupil follows the lesson; 0: there is none

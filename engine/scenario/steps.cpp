@@ -27,7 +27,7 @@ Runner::Progress Runner::attempt(const Do& s) {
     return Progress::Done;
 }
 
-/// Executes a command as it is written in the scenario. False: it is impossible, and the run has failed.
+/// Executes a command as it is written in the scenario. Returns false if the run has failed.
 bool Runner::execute(const std::string& text) {
     const auto command = command::parse(text, m_judge.names());
     if (!command) fail(text + ": " + command.error().message());
@@ -43,7 +43,7 @@ bool Runner::execute(const std::string& text) {
         return false;
     }
     note(meant);
-    return true;
+    return !m_failure;
 }
 
 Runner::Progress Runner::attempt(const HandleEvents& s) {

@@ -86,6 +86,10 @@ std::uint64_t Lab::eventsHandled() const {
     return m_simulation->handled;
 }
 
+std::size_t Lab::messagesInFlight() const {
+    return m_simulation->network.inFlight();
+}
+
 bool Lab::step() {
     Simulation& w = *m_simulation;
     if (w.schedule.empty()) return false;

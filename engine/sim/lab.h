@@ -136,6 +136,8 @@ public:
     std::uint64_t eventsHandled() const;
 
     Activity activity() const;
+    /// The number of messages between replicas that have not been received yet, including held ones.
+    std::size_t messagesInFlight() const;
     /// The leader that serves, even if it is frozen; of several, the one with the highest epoch. No node if none
     /// serves.
     NodeId leader() const;

@@ -165,6 +165,8 @@ public:
     /// Connections with an open end at `node`, in order of their ids.
     std::vector<std::uint32_t> connectionsOf(NodeId node) const;
 
+    /// The number of messages in the network, including held ones.
+    std::size_t inFlight() const { return m_flights.size(); }
     /// Messages under way, without held messages and repeated votes.
     const Traffic& traffic() const { return m_traffic; }
     /// `on`: the votes sent from now on only repeat earlier ones, because a timer ran out.

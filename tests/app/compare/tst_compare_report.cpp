@@ -116,6 +116,15 @@ private slots:
         QVERIFY(!html.contains(u"<script"_s) && !html.contains(u'\x1b'));
     }
 
+    void aLongRunCanBeStopped() {
+        const auto plan = compare::parsePlan("system zab\nsystem eventual\nload until=4s\nat 86400000s\n", "f");
+        int slices = 0;
+        FollowedRun run(*plan, [&slices](std::uint64_t) { return ++slices == 5; });
+        run.reach(plan->end);
+        QVERIFY(run.isStopped());
+        QVERIFY(run.moment()->newest == VirtualTime::ofMs(5000));
+    }
+
     void it_can_be_a_pdf() {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"report.pdf"_s);
@@ -126,6 +135,7 @@ private slots:
     void what_goes_wrong_is_said() {
         const QTemporaryDir folder;
         QVERIFY(playAndReport(folder.filePath(u"none"_s), folder.filePath(u"r.html"_s)).contains(u"none"_s));
+        QCOMPARE(playAndReport(u"/dev/null"_s, folder.filePath(u"r.html"_s)), u"/dev/null: not a regular file"_s);
         const QString good = Supplied.arg(u"one_cut_two_answers"_s);
         QVERIFY(!playAndReport(good, folder.filePath(u"no/folder/r.html"_s)).isEmpty());
     }

@@ -598,6 +598,25 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Over}), PatienceMs);
     }
 
+    void stoppingCancelsALongStep() {
+        std::string text = "client x at 1\n";
+        for (int i = 0; i < 100; ++i)
+            text += "repeat 10000 client x: get /\n";
+        LabEnsembleOptions options = quick();
+        options.scenario = scenario::parse(text +
+                                               "ask \"Q\"\n  right \"R\"\n  wrong \"W\" because \"B\"\n"
+                                               "expect leader\nexplain \"E\"\n",
+                                           "s")
+                               .value();
+        options.page = 1;
+        Consumer consumer(options);
+        consumer.handle.stop();
+        QCoreApplication::processEvents();
+        // Without cancellation the lesson would reach its question or fail at its limit.
+        QVERIFY(consumer.lesson == LessonPlace{});
+        QCOMPARE(consumer.log, QStringList());
+    }
+
     /// The saved text of a live run gives the same trace again, in a scenario::Runner and in an ensemble that repeats
     /// the run.
     void aSavedRunIsTheSameRun() {

@@ -234,6 +234,20 @@ private slots:
         QVERIFY(r.place() == (LessonPlace{1, Stage::Over}));
     }
 
+    void limitsTheStepsBeforeAQuestion() {
+        const std::string page = Question + "expect leader\nexplain \"E\"\n";
+        const std::string limit = "the run exceeds the limit of 200000 trace records for the steps before a question";
+        const Runner first = taught("wait 36000s\n" + page);
+        QVERIFY(first.place().stage == Stage::Failed);
+        QCOMPARE(first.failure()->message(), "f:1: " + limit);
+        Runner second = taught(page + "wait 36000s\n" + page);
+        second.goOn();
+        second.runUntil(VirtualTime::ofMs(10000));
+        second.goOn();
+        QVERIFY(second.place().stage == Stage::Failed);
+        QCOMPARE(second.failure()->message(), "f:6: " + limit);
+    }
+
     void aLessonBeginsWithAnyPage() {
         const std::string two = taskOf("  kill 1\n") + "restart 1\n" + Question + "expect leader\nexplain \"F\"\n";
         const Runner r = taught(two, 2);

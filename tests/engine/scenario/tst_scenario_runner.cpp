@@ -303,6 +303,23 @@ private slots:
             QVERIFY2(text.find("auth hashed") != text.npos && text.find("secret") == text.npos, text.c_str());
     }
 
+    void traceLimitAlsoAppliesAfterTheLastStep() {
+        Runner r(read("expect leader\n"));
+        r.limitTrace(1000, "for a test");
+        r.runUntil(VirtualTime::ofMs(3'600'000));
+        QCOMPARE(r.exceededLimit().value(), std::string("the run exceeds the limit of 1000 trace records for a test"));
+        QVERIFY(r.takeBatch().records.size() < 1100);
+    }
+
+    void cancelsInTheMiddleOfARepeat() {
+        Runner r(read("client x at 1\nrepeat 10000 client x: get /\n"));
+        int calls = 0;
+        r.cancelWhen([&calls] { return ++calls == 10; });
+        r.run();
+        QCOMPARE(r.failure()->text.english, std::string("canceled"));
+        QCOMPARE(r.takeCommands().size(), std::size_t{10});
+    }
+
     void onStopsAtTheEvent() {
         Runner r(read("expect leader as A\nclient x at A\nclient x: create /x 1\non 1 logged path=/x\n  kill 1\n"));
         r.run();

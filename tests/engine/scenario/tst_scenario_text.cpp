@@ -437,6 +437,35 @@ private slots:
         QCOMPARE(s->steps.size(), std::size_t{200'001});
     }
 
+    void limitsWhatAFileExpandsTo() {
+        const auto params = [](int count) {  // The last value has 10^count bytes.
+            std::string out = "param p1=0123456789\n";
+            for (int i = 2; i <= count; ++i) {
+                out += "param p" + std::to_string(i) + "=";
+                for (int k = 0; k < 10; ++k)
+                    out += "$p" + std::to_string(i - 1);
+                out += "\n";
+            }
+            return out;
+        };
+        const auto numbered = [](const std::string& before, int count, const std::string& after) {
+            std::string out;
+            for (int i = 0; i < count; ++i)
+                out += before + std::to_string(i) + after;
+            return out;
+        };
+        const QString limit = ": param, repeat and branch expand the file by more than the limit of 16 MiB";
+        QCOMPARE(message(params(8) + "verify\n"), "f.scenario:8:7" + limit);
+        QCOMPARE(message(params(6) + numbered("say ", 20, "$p6\n")), "f.scenario:22:5" + limit);
+        QCOMPARE(message(params(4) + "repeat 10000 client a: set /a $p4\n"), "f.scenario:5:1" + limit);
+        QCOMPARE(message(params(6) + numbered("branch b", 20, "\n  verify\n")), "f.scenario:35:1" + limit);
+        QCOMPARE(message(params(6) + "repeat 10 client a: set /a $p6\n"), "no error");
+        QCOMPARE(message(numbered("param p", 101, "=x\n")), "f.scenario:101:7: a scenario has at most 100 parameters");
+        QCOMPARE(message(numbered("branch b", 101, "\n")), "f.scenario:101:1: a scenario has at most 100 branches");
+        QVERIFY(message("ensemble paxos retry=1us\nverify\n").contains("retry takes a duration from 1ms"));
+        QVERIFY(message("ensemble eventual entropy=1us\nverify\n").contains("entropy takes a duration from 1ms"));
+    }
+
     void utf8() {
         QVERIFY(!firstBadUtf8("plain, \xc3\xa9, \xe4\xbd\xa0, \xf0\x9f\x98\x80"));
         QCOMPARE(firstBadUtf8("ab\x80").value(), 2U);
