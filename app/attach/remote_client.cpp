@@ -14,6 +14,9 @@ namespace qs::app {
 QString problemOf(const client::Answer& answer, const command::ClientRequest& request) {
     if (answer.withdrawn) return RemoteClient::tr("it was not sent, because no server answers");
     if (answer.connectionLoss) return RemoteClient::tr("the connection was lost");
+    constexpr std::size_t MaxDataMiB = 16;
+    if (answer.data.size() > MaxDataMiB << 20U)
+        return RemoteClient::tr("it exceeds the limit of %1 MiB").arg(MaxDataMiB);
     return answer.error == tree::ErrorCode::Ok ? QString() : refusalInWords(request, answer.error);
 }
 

@@ -28,6 +28,15 @@ client::ClientConfig configFor(const client::ConnectString& ensemble) {
     return out;
 }
 
+/// Sorts the names, and removes duplicates and those that cannot be the name of a child.
+void sanitizeChildren(std::vector<std::string>& names) {
+    std::erase_if(names, [](const std::string& name) {
+        return name.empty() || name == "." || name == ".." || name.find('/') != name.npos;
+    });
+    std::ranges::sort(names);
+    names.erase(std::unique(names.begin(), names.end()), names.end());
+}
+
 void waitForLeavingLines() {
     for (QThread* thread : qApp->findChildren<QThread*>(LeavingName, Qt::FindDirectChildrenOnly))
         thread->wait();
@@ -49,7 +58,11 @@ void RemoteLine::open(int opening) {
 }
 
 void RemoteLine::submit(const client::Request& request) {
-    QMetaObject::invokeMethod(this, [this, request] { m_socket->submit(request); });
+    QMetaObject::invokeMethod(this, [this, request] {
+        ++m_submitted;
+        if (request.watch) m_watchRequests.insert(m_submitted);
+        m_socket->submit(request);
+    });
 }
 
 void RemoteLine::leave() {
@@ -75,6 +88,23 @@ void RemoteLine::closeSession() {
     m_socket->submit(close);
 }
 
+/// A watch fires once. Further events are dropped, so that a server cannot flood the GUI thread with them.
+client::Effects RemoteLine::sanitized(const client::Effects& effects) {
+    client::Effects out;
+    for (const client::Effect& effect : effects) {
+        if (std::holds_alternative<client::WatchEvent>(effect)) {
+            if (m_watches == 0) continue;
+            --m_watches;
+        }
+        out.push_back(effect);
+        if (auto* answer = std::get_if<client::Answer>(&out.back())) {
+            m_watches += m_watchRequests.erase(answer->request);
+            sanitizeChildren(answer->children);
+        }
+    }
+    return out;
+}
+
 void RemoteLine::openSocket(int opening) {
     if (m_socket) {
         closeSession();
@@ -86,12 +116,12 @@ void RemoteLine::openSocket(int opening) {
     };
     m_socket = new ClientSocket(configFor(m_ensemble), placeOf, {}, this);
     m_socket->setTls(m_tls);
+    m_submitted = 0;
+    m_watchRequests.clear();
     connect(m_socket, &ClientSocket::stepped, this, [this, opening](const client::Effects& effects) {
         const client::Client& machine = m_socket->machine();
-        const auto step = std::make_shared<Step>(Step{effects, machine.session(), machine.established()});
-        for (client::Effect& effect : step->effects)
-            if (auto* answer = std::get_if<client::Answer>(&effect)) std::ranges::sort(answer->children);
-        emit stepped(opening, step);
+        emit stepped(opening,
+                     std::make_shared<Step>(Step{sanitized(effects), machine.session(), machine.established()}));
     });
     connect(m_socket, &ClientSocket::lost, this,
             [this, opening](NodeId server, QAbstractSocket::SocketError error, const QString& why) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <memory>
+#include <set>
 
 #include "app/ensemble/client_socket.h"
 #include "engine/client/connect_string.h"
@@ -15,7 +16,7 @@ class RemoteLine : public QObject {
 public:
     /// The effects of one input of the client, and its state after them.
     struct Step {
-        client::Effects effects;  ///< the children in an answer are sorted
+        client::Effects effects;  ///< The children in an answer are sorted, unique and valid names.
         SessionId session;
         bool isConnected = false;
     };
@@ -38,10 +39,14 @@ signals:
 private:
     void openSocket(int opening);
     void closeSession();
+    client::Effects sanitized(const client::Effects& effects);
 
     const client::ConnectString m_ensemble;
     const std::optional<Tls> m_tls;
     ClientSocket* m_socket = nullptr;
+    std::uint64_t m_submitted = 0;            ///< The number of the last request on m_socket.
+    std::set<std::uint64_t> m_watchRequests;  ///< The numbers of pending requests that set a watch.
+    std::uint64_t m_watches = 0;              ///< An upper bound for the number of watches that can still fire.
 };
 
 }  // namespace qs::app

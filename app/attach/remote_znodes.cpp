@@ -302,6 +302,9 @@ void RemoteZnodes::goToServerPath(const QString& path) {
 void RemoteZnodes::goTo(const std::string& path) {
     if (const char* problem = tree::shapeProblem(path))
         return emit said(tr("%1 is no path: %2.").arg(QString::fromStdString(path), QString::fromUtf8(problem)));
+    constexpr int MaxDepth = 1000;  // The path can come from a server, and each level costs a pass over all of it.
+    if (std::ranges::count(path, '/') > MaxDepth)
+        return emit said(tr("The path exceeds the limit of %1 levels.").arg(MaxDepth));
     m_wanted = path;
     m_input.begin();
     goOn();

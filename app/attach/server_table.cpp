@@ -34,7 +34,7 @@ void ServerTable::askAll() {
 void ServerTable::ask(std::size_t row) {
     Row& its = m_rows[row];
     its.isAsked = true;
-    askWord({QString::fromStdString(its.address.host), its.address.port}, m_tls, "srvr", this,
+    askWord({QString::fromStdString(its.address.host), its.address.port}, m_tls, "srvr", MaxStatusBytes, this,
             [this, row](const QByteArray& answer, const QString& problem) {
                 m_rows[row].isAsked = false;
                 take(row, answer, problem);

@@ -97,10 +97,12 @@ void SessionPage::ask() {
 /// Shows what the servers have told, with the same session chosen as before.
 void SessionPage::take() {
     const QStringList silent = m_table->silentServers();
-    m_silent->setVisible(!silent.isEmpty());
-    m_silent->setWords(tr("%1: clients are not shown, because the four-letter word cons is not allowed there. This "
-                          "line in zoo.cfg would change that: 4lw.commands.whitelist=srvr,cons,dump")
-                           .arg(silent.join(u", "_s)));
+    m_silent->setVisible(!silent.isEmpty() || !m_table->limitError().isEmpty());
+    m_silent->setWords(
+        silent.isEmpty() ? m_table->limitError()
+                         : tr("%1: clients are not shown, because the four-letter word cons is not allowed there. This "
+                              "line in zoo.cfg would change that: 4lw.commands.whitelist=srvr,cons,dump")
+                               .arg(silent.join(u", "_s)));
     const int row = m_table->rowOf(m_chosen);
     const QModelIndex at = row < 0 ? QModelIndex() : m_found->mapFromSource(m_table->index(row, 0));
     if (at.isValid()) m_view->setCurrentIndex(at);

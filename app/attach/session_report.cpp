@@ -16,6 +16,18 @@ SessionId sessionOf(const QByteArray& hex) {
     return SessionId{static_cast<std::int64_t>(hex.toULongLong(nullptr, 16))};
 }
 
+/// Calls `visit` for each non-empty part of `text`. QByteArray::split() would allocate all parts at once, which takes
+/// many times the size of a hostile response.
+template <class Visit>
+void forEachPart(const QByteArray& text, char separator, Visit visit) {
+    for (qsizetype begin = 0; begin < text.size();) {
+        const qsizetype found = text.indexOf(separator, begin);
+        const qsizetype end = found < 0 ? text.size() : found;
+        if (end > begin) visit(text.sliced(begin, end - begin));
+        begin = end + 1;
+    }
+}
+
 /// The object of an answer to `command`. An admin server names the command in its answer.
 std::optional<QJsonObject> answerTo(QLatin1StringView command, const QByteArray& json) {
     const QJsonObject out = QJsonDocument::fromJson(json).object();
@@ -28,17 +40,18 @@ std::optional<QJsonObject> answerTo(QLatin1StringView command, const QByteArray&
 /// A line is " /127.0.0.1:39326[1](queued=0,recved=24,sent=24,sid=0x100019db9f00000,lop=SETD,...)".
 QList<ConnectedClient> parseConnections(const QByteArray& cons) {
     QList<ConnectedClient> out;
-    for (const QByteArray& line : cons.split('\n')) {
+    forEachPart(cons, '\n', [&out](const QByteArray& line) {
         const qsizetype slash = line.indexOf('/');
         const qsizetype open = line.indexOf("](");
         const qsizetype bracket = line.lastIndexOf('[', open);
-        if (slash < 0 || open < 0 || bracket < slash || !line.trimmed().endsWith(')')) continue;
+        if (slash < 0 || open < 0 || bracket < slash || !line.trimmed().endsWith(')')) return;
         QHash<QByteArray, QByteArray> facts;
-        for (const QByteArray& fact : line.mid(open + 2, line.lastIndexOf(')') - open - 2).split(','))
+        forEachPart(line.mid(open + 2, line.lastIndexOf(')') - open - 2), ',', [&facts](const QByteArray& fact) {
             facts.insert(fact.left(fact.indexOf('=')), fact.mid(fact.indexOf('=') + 1));
+        });
         ConnectedClient client;
         client.session = sessionOf(facts.value("sid"));
-        if (client.session == SessionId{}) continue;
+        if (client.session == SessionId{}) return;
         client.address = QString::fromUtf8(line.mid(slash + 1, bracket - slash - 1));
         client.timeoutMs = facts.value("to").toInt();
         client.requests = facts.value("recved").toLongLong();
@@ -46,7 +59,7 @@ QList<ConnectedClient> parseConnections(const QByteArray& cons) {
         client.latencyMs = facts.value("avglat").toDouble();
         client.sinceMs = facts.value("est").toLongLong();
         out.append(client);
-    }
+    });
     return out;
 }
 
@@ -56,7 +69,7 @@ Owners parseOwners(const QByteArray& dump) {
     Owners out;
     SessionId owner;
     const qsizetype begin = dump.indexOf("Sessions with Ephemerals");
-    for (const QByteArray& line : dump.mid(std::max<qsizetype>(begin, 0)).split('\n')) {
+    forEachPart(dump.mid(std::max<qsizetype>(begin, 0)), '\n', [&](const QByteArray& line) {
         if (line.startsWith("0x")) {
             owner = sessionOf(line.left(line.indexOf(':')));
         } else if (line.startsWith("\t/") && owner != SessionId{}) {
@@ -64,7 +77,7 @@ Owners parseOwners(const QByteArray& dump) {
         } else if (!line.startsWith('\t')) {
             owner = {};
         }
-    }
+    });
     return out;
 }
 

@@ -36,27 +36,38 @@ ServerPlace SessionTable::placeOf(std::size_t server) const {
 void SessionTable::ask() {
     if (m_open > 0) return;
     m_hasOwners = false;
+    m_limitError.clear();
     m_open = static_cast<int>(m_servers.size());
     for (std::size_t server = 0; server < m_servers.size(); ++server)
         askWords(server);
 }
 
+/// The table of servers already shows all other problems.
+void SessionTable::noteProblem(std::size_t server, const QString& problem) {
+    if (problem != responseTooLarge(MaxListingBytes)) return;
+    m_limitError = tr("%1: %2. This list is incomplete.").arg(nameOf(m_servers[server].address), problem);
+}
+
 void SessionTable::askWords(std::size_t server) {
-    askWord(placeOf(server), m_tls, "cons", this, [this, server](const QByteArray& answer, const QString&) {
-        m_servers[server].clients = parseConnections(answer);
-        m_servers[server].isSilent = isForbidden(answer);
-        if (m_servers[server].isSilent) return askAdmin(server);
-        if (answer.isEmpty() || m_hasOwners) return end();
-        m_hasOwners = true;
-        askWord(placeOf(server), m_tls, "dump", this, [this](const QByteArray& dump, const QString&) {
-            if (dump.isEmpty() || isForbidden(dump)) {
-                m_hasOwners = false;
-            } else {
-                m_owners = parseOwners(dump);
-            }
-            end();
-        });
-    });
+    askWord(placeOf(server), m_tls, "cons", MaxListingBytes, this,
+            [this, server](const QByteArray& answer, const QString& problem) {
+                noteProblem(server, problem);
+                m_servers[server].clients = parseConnections(answer);
+                m_servers[server].isSilent = isForbidden(answer);
+                if (m_servers[server].isSilent) return askAdmin(server);
+                if (answer.isEmpty() || m_hasOwners) return end();
+                m_hasOwners = true;
+                askWord(placeOf(server), m_tls, "dump", MaxListingBytes, this,
+                        [this, server](const QByteArray& dump, const QString& problem) {
+                            noteProblem(server, problem);
+                            if (dump.isEmpty() || isForbidden(dump)) {
+                                m_hasOwners = false;
+                            } else {
+                                m_owners = parseOwners(dump);
+                            }
+                            end();
+                        });
+            });
 }
 
 /// Servers that share a host are not asked: the usual port could belong to another one of them.
@@ -88,10 +99,18 @@ void SessionTable::askAdmin(std::size_t server, const QString& command,
     url.setPath(u"/commands/"_s + command);
     QNetworkRequest request(url);
     request.setTransferTimeout(AdminPatienceMs);
+    request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
+    request.setRawHeader("Accept-Encoding", "identity");  // Turns off automatic decompression.
     QNetworkReply* reply = m_network.get(request);
+    reply->setReadBufferSize(MaxListingBytes + 1);
+    connect(reply, &QNetworkReply::readyRead, this, [this, server, reply] {
+        if (reply->bytesAvailable() <= MaxListingBytes) return;
+        noteProblem(server, responseTooLarge(MaxListingBytes));
+        reply->abort();
+    });
     connect(reply, &QNetworkReply::finished, this, [reply, then] {
         reply->deleteLater();
-        then(reply->readAll());
+        then(reply->isOpen() ? reply->readAll() : QByteArray());
     });
 }
 

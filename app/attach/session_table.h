@@ -28,6 +28,8 @@ public:
     void setOwn(SessionId session) { m_own = session; }
     /// The servers that do not allow to be asked, as "host:port".
     QStringList silentServers() const;
+    /// Returns a message if a response was discarded because of its size, or an empty string otherwise.
+    const QString& limitError() const { return m_limitError; }
 
     SessionId sessionAt(int row) const { return m_rows[static_cast<std::size_t>(row)].client.session; }
     /// The row of the session; -1: there is none.
@@ -56,6 +58,7 @@ private:
     };
 
     ServerPlace placeOf(std::size_t server) const;
+    void noteProblem(std::size_t server, const QString& problem);
     void askWords(std::size_t server);
     void askAdmin(std::size_t server);
     void askAdmin(std::size_t server, const QString& command, const std::function<void(const QByteArray&)>& then);
@@ -68,6 +71,7 @@ private:
     int m_open = 0;            ///< number of questions under way
     bool m_hasOwners = false;  ///< m_owners is from the present round of questions, or on its way
     Owners m_owners;
+    QString m_limitError;
     SessionId m_own;
     std::vector<Row> m_rows;  ///< by session
 };

@@ -58,6 +58,14 @@ void SubtreeWalk::readZnode(const std::string& path) {
 
 void SubtreeWalk::readNames(const std::string& path) {
     ask(client::Verb::List, path, [this, path](client::Answer& answer) {
+        constexpr std::size_t OverheadPerPath = 64;
+        for (const std::string& name : answer.children)
+            m_pathBytes += path.size() + name.size() + OverheadPerPath;
+        if (m_pathBytes > MaxPathBytes) {
+            m_isOver = true;
+            return emit finished(
+                tr("The subtree is too large. Its paths exceed the limit of %1 MiB.").arg(MaxPathBytes >> 20U));
+        }
         if (!answer.children.empty()) m_todo.push_back({path == "/" ? path : path + "/", std::move(answer.children)});
     });
 }

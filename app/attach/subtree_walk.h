@@ -16,6 +16,8 @@ class SubtreeWalk : public QObject {
 public:
     /// Greatest number of requests under way; half of it if they are for data.
     static constexpr int MostAsked = 16;
+    /// The walk fails if the paths that it has found take more memory than this. A server can invent an endless tree.
+    static constexpr std::size_t MaxPathBytes = std::size_t{256} << 20U;
 
     struct Options {
         bool withData = false;
@@ -55,6 +57,7 @@ private:
     std::deque<Folder> m_todo;
     int m_asked = 0;  ///< number of requests under way
     int m_skipped = 0;
+    std::size_t m_pathBytes = 0;  ///< The estimated memory for all paths found so far.
     bool m_isOver = false;
 };
 

@@ -12,6 +12,9 @@ namespace qs::client {
 
 namespace {
 
+/// The client drops a connection that announces a larger frame, as the Java client does with jute.maxbuffer.
+constexpr std::size_t MaxReplyBytes = std::size_t{64} << 20U;
+
 constexpr std::int32_t AnyWatches = static_cast<std::int32_t>(tree::WatcherType::AnyWatches);
 
 tree::CreateRequest createOf(const Request& r, std::string path) {
@@ -160,7 +163,7 @@ void Client::dial(Effects& out) {
 void Client::onConnected(Effects& out) {
     if (m_stage != Stage::Dialing) return;
     m_stage = Stage::Handshake;
-    m_frames = codec::FrameReader(codec::MaxAnswer);
+    m_frames = codec::FrameReader(MaxReplyBytes);
     m_lastHeard = m_now;
     if (m_config.rude) m_xid = 0;
     codec::ConnectRequest request;

@@ -199,7 +199,7 @@ private:
     bool m_dialsAgain = false;  ///< rude: the next dial goes to the server of the last one
     std::uint64_t m_number = 0;
     bool m_closing = false;  ///< a Verb::Close was submitted. Invariant: no request follows it
-    codec::FrameReader m_frames{codec::MaxAnswer};
+    codec::FrameReader m_frames;
     std::vector<codec::AuthRequest> m_identities;  ///< they outlive connections and sessions
     std::size_t m_ownAuths = 0;                    ///< auth requests of proveIdentities() that are not answered yet
     std::deque<Pending> m_queued;  ///< requests that are not sent yet, oldest first. Invariant: empty while Up

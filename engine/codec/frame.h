@@ -15,8 +15,7 @@ namespace qs::codec {
 
 /// Longest payload that a server accepts, in bytes: the default of jute.maxbuffer.
 inline constexpr std::size_t MaxFrame = 1048575;
-/// Limit for the payloads that a client takes, in bytes: none but that of the length itself, since an answer may be
-/// longer than any request.
+/// The largest reply that the length field allows, in bytes. A reply may be longer than any request.
 inline constexpr std::size_t MaxAnswer = INT32_MAX;
 /// Size of the length in front of each payload, in bytes.
 inline constexpr std::size_t LengthSize = 4;

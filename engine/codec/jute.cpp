@@ -153,6 +153,12 @@ std::size_t Reader::count(std::size_t minimum, bool& null) {
         fail("a vector's count does not fit the record");
         return 0;
     }
+    // A decoded element takes up to eight times as much memory as an encoded one.
+    constexpr std::int32_t MaxElements = 2'000'000;
+    if (n > MaxElements) {
+        fail("a vector has more than 2000000 elements");
+        return 0;
+    }
     return static_cast<std::size_t>(n);
 }
 

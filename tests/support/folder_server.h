@@ -41,6 +41,7 @@ public:
     std::atomic<int> closedSessions = 0;
     std::atomic<int> childrenAsked = 0;       ///< number of requests for the stat or the data of a child
     std::atomic<bool> holdsChildren = false;  ///< such requests get no answer, nor does any later one
+    std::atomic<bool> isEndless = false;      ///< Every znode has the same children as /folder.
 
 private:
     static void send(QTcpSocket& socket, const std::string& frame) { socket.write(QByteArray::fromStdString(frame)); }
@@ -67,12 +68,12 @@ private:
         const auto* exists = std::get_if<codec::ExistsRequest>(&frame.request);
         const auto* get = std::get_if<codec::GetDataRequest>(&frame.request);
         const std::string path = exists ? exists->path : get ? get->path : std::string();
-        if (path == "/" || path == "/folder")
+        if (path == "/" || path == "/folder" || isEndless)
             body.stat.numChildren = path == "/" ? 1 : static_cast<int>(m_names.size());
         if (path.starts_with("/folder/")) ++childrenAsked;
         if (const auto* list = std::get_if<codec::GetChildrenRequest>(&frame.request)) {
             if (list->path == "/") body.children = {"folder"};
-            if (list->path == "/folder") {
+            if (list->path == "/folder" || isEndless) {
                 body.children = m_names;
                 m_watcher = &socket;
             }

@@ -16,6 +16,7 @@
 #include "app/attach/connect_dialog.h"
 #include "app/attach/remote_finder.h"
 #include "app/attach/remote_tree.h"
+#include "app/attach/server_word.h"
 #include "app/attach/session_table.h"
 #include "app/attach/subtree_reader.h"
 #include "app/ensemble/ensemble_handle.h"
@@ -225,6 +226,64 @@ private slots:
         delete std::exchange(m_window, nullptr);
         QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, PatienceMs);
         QVERIFY(server.childrenAsked < 100 + SubtreeWalk::MostAsked);
+    }
+
+    void anOversizedFourLetterResponseIsDiscarded() {
+        QTcpServer server;
+        QVERIFY(server.listen(QHostAddress::LocalHost));
+        connect(&server, &QTcpServer::newConnection, this,
+                [&server] { server.nextPendingConnection()->write(QByteArray(16 * MaxStatusBytes, '\n')); });
+        std::optional<QString> result;
+        askWord({u"127.0.0.1"_s, server.serverPort()}, {}, "srvr", MaxStatusBytes, &server,
+                [&result](const QByteArray& answer, const QString& problem) {
+                    result = QString::fromLatin1(answer) + problem;
+                });
+        QTRY_VERIFY_WITH_TIMEOUT(result, PatienceMs);
+        QCOMPARE(*result, u"the response exceeds the limit of 64 KiB"_s);
+    }
+
+    void invalidAndDuplicateChildrenAreIgnored() {
+        test::FolderServer server;
+        openFolder(server);
+        server.setNames({"b", "", "a", "b", "..", "x/y"});
+        m_tree->expand(rowOf("/folder"));
+        QTRY_VERIFY_WITH_TIMEOUT(!below("/folder").isEmpty(), PatienceMs);
+        QCOMPARE(below("/folder"), (QStringList{u"a"_s, u"b"_s}));
+    }
+
+    void aWatchFiresOnlyOnce() {
+        test::FolderServer server;
+        server.setNames({"a"});
+        RemoteClient remote(client::parseConnectString(server.address().toStdString()).value(), {});
+        int events = 0;
+        int answers = 0;
+        connect(&remote, &RemoteClient::changed, this, [&events] { ++events; });
+        client::Request list;
+        list.verb = client::Verb::List;
+        list.path = "/folder";
+        // The server fires after every listing, although only the first one sets a watch.
+        for (int round = 1; round <= 4; ++round) {
+            list.watch = round == 1;
+            remote.ask(list, this, [&answers](const client::Answer&) { ++answers; });
+            QTRY_COMPARE_WITH_TIMEOUT(answers, round, PatienceMs);
+            server.setNames({"a"});
+        }
+        QCOMPARE(events, 1);
+    }
+
+    void aWalkOfAnEndlessTreeStops() {
+        test::FolderServer server;
+        server.isEndless = true;
+        std::vector<std::string> names;
+        for (int i = 0; i < 1000; ++i)
+            names.push_back(std::to_string(i));
+        server.setNames(names);
+        RemoteClient remote(client::parseConnectString(server.address().toStdString()).value(), {});
+        SubtreeWalk walk(remote, "/" + std::string(10'000, 'x'), {});
+        QString problem;
+        connect(&walk, &SubtreeWalk::finished, this, [&problem](const QString& text) { problem = text; });
+        QTRY_VERIFY_WITH_TIMEOUT(!problem.isEmpty(), PatienceMs);
+        QCOMPARE(problem, u"The subtree is too large. Its paths exceed the limit of 256 MiB."_s);
     }
 
     void closingTheWindowEndsItsSession() {

@@ -250,6 +250,12 @@ private slots:
         QVERIFY(s.machine().session() == Session);
     }
 
+    void frameAboveTheSizeLimitIsFatal() {
+        Script s;
+        s.bringUp();
+        STEP(s.received(std::string("\x04\0\0\x01", 4)), "close; timer 100");
+    }
+
     void impossibleFrameLengthIsFatal() {
         Script s;
         s.bringUp();

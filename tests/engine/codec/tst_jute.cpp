@@ -149,6 +149,13 @@ private slots:
         QVERIFY(!strings.ok());
     }
 
+    void rejectsAVectorOfTooManyElements() {
+        const std::string bytes = captured::bytes("001e8481") + std::string(std::size_t{4} * 2'000'001, '\0');
+        Reader reader(bytes);
+        QVERIFY(reader.strings().empty());
+        QVERIFY(!reader.ok());
+    }
+
     void countIsHeldAgainstTheSmallestElement() {
         // 8 bytes can hold two empty strings, but not three, and not one ACL.
         const std::string three = captured::bytes("00000003 00000000 00000000");
