@@ -70,8 +70,16 @@ std::optional<FormatProblem> jsonProblem(const QString& text) {
     return placeOf(text, QString::fromUtf8(bytes.first(error->offset)).size(), error->errorString());
 }
 
+/// Qt limits the expansion of each entity reference, but not the number of references. This limits their sum.
+void limitEntities(QXmlStreamReader& reader, const QString& text) {
+    constexpr qsizetype MaxExpansion = 1 << 20;
+    const qsizetype each = MaxExpansion / (text.count(u'&') + 1);
+    reader.setEntityExpansionLimit(static_cast<int>(std::min<qsizetype>(each, reader.entityExpansionLimit())));
+}
+
 std::optional<FormatProblem> xmlProblem(const QString& text) {
     QXmlStreamReader reader(text);
+    limitEntities(reader, text);
     while (!reader.atEnd())
         reader.readNext();
     if (!reader.hasError()) return std::nullopt;
@@ -82,7 +90,9 @@ std::optional<FormatProblem> xmlProblem(const QString& text) {
 /// Looks only at the beginning of long data, as the reader is slow.
 bool isXml(const std::string& bytes) {
     constexpr std::size_t Looked = 32 * 1024;
-    QXmlStreamReader reader(QString::fromStdString(std::string(headOf(bytes, Looked))));
+    const QString head = QString::fromStdString(std::string(headOf(bytes, Looked)));
+    QXmlStreamReader reader(head);
+    limitEntities(reader, head);
     while (!reader.atEnd())
         reader.readNext();
     return !reader.hasError() ||
@@ -161,15 +171,19 @@ std::optional<FormatProblem> problemIn(const QString& text, DataFormat format) {
 QString formattedXml(const QString& text) {
     QString out;
     QXmlStreamReader reader(text);
+    limitEntities(reader, text);
     QXmlStreamWriter writer(&out);
     writer.setAutoFormatting(true);
     writer.setAutoFormattingIndent(2);
+    // Indentation grows with the square of the depth, and a DTD can add default attributes to every element.
+    const qsizetype maxSize = 8 * text.size() + 65536;
     while (!reader.atEnd()) {
+        if (out.size() > maxSize) return text;
         reader.readNext();
         const bool undeclared = reader.isStartDocument() && reader.documentVersion().isEmpty();
         if (!undeclared && !reader.isWhitespace() && !reader.hasError()) writer.writeCurrentToken(reader);
     }
-    return out.trimmed();
+    return reader.hasError() ? text : out.trimmed();
 }
 
 }  // namespace qs::app

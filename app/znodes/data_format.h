@@ -45,7 +45,8 @@ struct FormatProblem {
 };
 /// The first error that keeps `text` from being well formed in `format`; nullopt: there is none, as always for Text.
 std::optional<FormatProblem> problemIn(const QString& text, DataFormat format);
-/// XML with one element a line, for reading only. Requires: problemIn() found nothing.
+/// XML with one element a line, for reading only. Returns `text` unchanged if it is malformed or if formatting
+/// would make it many times larger.
 QString formattedXml(const QString& text);
 
 }  // namespace qs::app

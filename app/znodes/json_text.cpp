@@ -177,7 +177,8 @@ std::optional<QJsonParseError> jsonErrorIn(std::string_view text) {
 
 std::string formattedJson(std::string_view text) {
     using enum JsonKind;
-    std::string out(2 * text.size(), ' ');  // spaces are skipped, not written
+    constexpr std::size_t MaxIndentLevels = 16;  // Without a limit, deep nesting multiplies the size by up to 1,000.
+    std::string out(2 * text.size(), ' ');       // spaces are skipped, not written
     std::size_t at = 0;
     std::size_t depth = 0;
     JsonKind last = End;
@@ -187,10 +188,11 @@ std::string formattedJson(std::string_view text) {
         if (hasOpened) ++depth;
         if (closes) --depth;
         const std::string_view token = walk.token();
-        if (const std::size_t most = at + 2 * depth + 1 + token.size(); most > out.size()) out.resize(2 * most, ' ');
+        const std::size_t indent = 2 * std::min(depth, MaxIndentLevels);
+        if (const std::size_t most = at + indent + 1 + token.size(); most > out.size()) out.resize(2 * most, ' ');
         if (hasOpened != closes || last == Comma) {
             out[at] = '\n';
-            at += 2 * depth + 1;
+            at += indent + 1;
         }
         if (last == Colon) ++at;
         for (const char c : token)

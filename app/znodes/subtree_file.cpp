@@ -163,6 +163,10 @@ Result<SubtreeFile> readSubtree(const QByteArray& bytes) {
     if (!znodes) return znodes.error();
     out.znodes = std::move(znodes).value();
     if (out.znodes.empty()) return Error{"znodes", "expected at least the root"};
+    // The file stores the root path once, but an import repeats it in the request for every znode.
+    constexpr std::size_t MaxRootMiB = 64;
+    if (out.root.size() * out.znodes.size() > MaxRootMiB << 20U)
+        return Error{"root", "the paths expand by more than the limit of " + std::to_string(MaxRootMiB) + " MiB"};
     return out;
 }
 

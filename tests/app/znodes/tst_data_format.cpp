@@ -14,6 +14,28 @@ class TstDataFormat : public QObject {
     Q_OBJECT
 
 private slots:
+    void formattingDoesNotMultiplyDeeplyNestedData() {
+        const QString json = u"["_s.repeated(1000) + u"1,"_s.repeated(5000) + u"1"_s + u"]"_s.repeated(1000);
+        QVERIFY(canBeFormatted(json.toStdString()));
+        const DataView view{DataFormat::Json, true};
+        const QString shown = shownText(json.toStdString(), view);
+        QVERIFY(shown.size() < 40 * json.size());
+        QVERIFY(bytesOfText(shown, view, json.toStdString()) == json.toStdString());
+        const QString xml = u"<a>"_s.repeated(2000) + u"</a>"_s.repeated(2000);
+        QVERIFY(formattedXml(xml) == xml);
+    }
+
+    void limitsTheSumOfXmlEntityExpansions() {
+        const auto document = [](int references) {
+            return u"<!DOCTYPE a [<!ENTITY e \"%1\">]><a>%2</a>"_s.arg(QString(4000, u'x'),
+                                                                       u"&e;"_s.repeated(references));
+        };
+        QVERIFY(!problemIn(document(10), DataFormat::Xml));
+        QVERIFY(problemIn(document(1000), DataFormat::Xml));
+        QVERIFY(formattedXml(document(1000)) == document(1000));
+        QVERIFY(!problemIn(u"<a>%1</a>"_s.arg(u"&amp;&#65;"_s.repeated(200'000)), DataFormat::Xml));
+    }
+
     void text_with_dos_line_ends_has_a_preview() {
         QCOMPARE(previewOf(qs::tree::Data("one\r\ntwo\r\n")), u"one two"_s);
         for (const char* begin : {"", "1", "12"}) {  // the part that is looked at may end between CR and LF

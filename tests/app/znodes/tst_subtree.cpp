@@ -143,6 +143,10 @@ private slots:
         QTest::newRow("bad acl") << fileWith("{\"path\":\"\",\"acl\":\"me\"}") << QByteArray("znodes[0]");
         QTest::newRow("bad kind") << fileWith("{\"path\":\"\",\"kind\":\"odd\"}") << QByteArray("znodes[0]");
         QTest::newRow("no ttl") << fileWith("{\"path\":\"\",\"kind\":\"ttl\"}") << QByteArray("znodes[0]");
+        QByteArray many = "{\"path\":\"\"}";
+        for (int i = 0; i < 3000; ++i)
+            many += ",{\"path\":\"/" + QByteArray::number(i) + "\"}";
+        QTest::newRow("long root") << fileWith(many).replace("/a", "/" + QByteArray(30'000, 'a')) << QByteArray("root");
         QTest::newRow("not an object") << fileWith("7") << QByteArray("znodes[0]");
     }
     void a_bad_file_is_refused_with_its_place() {
