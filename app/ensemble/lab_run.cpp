@@ -41,7 +41,7 @@ LabRun::LabRun(const scenario::Scenario& scenario)
 
 void LabRun::limitReplay() {
     // A run with many commands may have a long trace. A small file must not have one.
-    constexpr std::uint64_t MaxIdleRecords = 5'000'000;
+    constexpr std::uint64_t MaxIdleRecords = 10'000'000;
     constexpr std::uint64_t MaxRecordsPerStep = 100;
     m_runner->limitTrace(MaxIdleRecords + MaxRecordsPerStep * m_runner->scenario().steps.size(), "for this saved run");
 }

@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::size_t MostSystems = 4;
 /// Every system keeps each of its requests in memory until the comparison ends.
-constexpr std::int64_t MaxRequests = 500'000;
+constexpr std::int64_t MaxRequests = 200'000;
 
 class PlanReader {
 public:

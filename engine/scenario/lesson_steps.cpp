@@ -128,7 +128,10 @@ void Runner::doTask() {
 
 /// Keeps what later steps need to know of a command that was carried out.
 void Runner::note(const command::Command& done) {
-    if (const auto* request = std::get_if<command::ClientRequest>(&done)) m_judge.asked(request->client);
+    if (const auto* request = std::get_if<command::ClientRequest>(&done)) {
+        m_judge.asked(request->client);
+        ++m_pendingRequests;
+    }
     // A saved run has no pages, and may have millions of commands.
     if (m_place.page > 0 || std::holds_alternative<command::ClientStart>(done)) m_deeds.add(done);
 }

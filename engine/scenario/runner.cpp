@@ -36,6 +36,7 @@ void Runner::collect() {
     m_judge.take(batch.records, m_lab.tables());
     auto answers = m_lab.takeClientAnswers();
     m_answers.insert(m_answers.end(), answers.begin(), answers.end());
+    m_pendingRequests -= std::ssize(answers);
     m_judge.take(std::move(answers));
     if (m_keeps == Keeps::Transcript) m_transcript.add(batch, m_lab.tables());
     if (!batch.records.empty()) m_lastSeq = batch.records.back().seq;
@@ -61,6 +62,8 @@ std::optional<std::string> Runner::exceededLimit() const {
         return message(m_traceLimit.records, "trace records " + m_traceLimit.purpose);
     if (m_lab.messagesInFlight() > sim::bounds::MaxMessagesInFlight)
         return message(sim::bounds::MaxMessagesInFlight, "messages in flight");
+    constexpr std::int64_t MaxPendingRequests = 100'000;
+    if (m_pendingRequests > MaxPendingRequests) return message(MaxPendingRequests, "pending requests");
     return std::nullopt;
 }
 

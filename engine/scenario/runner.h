@@ -42,8 +42,8 @@ public:
     /// Fails the current step as soon as the trace has grown by more than `records` from now on. Callers that keep the
     /// whole trace in memory need this. `purpose` completes the error message, for example "for a screenshot".
     void limitTrace(std::uint64_t records, std::string purpose);
-    /// Describes the exceeded limit, either that of limitTrace() or sim::bounds::MaxMessagesInFlight. Returns nullopt
-    /// if the run is within both limits.
+    /// Describes the exceeded limit on trace records, messages in flight or pending requests. Returns nullopt if the
+    /// run is within all limits.
     std::optional<std::string> exceededLimit() const;
     /// Calls `isCanceled` after every event and command, and ends the run with a failure as soon as it returns true.
     void cancelWhen(std::function<bool()> isCanceled) { m_isCanceled = std::move(isCanceled); }
@@ -170,6 +170,7 @@ private:
     std::vector<ExecutedCommand> m_commands;
     std::vector<client::NamedAnswer> m_answers;
     std::uint64_t m_lastSeq = 0;
+    std::int64_t m_pendingRequests = 0;  ///< Requests of simulated clients that have no response yet.
     TraceLimit m_traceLimit;
     std::function<bool()> m_isCanceled;
     trace::Batch m_pending;

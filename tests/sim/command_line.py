@@ -182,6 +182,12 @@ class CommandLine(unittest.TestCase):
         self.assertRegex(done.stdout, r"^[ -~]+\n$")
         self.assertEqual(json.loads(done.stdout)["name"], "\ufffd\x1b\x7f\x9b\n")
 
+    def test_held_messages_are_limited(self):
+        path = self.scenario(b"ensemble paxos retry=1ms\nhold all<->all\npropose 1 x\nwait 400s\n")
+        done = sim("run", path)
+        self.assertEqual(done.returncode, 1, done)
+        self.assertIn(path + ":4: the run exceeds the limit of 1000000 messages in flight", done.stdout)
+
     def test_a_file_without_end(self):
         for command in ("run", "compare", "trace", "check", "replay"):
             self.assertEqual(self.refused(command, "/dev/zero"), "/dev/zero: not a regular file")

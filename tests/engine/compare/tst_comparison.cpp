@@ -406,10 +406,10 @@ private slots:
         QTest::newRow("no load") << two + "load from=5s until=4s\nat 9s\n"
                                  << "f:3:1: the load ends before it begins";
         const char* tooMany =
-            ": the comparison exceeds the limit of 500000 requests and commands; lower the rate or shorten the load";
+            ": the comparison exceeds the limit of 200000 requests and commands; lower the rate or shorten the load";
         QTest::newRow("too many requests") << two + "load rate=1000/s\nat 9s\nat 86400s\n" << QString("f:5") + tooMany;
         QTest::newRow("too many commands")
-            << two + QString("repeat 10000 heal all\n").repeated(60) << QString("f:53") + tooMany;
+            << two + QString("repeat 10000 heal all\n").repeated(30) << QString("f:23") + tooMany;
         QTest::newRow("back") << two + "at 2s\nat 1s\n"
                               << "f:4: this time is before that of the step above";
     }

@@ -311,6 +311,16 @@ private slots:
         QVERIFY(r.takeBatch().records.size() < 1100);
     }
 
+    void limitsPendingRequests() {
+        std::string text = "client x at 1\n";
+        for (int i = 0; i < 12; ++i)
+            text += "repeat 10000 client x: get /\n";
+        Runner r(read(text), Runner::Keeps::Sayings);
+        r.run();
+        QVERIFY(r.failure());
+        QCOMPARE(r.failure()->text.english, std::string("the run exceeds the limit of 100000 pending requests"));
+    }
+
     void cancelsInTheMiddleOfARepeat() {
         Runner r(read("client x at 1\nrepeat 10000 client x: get /\n"));
         int calls = 0;
