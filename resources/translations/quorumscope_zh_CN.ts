@@ -2892,6 +2892,10 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <source>Time stands. Space lets it run.</source>
         <translation>时间已停住。按空格键继续。</translation>
     </message>
+    <message>
+        <source>The comparison is still being computed. Try again in a moment.</source>
+        <translation>对比仍在计算中，请稍后再试。</translation>
+    </message>
 </context>
 <context>
     <name>ComparePane</name>
@@ -11803,6 +11807,10 @@ token (czxid) %4</source>
         <source>the connection was lost</source>
         <translation>连接中断</translation>
     </message>
+    <message>
+        <source>it exceeds the limit of %1 MiB</source>
+        <translation>它超过了 %1 MiB 的上限</translation>
+    </message>
 </context>
 <context>
     <name>RemoteFinder</name>
@@ -11970,6 +11978,10 @@ token (czxid) %4</source>
     <message>
         <source>Search names or data, from the chosen znode down (Ctrl+Shift+F)</source>
         <translation>从选中的 znode 往下搜索名字或数据（Ctrl+Shift+F）</translation>
+    </message>
+    <message>
+        <source>The path exceeds the limit of %1 levels.</source>
+        <translation>路径超过了 %1 层的上限。</translation>
     </message>
 </context>
 <context>
@@ -13032,6 +13044,10 @@ token (czxid) %4</source>
         <source>no answer for %1 s</source>
         <translation>%1 秒没有应答</translation>
     </message>
+    <message>
+        <source>the response exceeds the limit of %1 KiB</source>
+        <translation>响应超过了 %1 KiB 的上限</translation>
+    </message>
 </context>
 <context>
     <name>SessionLife</name>
@@ -13201,6 +13217,10 @@ token (czxid) %4</source>
     <message>
         <source>Latency</source>
         <translation>延迟</translation>
+    </message>
+    <message>
+        <source>%1: %2. This list is incomplete.</source>
+        <translation>%1：%2。此列表不完整。</translation>
     </message>
 </context>
 <context>
@@ -13697,6 +13717,10 @@ token (czxid) %4</source>
     <message>
         <source>%1 cannot be read: %2.</source>
         <translation>无法读取 %1：%2。</translation>
+    </message>
+    <message>
+        <source>The subtree is too large. Its paths exceed the limit of %1 MiB.</source>
+        <translation>子树过大，其路径总大小超过了 %1 MiB 的上限。</translation>
     </message>
 </context>
 <context>
@@ -15266,10 +15290,6 @@ token (czxid) %4</source>
         <translation>导出的 znode (*.json);;所有文件 (*)</translation>
     </message>
     <message>
-        <source>the file is larger than 256 MiB</source>
-        <translation>文件大于 256 MiB</translation>
-    </message>
-    <message>
         <source>Not imported</source>
         <translation>未导入</translation>
     </message>
@@ -15310,10 +15330,6 @@ token (czxid) %4</source>
     <message>
         <source>Data from a file</source>
         <translation>从文件读取数据</translation>
-    </message>
-    <message>
-        <source>no znode can hold that much</source>
-        <translation>没有 znode 能容纳这么多</translation>
     </message>
     <message>
         <source>Not read</source>
