@@ -346,6 +346,7 @@ private:
         return eachUnderWay(c.messages, &Network::drop, Phrase::DroppedOne, Phrase::DroppedMany);
     }
     Answer duplicate(const command::Duplicate& c) {
+        if (Text why = m_simulation.network.duplicateRefusal(); !why.empty()) return refuse(std::move(why));
         return eachUnderWay(c.messages, &Network::duplicate, Phrase::RepeatedOne, Phrase::RepeatedMany);
     }
     Answer eachUnderWay(const command::MessageSelector& messages,

@@ -126,6 +126,8 @@ public:
     /// Sends each matching message a second time, behind everything sent on the same connection. Returns the number of
     /// copies. A copy on a quorum connection is outside the fault model (trace::losesMessages).
     int duplicate(const MessagePattern& messages, Journal& journal, Schedule& schedule);
+    /// Returns an error message if too many messages are in flight for duplicate(), or an empty text otherwise.
+    Text duplicateRefusal() const;
     /// Adds `extra` to the latency of messages sent from `from` to `to` from now on. A mean of 0 ends the delay.
     void delay(NodeId from, NodeId to, ExtraLatency extra, Journal& journal, Schedule& schedule);
     const std::map<std::pair<NodeId, NodeId>, ExtraLatency>& delays() const { return m_delays; }

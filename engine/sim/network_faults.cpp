@@ -183,6 +183,12 @@ int Network::drop(const MessagePattern& messages, Journal& journal, Schedule& sc
     return lost;
 }
 
+Text Network::duplicateRefusal() const {
+    constexpr std::size_t MaxInFlight = 10'000;  // Each call of duplicate() can double the number.
+    if (inFlight() <= MaxInFlight) return {};
+    return "cannot duplicate while more than " + std::to_string(MaxInFlight) + " messages are in flight";
+}
+
 int Network::duplicate(const MessagePattern& messages, Journal& journal, Schedule& schedule) {
     std::vector<Flight> copies;
     for (const auto& [id, flight] : m_flights) {

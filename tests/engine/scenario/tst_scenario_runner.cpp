@@ -311,6 +311,13 @@ private slots:
         QVERIFY(r.takeBatch().records.size() < 1100);
     }
 
+    void limitsDuplicatesOfDuplicates() {
+        Runner r(read("ensemble paxos\nhold all<->all\npropose 1 x\nwait 50ms\nrepeat 15 duplicate 1->all\n"));
+        r.run();
+        QVERIFY(r.failure());
+        QVERIFY(r.failure()->message().ends_with("cannot duplicate while more than 10000 messages are in flight"));
+    }
+
     void limitsPendingRequests() {
         std::string text = "client x at 1\n";
         for (int i = 0; i < 12; ++i)
