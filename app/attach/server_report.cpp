@@ -18,9 +18,10 @@ std::optional<ServerReport> parseReport(const QByteArray& answer) {
     out.mode = QString::fromUtf8(lines.value("Mode"));
     out.zxid = Zxid{lines.value("Zxid").toULongLong(nullptr, 16)};
     const QList<QByteArray> latency = lines.value("Latency min/avg/max").split('/');
-    out.latencyMs = latency.value(1).toDouble();
+    constexpr double MaxLatencyMs = 1e12;  // The charts cannot scale an axis to infinity or NaN.
+    if (const double ms = latency.value(1).toDouble(); ms >= 0 && ms <= MaxLatencyMs) out.latencyMs = ms;
     out.mostLatencyMs = latency.value(2).toLongLong();
-    out.received = lines.value("Received").toLongLong();
+    out.received = std::max<qint64>(0, lines.value("Received").toLongLong());
     out.connections = lines.value("Connections").toInt();
     out.outstanding = lines.value("Outstanding").toInt();
     out.znodes = lines.value("Node count").toLongLong();

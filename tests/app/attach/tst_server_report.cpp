@@ -11,6 +11,14 @@ using namespace qs::app;
 class TstServerReport : public QObject {
     Q_OBJECT
 private slots:
+    void ignoresAnImpossibleLatency() {
+        for (const QByteArray mean : {"inf", "nan", "1e308", "-1"}) {
+            const auto report =
+                parseReport("Zookeeper version: 3\nMode: leader\nLatency min/avg/max: 0/" + mean + "/0");
+            QCOMPARE(report.value().latencyMs, 0.0);
+        }
+    }
+
     /// The answer of a leader of Apache ZooKeeper 3.8.0.
     void theAnswerOfALeader() {
         const auto report = parseReport(
