@@ -108,6 +108,8 @@ bool LineReader::expand(const Token& at, std::uint64_t bytes) {
 }
 
 void LineReader::failAt(int column, std::string text) {
+    constexpr std::size_t MaxMessageBytes = 1000;  // A message can quote a word of many megabytes.
+    if (text.size() > MaxMessageBytes) text.replace(MaxMessageBytes, text.npos, "...");
     if (!m_error) m_error = Error{std::to_string(m_number) + ":" + std::to_string(column), std::move(text)};
 }
 

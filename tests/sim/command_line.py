@@ -182,6 +182,9 @@ class CommandLine(unittest.TestCase):
         self.assertRegex(done.stdout, r"^[ -~]+\n$")
         self.assertEqual(json.loads(done.stdout)["name"], "\ufffd\x1b\x7f\x9b\n")
 
+    def test_an_error_quotes_only_the_start_of_a_long_word(self):
+        self.assertLess(len(self.refused("run", self.scenario(b"x" * 100000))), 2000)
+
     def test_held_messages_are_limited(self):
         path = self.scenario(b"ensemble paxos retry=1ms\nhold all<->all\npropose 1 x\nwait 400s\n")
         done = sim("run", path)
