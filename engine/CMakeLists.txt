@@ -33,6 +33,7 @@ function(qs_room name)
 endfunction()
 
 qs_room(base)
+qs_room(files SAME base)
 qs_room(tree base)
 target_link_libraries(qs_tree PUBLIC PkgConfig::libdeflate PkgConfig::nettle)
 target_link_libraries(qs_tree_mutants PUBLIC PkgConfig::libdeflate PkgConfig::nettle)

@@ -25,6 +25,8 @@
 #include "app/models/text.h"
 #include "app/widgets/type.h"
 #include "engine/base/check.h"
+#include "engine/base/printable.h"
+#include "engine/files/read_file.h"
 
 namespace qs::app {
 
@@ -327,10 +329,10 @@ QString reportOf(const ComparedMoment& moment) {
     QFile file(u":/comparisons/report.html"_s);
     QS_CHECK(file.open(QIODevice::ReadOnly));
     const Report report(moment);
-    QString out = QString::fromUtf8(file.readAll());
-    out.replace(u"{language}"_s, QLocale().bcp47Name());
-    out.replace(u"{title}"_s, report.title().toHtmlEscaped());
-    return out.replace(u"{body}"_s, report.body());
+    // All placeholders are replaced in one pass, because the title and the body contain text from the comparison file.
+    const QString html =
+        QString::fromUtf8(file.readAll()).arg(QLocale().bcp47Name(), report.title().toHtmlEscaped(), report.body());
+    return QString::fromStdString(printableLines(html.toStdString()));
 }
 
 QString writeReport(const QString& file, const ComparedMoment& moment) {
@@ -351,12 +353,15 @@ QString writeReport(const QString& file, const ComparedMoment& moment) {
 }
 
 QString playAndReport(const QString& comparison, const QString& report) {
-    QFile file(comparison);
-    if (!file.open(QIODevice::ReadOnly)) return comparison + u": "_s + file.errorString();
-    const auto plan = compare::parsePlan(file.readAll().toStdString(), comparison.toStdString());
+    const auto text = files::readFile(comparison.toStdString(), scenario::LongestText, files::Pipes::Allow);
+    const auto plan = text ? compare::parsePlan(*text, comparison.toStdString()) : text.error();
     if (!plan) return QString::fromStdString(plan.error().message());
-    FollowedRun run(*plan);
+    constexpr std::uint64_t MaxRecords = 10'000'000;  // The report keeps the traces of all systems in memory.
+    FollowedRun run(*plan, [](std::uint64_t records) { return records > MaxRecords; });
     run.runFor(plan->end);
+    if (run.isStopped())
+        return u"%1: the run exceeds the limit of %2 trace records for a report"_s.arg(comparison,
+                                                                                       QString::number(MaxRecords));
     return writeReport(report, *run.moment());
 }
 

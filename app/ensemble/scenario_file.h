@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "engine/base/result.h"
+#include "engine/files/read_file.h"
 #include "engine/scenario/scenario.h"
 #include "engine/trace/batch.h"
 #include "engine/trace/setting.h"
@@ -30,8 +31,10 @@ bool isLesson(const scenario::Scenario& scenario);
 /// Reads a scenario. Errors: "FILE:LINE:COLUMN" and what was expected there, or why the file cannot be read. `goesOn`
 /// is called now and then with the part of the file that is read, in percent; if it returns false, the reading ends
 /// with some error.
-Result<scenario::Scenario> readScenario(const QString& file, const std::function<bool(int percent)>& goesOn = {});
-/// Reads a scenario, and returns one scenario for each of its branches, or the scenario if it has none.
+Result<scenario::Scenario> readScenario(const QString& file, files::Pipes pipes = files::Pipes::Refuse,
+                                        const std::function<bool(int percent)>& goesOn = {});
+/// Reads a scenario that is named on the command line, so the file may be a pipe. Returns one scenario for each of its
+/// branches, or the scenario if it has none.
 Result<std::vector<scenario::Scenario>> readFutures(const QString& file);
 /// Writes the file. An existing file is replaced only if all of `text` could be written. Errors: why the file cannot be
 /// written.
@@ -51,8 +54,8 @@ struct PlayedScenario {
     LessonPlace place = {};
 };
 /// Plays a scenario, or the first of its futures, up to `until` in the calling thread, as fast as it can; screenshots
-/// use this. If the last step is done earlier, the Lab goes on until then; a step that fails ends the run. Errors: as
-/// readScenario.
+/// use this. If the last step is done earlier, the Lab goes on until then; a step that fails ends the run. Fails like
+/// readScenario(), and if the run exceeds a limit.
 Result<PlayedScenario> playScenario(const QString& file, VirtualTime until);
 /// Follows a lesson to this place, in the same way. Requires: it has such a page, and waits there at such a stage.
 Result<PlayedScenario> playLesson(const QString& file, std::size_t page, LessonPlace::Stage stage);

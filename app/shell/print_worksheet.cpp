@@ -1,8 +1,7 @@
 #include "app/shell/print_worksheet.h"
 
-#include <cstdio>
-
 #include "app/ensemble/scenario_file.h"
+#include "app/headless/diagnostic.h"
 #include "app/learn/worksheet.h"
 #include "app/shell/language_choice.h"
 
@@ -11,7 +10,7 @@ namespace qs::app {
 namespace {
 
 int refuse(int status, const QString& line) {
-    std::fprintf(stderr, "quorumscope: %s\n", qPrintable(line));
+    printError(line.toStdString());
     return status;
 }
 
@@ -19,9 +18,9 @@ int refuse(int status, const QString& line) {
 
 int printWorksheet(const Options& options) {
     const LanguageChoice language(options.language);
-    const auto scenario = readScenario(options.scenario);
+    const auto scenario = readScenario(options.scenario, files::Pipes::Allow);
     if (!scenario) {
-        std::fprintf(stderr, "quorumscope: %s\n", scenario.error().message().c_str());
+        printError(scenario.error().message());
         return 2;
     }
     const Lesson lesson{options.scenario, scenario->name, lessonPages(*scenario)};

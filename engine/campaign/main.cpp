@@ -9,6 +9,7 @@
 #include <iostream>
 
 #include "engine/base/mutant.h"
+#include "engine/base/printable.h"
 #include "engine/campaign/compare_report.h"
 #include "engine/campaign/input_file.h"
 #include "engine/campaign/operators.h"
@@ -20,6 +21,7 @@
 #include "engine/files/output_file.h"
 #include "engine/replay/replay.h"
 #include "engine/scenario/runner.h"
+#include "engine/sim/lab_bounds.h"
 #include "engine/trace/stream_writer.h"
 
 namespace {
@@ -30,6 +32,7 @@ constexpr int ExpectationFailed = 1;
 constexpr int BadInput = 2;
 constexpr int Violation = 3;
 constexpr std::size_t LongestPiped = std::size_t{1} << 31;  ///< trace or log that comes from a pipe
+constexpr std::uint64_t MaxTraceRecords = 10'000'000;       ///< `run` keeps the trace in memory until the end.
 /// Number of failures shrunk per swarm; the others most likely have the same cause.
 constexpr std::size_t ShrunkFailures = 3;
 #ifdef QS_MUTANTS
@@ -39,7 +42,7 @@ constexpr const char* Program = "quorumscope-sim";
 #endif
 
 int refuse(const std::string& text) {
-    std::cerr << Program << ": " << text << "\n";
+    std::cerr << Program << ": " << printable(text) << "\n";
     return BadInput;
 }
 
@@ -89,6 +92,7 @@ int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& 
     using Keeps = scenario::Runner::Keeps;
     const bool keepsTrace = !options.trace.empty() || !options.traceJson.empty();
     scenario::Runner runner(s, options.transcript.empty() ? Keeps::Sayings : Keeps::Transcript);
+    if (keepsTrace) runner.limitTrace(MaxTraceRecords, "for --trace and --trace-json");
     while (!runner.finished()) {
         runner.step();
         // A saved run of a day has more records, commands and answers than memory may hold.
@@ -97,7 +101,7 @@ int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& 
         runner.takeAnswers();
         runner.lab().takeClientOutput();
     }
-    transcript += runner.transcript();
+    transcript += printableLines(runner.transcript());
     if (!writeTrace(options, runner)) return BadInput;
     std::cout << scenario::inWords(s, runner.report());
     return runner.exitCode();
@@ -140,7 +144,7 @@ int run(const RunOptions& options) {
     int worst = 0;
     std::string transcript;
     for (const scenario::Scenario& future : futures) {
-        if (futures.size() > 1) transcript += "=== " + future.name.text + "\n";
+        if (futures.size() > 1) transcript += "=== " + printable(future.name.text) + "\n";
         const int exitCode = runOne(options, future, transcript);
         if (exitCode == BadInput) return BadInput;
         worst = std::max(worst, exitCode);
@@ -328,7 +332,15 @@ int compareSystems(const CompareArguments& args) {
     const auto plan = compare::parsePlan(text->bytes(), args.file);
     if (!plan) return refuse(plan.error().message());
     compare::Comparison comparison(*plan);
-    comparison.runUntil(plan->end);
+    do {
+        comparison.runSlice(plan->end);
+        for (compare::System& system : comparison.systems()) {
+            system.takeBatch();  // Nothing reads the trace, and it would grow with the run.
+            if (system.lab().messagesInFlight() > sim::bounds::MaxMessagesInFlight)
+                return refuse(args.file + ": the run exceeds the limit of " +
+                              std::to_string(sim::bounds::MaxMessagesInFlight) + " messages in flight");
+        }
+    } while (comparison.now() < plan->end);
     std::cout << (args.json ? campaign::toJson(comparison) + "\n" : campaign::describe(comparison));
     if (!args.history.empty() && !writeHistories(args.history, comparison)) return BadInput;
     const auto isBroken = [](const compare::System& system) {
@@ -366,7 +378,7 @@ int listScenarios(const std::string& chosen) {
     for (const auto& file : files) {
         const auto parsed = readScenario(file);
         if (!parsed) return refuse(parsed.error().message());
-        std::cout << file << "  " << parsed->name.text << "\n";
+        std::cout << printable(file + "  " + parsed->name.text) << "\n";
     }
     return 0;
 }
@@ -396,6 +408,7 @@ int list(const std::string& what, const std::string& folder) {
 }
 
 int dispatch(int argc, char** argv) {
+    const PrintableFilter output(std::cout);
     CLI::App app{"Runs Quorumscope's ensembles under virtual time, without a window.", Program};
     app.set_version_flag("--version", "quorumscope-sim " QS_VERSION);
     app.require_subcommand(1);
@@ -510,7 +523,7 @@ int main(int argc, char** argv) {
     try {
         return dispatch(argc, argv);
     } catch (const CheckFailed& failed) {
-        std::cerr << Program << ": " << failed.what() << "\n";
+        std::cerr << Program << ": " << printableLines(failed.what()) << "\n";
         return Violation;
     }
 }

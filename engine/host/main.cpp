@@ -11,11 +11,12 @@
 #include <fstream>
 #include <iostream>
 #include <optional>
-#include <sstream>
 #include <variant>
 
 #include "engine/base/check.h"
+#include "engine/base/printable.h"
 #include "engine/files/output_file.h"
+#include "engine/files/read_file.h"
 #include "engine/host/before_alone.h"
 #include "engine/host/control_link.h"
 #include "engine/host/data_directory.h"
@@ -30,18 +31,12 @@ constexpr int Failed = 1;
 constexpr int BadInput = 2;
 
 int refuse(const Error& error) {
-    std::cerr << "quorumscope-replica: " << error.message() << "\n";
+    std::cerr << "quorumscope-replica: " << printable(error.message()) << "\n";
     return BadInput;
 }
 
 Result<std::string> readText(const std::string& file) {
-    std::error_code error;
-    if (std::filesystem::is_directory(file, error)) return Error{file, "a directory, not a file"};
-    std::ifstream in(file, std::ios::binary);
-    std::stringstream text;
-    text << in.rdbuf();
-    if (!in) return Error{file, "cannot be read"};
-    return text.str();
+    return files::readFile(file, files::MaxConfigBytes);
 }
 
 Result<NodeId> idOf(const config::ZooConfig& config) {
@@ -183,6 +178,7 @@ int main(int argc, char** argv) {
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {
+        const PrintableFilter errors(std::cerr);  // The message quotes the arguments.
         return app.exit(error) == 0 ? 0 : BadInput;
     }
     std::signal(SIGPIPE, SIG_IGN);

@@ -3,7 +3,8 @@
 #include <unistd.h>
 
 #include <fstream>
-#include <sstream>
+
+#include "engine/files/read_file.h"
 
 #include "engine/files/output_file.h"
 
@@ -12,10 +13,9 @@ namespace qs::host {
 namespace fs = std::filesystem;
 
 std::string textOf(const fs::path& path) {
-    std::ifstream in(path, std::ios::binary);
-    std::stringstream out;
-    out << in.rdbuf();
-    return out.str();
+    constexpr std::size_t MaxBytes = std::size_t{256} << 20U;
+    auto text = files::readFile(path.string(), MaxBytes);
+    return text ? std::move(text).value() : std::string();
 }
 
 std::string replaceFile(const fs::path& path, const std::string& text, const fs::path& like) {

@@ -3,6 +3,7 @@
 #include <iterator>
 
 #include "engine/base/overload.h"
+#include "engine/sim/lab_bounds.h"
 #include "engine/trace/stream_writer.h"
 
 namespace qs::scenario {
@@ -35,6 +36,7 @@ void Runner::collect() {
     m_judge.take(batch.records, m_lab.tables());
     auto answers = m_lab.takeClientAnswers();
     m_answers.insert(m_answers.end(), answers.begin(), answers.end());
+    m_pendingRequests -= std::ssize(answers);
     m_judge.take(std::move(answers));
     if (m_keeps == Keeps::Transcript) m_transcript.add(batch, m_lab.tables());
     if (!batch.records.empty()) m_lastSeq = batch.records.back().seq;
@@ -45,6 +47,33 @@ void Runner::collect() {
     move(batch.texts, m_pending.texts);
     move(batch.txns, m_pending.txns);
     move(batch.findings, m_pending.findings);
+    enforceLimits();
+}
+
+void Runner::limitTrace(std::uint64_t records, std::string purpose) {
+    m_traceLimit = {m_lastSeq, records, std::move(purpose)};
+}
+
+std::optional<std::string> Runner::exceededLimit() const {
+    const auto message = [](std::uint64_t limit, const std::string& what) {
+        return "the run exceeds the limit of " + std::to_string(limit) + " " + what;
+    };
+    if (m_lastSeq - m_traceLimit.fromSeq > m_traceLimit.records)
+        return message(m_traceLimit.records, "trace records " + m_traceLimit.purpose);
+    if (m_lab.messagesInFlight() > sim::bounds::MaxMessagesInFlight)
+        return message(sim::bounds::MaxMessagesInFlight, "messages in flight");
+    constexpr std::int64_t MaxPendingRequests = 100'000;
+    if (m_pendingRequests > MaxPendingRequests) return message(MaxPendingRequests, "pending requests");
+    return std::nullopt;
+}
+
+void Runner::enforceLimits() {
+    if (finished()) return;
+    if (m_isCanceled && m_isCanceled()) {
+        m_failure = Error{m_scenario.file, "canceled"};
+    } else if (auto exceeded = exceededLimit()) {
+        fail(std::move(*exceeded));
+    }
 }
 
 void Runner::stepLab() {
@@ -56,8 +85,10 @@ void Runner::stepLab() {
 void Runner::runUntil(VirtualTime until) {
     runSteps(until);
     if (m_failure || stands() || until.isNever() || m_lab.now() >= until) return;
-    while (m_lab.nextEventAt() && *m_lab.nextEventAt() <= until)
+    while (m_lab.nextEventAt() && *m_lab.nextEventAt() <= until) {
+        if (exceededLimit()) return;
         stepLab();
+    }
     m_lab.runUntil(until);
 }
 

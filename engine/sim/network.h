@@ -126,6 +126,8 @@ public:
     /// Sends each matching message a second time, behind everything sent on the same connection. Returns the number of
     /// copies. A copy on a quorum connection is outside the fault model (trace::losesMessages).
     int duplicate(const MessagePattern& messages, Journal& journal, Schedule& schedule);
+    /// Returns an error message if too many messages are in flight for duplicate(), or an empty text otherwise.
+    Text duplicateRefusal() const;
     /// Adds `extra` to the latency of messages sent from `from` to `to` from now on. A mean of 0 ends the delay.
     void delay(NodeId from, NodeId to, ExtraLatency extra, Journal& journal, Schedule& schedule);
     const std::map<std::pair<NodeId, NodeId>, ExtraLatency>& delays() const { return m_delays; }
@@ -165,6 +167,8 @@ public:
     /// Connections with an open end at `node`, in order of their ids.
     std::vector<std::uint32_t> connectionsOf(NodeId node) const;
 
+    /// The number of messages in the network, including held ones.
+    std::size_t inFlight() const { return m_flights.size(); }
     /// Messages under way, without held messages and repeated votes.
     const Traffic& traffic() const { return m_traffic; }
     /// `on`: the votes sent from now on only repeat earlier ones, because a timer ran out.

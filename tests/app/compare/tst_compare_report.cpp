@@ -44,7 +44,7 @@ private slots:
               u"ZAB left requests at nodes 1 and 2 without an answer"_s, u"The AP store answered everywhere"_s,
               u"ZAB has lost no confirmed write"_s, u"at 8s cut 1,2&lt;-&gt;3,4,5"_s})
             QVERIFY2(html.contains(words), qPrintable(words));
-        QVERIFY(!html.contains(u'{' + u"body}"_s));
+        QVERIFY(!html.contains(u"%3"_s));
         QVERIFY(!html.contains(u"http"_s));  // nothing in the page is somewhere else
     }
 
@@ -106,6 +106,25 @@ private slots:
         QCOMPARE(reportOf(*again.moment()), html);
     }
 
+    void theNameIsInsertedAsPlainText() {
+        const auto plan = compare::parsePlan(
+            "scenario \"{body} %3 </title><script>\\x1b\"\nsystem zab\nsystem eventual\nat 4s\n", "f");
+        FollowedRun run(*plan);
+        const QString html = reportOf(*run.moment());
+        QCOMPARE(lastIn(html, u"title"_s), u"{body} %3 &lt;/title&gt;&lt;script&gt;\\x1b"_s);
+        QCOMPARE(html.count(u"<h1>"_s), 1);
+        QVERIFY(!html.contains(u"<script"_s) && !html.contains(u'\x1b'));
+    }
+
+    void aLongRunCanBeStopped() {
+        const auto plan = compare::parsePlan("system zab\nsystem eventual\nload until=4s\nat 86400000s\n", "f");
+        int slices = 0;
+        FollowedRun run(*plan, [&slices](std::uint64_t) { return ++slices == 5; });
+        run.reach(plan->end);
+        QVERIFY(run.isStopped());
+        QVERIFY(run.moment()->newest == VirtualTime::ofMs(5000));
+    }
+
     void it_can_be_a_pdf() {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"report.pdf"_s);
@@ -116,6 +135,7 @@ private slots:
     void what_goes_wrong_is_said() {
         const QTemporaryDir folder;
         QVERIFY(playAndReport(folder.filePath(u"none"_s), folder.filePath(u"r.html"_s)).contains(u"none"_s));
+        QCOMPARE(playAndReport(u"/dev/null"_s, folder.filePath(u"r.html"_s)), u"/dev/null: not a regular file"_s);
         const QString good = Supplied.arg(u"one_cut_two_answers"_s);
         QVERIFY(!playAndReport(good, folder.filePath(u"no/folder/r.html"_s)).isEmpty());
     }

@@ -303,6 +303,40 @@ private slots:
             QVERIFY2(text.find("auth hashed") != text.npos && text.find("secret") == text.npos, text.c_str());
     }
 
+    void traceLimitAlsoAppliesAfterTheLastStep() {
+        Runner r(read("expect leader\n"));
+        r.limitTrace(1000, "for a test");
+        r.runUntil(VirtualTime::ofMs(3'600'000));
+        QCOMPARE(r.exceededLimit().value(), std::string("the run exceeds the limit of 1000 trace records for a test"));
+        QVERIFY(r.takeBatch().records.size() < 1100);
+    }
+
+    void limitsDuplicatesOfDuplicates() {
+        Runner r(read("ensemble paxos\nhold all<->all\npropose 1 x\nwait 50ms\nrepeat 15 duplicate 1->all\n"));
+        r.run();
+        QVERIFY(r.failure());
+        QVERIFY(r.failure()->message().ends_with("cannot duplicate while more than 10000 messages are in flight"));
+    }
+
+    void limitsPendingRequests() {
+        std::string text = "client x at 1\n";
+        for (int i = 0; i < 12; ++i)
+            text += "repeat 10000 client x: get /\n";
+        Runner r(read(text), Runner::Keeps::Sayings);
+        r.run();
+        QVERIFY(r.failure());
+        QCOMPARE(r.failure()->text.english, std::string("the run exceeds the limit of 100000 pending requests"));
+    }
+
+    void cancelsInTheMiddleOfARepeat() {
+        Runner r(read("client x at 1\nrepeat 10000 client x: get /\n"));
+        int calls = 0;
+        r.cancelWhen([&calls] { return ++calls == 10; });
+        r.run();
+        QCOMPARE(r.failure()->text.english, std::string("canceled"));
+        QCOMPARE(r.takeCommands().size(), std::size_t{10});
+    }
+
     void onStopsAtTheEvent() {
         Runner r(read("expect leader as A\nclient x at A\nclient x: create /x 1\non 1 logged path=/x\n  kill 1\n"));
         r.run();
