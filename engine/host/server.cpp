@@ -20,9 +20,7 @@ namespace {
 /// Time to wait for the lock on the data directory. A killed server releases it a moment after its process seems to
 /// be gone.
 constexpr std::chrono::seconds EndPatience{2};
-/// Age of the server below which a peer that accepts no connection may be about to start, with better data than the
-/// others have. An election waits for its vote as for that of any peer.
-constexpr std::chrono::seconds PeersMayStart{3};
+
 std::int64_t wallMs() {
     const auto since = std::chrono::system_clock::now().time_since_epoch();
     return std::chrono::duration_cast<std::chrono::milliseconds>(since).count();
@@ -142,7 +140,7 @@ Server::Server(asio::io_context& loop, const config::ZooConfig& config, const no
     };
     votes.lost = [this](std::uint64_t vote, trace::DropReason why) { m_recorder->voteLost(vote, why); };
     votes.unreachable = [this](NodeId peer) {
-        const bool isAwaited = m_config.finalizeWait || Clock::now() - m_begin < PeersMayStart;
+        const bool isAwaited = m_config.finalizeWait || m_startupWait.isActive(now());
         if (!isAwaited) feed(zab::Input{zab::Unreachable{peer}});
     };
     m_election =
@@ -437,6 +435,7 @@ void Server::keepOtherData() {
 
 void Server::noteStatus() {
     const zab::Peer& peer = m_replica.peer();
+    m_startupWait.observe(peer);
     if (m_quorum) {
         const std::string problem = m_quorum->setListening(m_replica.acceptsLearners());
         if (!problem.empty()) fail("the quorum port: " + problem);

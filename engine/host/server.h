@@ -17,6 +17,7 @@
 #include "engine/host/quorum_links.h"
 #include "engine/host/recorder.h"
 #include "engine/host/socket_transport.h"
+#include "engine/host/startup_wait.h"
 #include "engine/host/turns.h"
 #include "engine/machine/outbox.h"
 #include "engine/replay/input_log.h"
@@ -114,6 +115,7 @@ private:
     ClientLinks m_clients;
     Turns m_turns;
     LinkFaults m_faults;
+    StartupWait m_startupWait;
     SocketTransport m_electionPort;
     std::unique_ptr<ElectionLinks> m_election;
     std::unique_ptr<QuorumLinks> m_quorum;

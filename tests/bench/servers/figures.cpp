@@ -87,9 +87,27 @@ double watchers(const Ensemble& ensemble, int count) {
     return (ensemble.cpuSeconds() - cpu) * 1e6 / (Rounds * count);
 }
 
-Measured measureServing(const EnsembleOptions& options, const Effort& effort) {
+/// Kills the leader and returns the time in milliseconds until a write succeeds.
+double failover(Ensemble& ensemble) {
+    const int leader = ensemble.leader();
+    if (leader < 0) giveUp("no server says that it leads");
+    const auto begun = Clock::now();
+    ensemble.kill(leader);
+    return untilWrite(ensemble, begun);
+}
+
+/// Demos and CI jobs kill the leader moments after the ensemble has started.
+double earlyFailover(const EnsembleOptions& options) {
     Ensemble ensemble(options);
+    start(ensemble);
+    waitForAll(ensemble);
+    return failover(ensemble);
+}
+
+Measured measureServing(const EnsembleOptions& options, const Effort& effort) {
     Measured out;
+    out["failover.early"] = earlyFailover(options);
+    Ensemble ensemble(options);
     out["start"] = start(ensemble);
     waitForAll(ensemble);
     out["rss"] = ensemble.residentMiB();
@@ -112,12 +130,7 @@ Measured measureServing(const EnsembleOptions& options, const Effort& effort) {
     out["waiting.cpu"] = waiting.cpuMicros();
     out["waiting"] = waiting.perSecond();
     out["watchers.cpu"] = watchers(ensemble, 1000);
-
-    const int leader = ensemble.leader();
-    if (leader < 0) giveUp("no server says that it leads");
-    const auto begun = Clock::now();
-    ensemble.kill(leader);
-    out["failover"] = untilWrite(ensemble, begun);
+    out["failover"] = failover(ensemble);
     return out;
 }
 
@@ -160,6 +173,7 @@ const std::vector<Figure>& allFigures() {
         {"one", "one client, one write at a time: median", "ms", false, 1.5},
         {"one.nosync", "... with forceSync=no", "ms", false, 2.5},
         {"failover", "leader kill -9 to next acknowledged write", "ms", false, 8},
+        {"failover.early", "... right after the servers have started", "ms", false, 8},
         {"start", "three servers started to serving", "ms", false, 9},
         {"restart.million", "restart on 1,000,000 znodes, one server", "ms", false, 5.5},
         {"restart.many", "restart on 100,000 znodes, three servers", "ms", false, 11},

@@ -10,6 +10,7 @@
 
 #include "engine/base/overload.h"
 #include "engine/base/rng.h"
+#include "engine/host/startup_wait.h"
 #include "engine/machine/outbox.h"
 #include "engine/zab/peer.h"
 
@@ -43,6 +44,8 @@ struct Faults {
     bool mixed = false;
     /// This server loses its leader as soon as it serves. All servers have the pauses and the tick of server processes.
     NodeId unlucky{};
+    /// A vote for a server that is down is answered with Unreachable, subject to host::StartupWait as in a real server.
+    bool reportsUnreachable = false;
 };
 
 class Peers {
@@ -91,6 +94,8 @@ public:
         runUntil(VirtualTime{m_now.us + duration.us});
         m_storm = false;
     }
+    /// Kills one server.
+    void kill(NodeId id) { crash(m_machines.at(id)); }
     /// Ends all servers. Everything that they have ordered reaches their disks.
     void end() {
         for (auto& [id, m] : m_machines) {
@@ -118,6 +123,8 @@ public:
     std::size_t committed() const { return m_committed.size(); }
     /// How often a server has begun to serve.
     int services() const { return m_services; }
+    /// Returns how often an election has waited for the whole finalizeWait.
+    int finalizeWaits() const { return m_finalizeWaits; }
 
 private:
     struct Machine {
@@ -126,6 +133,8 @@ private:
         EnsemblePtr kept;  ///< configuration in the files of this server
         std::unique_ptr<Peer> peer;
         std::uint32_t life = 0;
+        VirtualTime startedAt;
+        host::StartupWait startupWait;
         std::deque<Persist> ordered;
         bool writing = false;
         machine::Outbox<PeerMessage> outbox;
@@ -171,6 +180,8 @@ private:
             c.pausesInVain = true;
         }
         ++m.life;
+        m.startedAt = m_now;
+        m.startupWait = {};
         m.peer = std::make_unique<Peer>(c, m.disk);
         Effects out;
         m.peer->start(out);
@@ -194,6 +205,7 @@ private:
         if (!m.peer) return;
         Effects out;
         m.peer->step(input, m_now, out);
+        m.startupWait.observe(*m.peer);
         carryOut(m, out);
     }
 
@@ -209,7 +221,9 @@ private:
                            [&](SetTimer& e) {
                                const std::uint32_t number = ++m.timers[e.timer];
                                later(e.delay, [this, &m, kind = e.timer, number, life = m.life] {
-                                   if (m.life == life && m.timers[kind] == number) feed(m, TimerFired{kind});
+                                   if (m.life != life || m.timers[kind] != number) return;
+                                   if (kind == trace::TimerKind::FinalizeWait) ++m_finalizeWaits;
+                                   feed(m, TimerFired{kind});
                                });
                            },
                            [&](CancelTimer& e) { ++m.timers[e.timer]; },
@@ -278,6 +292,11 @@ private:
         Machine& to = m_machines.at(e.to);
         if (e.connection == 0) {
             if (isCut(m.id, e.to)) return;
+            if (m_faults.reportsUnreachable && !to.peer) {
+                return later(soon(10), [this, &m, peer = e.to] {
+                    if (!m.startupWait.isActive(m_now - m.startedAt)) feed(m, Unreachable{peer});
+                });
+            }
             later(soon(10), [this, &to, from = m.id, message = e.message] { feed(to, Received{from, 0, message}); });
             return;
         }
@@ -421,6 +440,7 @@ private:
     bool m_reconfigures = false;
     std::int64_t m_session = 0;
     int m_services = 0;
+    int m_finalizeWaits = 0;
     std::map<Zxid, tree::TxnPtr> m_committed;
     std::string m_problem;
 };

@@ -21,6 +21,35 @@ private slots:
         QVERIFY2(peers.problem().empty(), peers.problem().c_str());
         QVERIFY2(peers.services() > 5 && peers.services() < 100, std::to_string(peers.services()).c_str());
     }
+
+    void failoverDoesNotWaitForTheDeadLeader_data() {
+        QTest::addColumn<int>("uptimeMs");
+        QTest::newRow("young leader") << 1000;
+        QTest::newRow("old leader") << 4000;
+    }
+    void failoverDoesNotWaitForTheDeadLeader() {
+        QFETCH(int, uptimeMs);
+        for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+            Peers peers(seed, {.reportsUnreachable = true});
+            peers.live({NodeId{1}, NodeId{2}, NodeId{3}}, VirtualTime::ofMs(uptimeMs));
+            QVERIFY(peers.leader());
+            const int waits = peers.finalizeWaits();
+            peers.kill(peers.leader());
+            peers.live({}, VirtualTime::ofMs(1000));
+            QVERIFY(peers.leader());
+            QCOMPARE(peers.finalizeWaits(), waits);
+        }
+    }
+
+    /// The late server may have the only copy of the data. Here it wins because it has the highest id.
+    void firstElectionWaitsForAServerThatStartsLate() {
+        for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+            Peers peers(seed, {.reportsUnreachable = true});
+            peers.live({NodeId{1}, NodeId{2}}, VirtualTime::ofMs(100));
+            peers.live({NodeId{3}}, VirtualTime::ofMs(1000));
+            QVERIFY(peers.leader() == NodeId{3});
+        }
+    }
 };
 
 QTEST_APPLESS_MAIN(TestPeer)
