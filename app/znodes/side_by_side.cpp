@@ -134,6 +134,7 @@ void SideBySide::compareWith(const LongLineEdit* base) {
     for (std::size_t i = 0; i < m_panes.size(); ++i)
         then([this, i] { read((m_base + i) % m_panes.size()); });
     then([this] { findDifferences(); });
+    addMarkingSteps();
     then([this] { go(0); });
 }
 
@@ -148,6 +149,13 @@ void SideBySide::follow(const LongLineEdit* edited) {
         read(placeOf(edited));
         findDifferences();
     });
+    addMarkingSteps();
+}
+
+/// Do not call this from a step. The new steps would run after later steps that expect the marks to exist.
+void SideBySide::addMarkingSteps() {
+    for (std::size_t i = 0; i < m_panes.size(); ++i)
+        then([this, i] { findMarks(i); });
 }
 
 /// Requires: the base was read before any other pane.
@@ -166,8 +174,6 @@ void SideBySide::findDifferences() {
     while (m_present + 1 < m_differences.size() && m_differences[m_present][m_base].end < line)
         ++m_present;
     showCount();
-    for (std::size_t i = 0; i < m_panes.size(); ++i)
-        then([this, i] { findMarks(i); });
 }
 
 /// Marks the lines that the base lacks, or in the base all lines of the differences.

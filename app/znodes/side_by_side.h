@@ -66,6 +66,7 @@ private:
     std::size_t placeOf(const LongLineEdit* edit) const;
     void read(std::size_t pane);
     void findDifferences();
+    void addMarkingSteps();
     void findMarks(std::size_t pane);
     static Span inSightOf(const LongLineEdit& edit);
     void showMarks(Pane& pane) const;

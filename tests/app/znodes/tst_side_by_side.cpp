@@ -56,7 +56,9 @@ private slots:
         dialog.show();
         QVERIFY(QTest::qWaitForWindowActive(&dialog));
         auto* mine = dialog.findChild<LongLineEdit*>(u"mergeMine"_s);
-        QTRY_VERIFY(!mine->isReadOnly());
+        // Runs one step at a time, so that the checks below see the first state in which the text can be edited.
+        while (mine->isReadOnly())
+            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
         QCOMPARE(countIn(dialog), u"Difference 1 of 2"_s);
         QCOMPARE(shownIn(dialog, "mergeMine"), u"MINE"_s);
         QTest::keyClick(mine, Qt::Key_F8);
