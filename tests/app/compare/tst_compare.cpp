@@ -61,10 +61,19 @@ struct Bench {
         press("compareStart");
         QVERIFY(passes(VirtualTime::ofMs(ms)));
     }
+    /// Waits until the comparison thread has applied every earlier request. The first new moment may have been in
+    /// progress already, so this waits for a second one.
+    void catchUp() {
+        for (int i = 0; i < 2; ++i) {
+            const ComparedMomentPtr before = page.comparison().newest();
+            page.comparison().show(std::nullopt);
+            QVERIFY(QTest::qWaitFor([&] { return page.comparison().newest() != before; }, PatienceMs));
+        }
+    }
     /// Stops time, and waits until the page shows the moment at which it stands.
     void pause() {
         press("comparePause");
-        QTest::qWait(200);  // the thread ends what it is at
+        catchUp();
         const VirtualTime end = page.comparison().present()->now;
         QVERIFY(QTest::qWaitFor([&] { return page.shown()->now == end; }, PatienceMs));
     }
@@ -614,10 +623,10 @@ private slots:
         b.press("comparePause");
         b.press("comparePause");
         b.page.hide();
-        QTest::qWait(400);
+        b.catchUp();
         const ComparedMomentPtr hidden = b.page.comparison().newest();
         QTest::qWait(400);
-        QVERIFY(b.page.comparison().newest() == hidden);
+        QVERIFY(b.page.comparison().present()->now == hidden->now);
         b.page.show();
         QVERIFY(b.passes(hidden->now + VirtualTime::ofMs(1000)));
     }

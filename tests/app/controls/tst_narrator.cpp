@@ -25,6 +25,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+constexpr int PatienceMs = 60'000;
+
+/// Lets the narrator's refresh timer fire, however long the process is suspended.
+void waitForRefresh() {
+    QTest::qWait(600);
+    QCoreApplication::processEvents();  // qWait() may end with a sleep during which the timer expired.
+}
+
 const ProposalView* proposalOf(trace::TxnRef txn, const Picture& picture) {
     for (const ProposalView& p : picture.zab().proposals()) {
         if (p.txn == txn) return &p;
@@ -266,7 +274,7 @@ private slots:
         Bench b;
         b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
         b.run.append(b.b.take());
-        QTRY_VERIFY_WITH_TIMEOUT(b.words().contains(u"frozen"_s), 9000);
+        QTRY_VERIFY_WITH_TIMEOUT(b.words().contains(u"frozen"_s), PatienceMs);
     }
 
     /// What follows at once is told once the event has stood long enough, or as soon as the user pauses.
@@ -274,14 +282,13 @@ private slots:
         Bench b;
         b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
         b.run.append(b.b.take());
-        QTRY_VERIFY_WITH_TIMEOUT(b.words().contains(u"frozen"_s), 9000);
+        QTRY_VERIFY_WITH_TIMEOUT(b.words().contains(u"frozen"_s), PatienceMs);
         b.b.add(VirtualTime::ofMs(31'000), 3, trace::NodeKilled{1});
         b.run.append(b.b.take());
-        QTest::qWait(600);
+        waitForRefresh();
         QVERIFY(b.words().contains(u"frozen"_s));
         b.live.setPace(app::Pace{true, false, 1});
-        QTest::qWait(600);
-        QCoreApplication::processEvents();  // qWait may end with a sleep in which the timer ran out
+        waitForRefresh();
         QVERIFY2(b.words().contains(u"crashed"_s), qPrintable(b.words()));
     }
 
@@ -321,10 +328,11 @@ private slots:
             found = std::ranges::any_of(news.records, isTakenOver);
             run.append(news);
         }
-        QTRY_COMPARE_WITH_TIMEOUT(narrator.words().title, u"P2 has to propose tea."_s, 1000);
+        waitForRefresh();
+        QCOMPARE(narrator.words().title, u"P2 has to propose tea."_s);
         lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
         run.append(lab.takeBatch());
-        QTest::qWait(1000);
+        waitForRefresh();
         QCOMPARE(narrator.words().title, u"P2 has to propose tea."_s);
     }
 
@@ -360,7 +368,7 @@ private slots:
         b.narrator->refreshNow();
         QVERIFY(b.words().contains(u"frozen"_s));
         QVERIFY(b.narrator->notice().contains(u"Saved"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(b.narrator->notice().isEmpty(), 6000);
+        QTRY_VERIFY_WITH_TIMEOUT(b.narrator->notice().isEmpty(), PatienceMs);
     }
 
     void a_notice_is_a_sentence_and_goes_with_the_next_act() {

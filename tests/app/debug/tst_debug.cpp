@@ -19,6 +19,7 @@
 #include "app/widgets/page_button.h"
 #include "app/widgets/type.h"
 #include "tests/support/run_lab.h"
+#include "tests/support/sliced_work.h"
 
 namespace tst_debug {
 
@@ -357,6 +358,7 @@ private slots:
         const auto find = [search](const QString& text) {
             search->setText(text);
             QTest::keyClick(search, Qt::Key_Return);
+            test::finishSlicedWork();
         };
         find(u"/a50"_s);
         const QModelIndex found = b.requests->model()->index(0, 0);

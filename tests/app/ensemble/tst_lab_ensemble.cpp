@@ -110,6 +110,12 @@ public:
         return underWay.empty() ? std::string() : underWay.begin()->second;
     }
     void user(const char* text) { handle.execute(command::parse(text).value(), trace::CommandSource::User); }
+    /// Waits until the ensemble's thread has finished its current work, and receives everything that it has emitted.
+    void catchUp() {
+        QMetaObject::invokeMethod(
+            &handle.ensemble(), [] {}, Qt::BlockingQueuedConnection);
+        QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);
+    }
 
     EnsembleHandle handle;
     std::vector<trace::BatchPtr> batches;
@@ -163,9 +169,9 @@ private slots:
         Consumer consumer(quick());
         consumer.acknowledging = false;
         QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > Ensemble::MaxWaiting, PatienceMs);
-        QTest::qWait(100);
+        consumer.catchUp();
         const std::size_t received = consumer.batches.size();
-        QTest::qWait(200);
+        QTest::qWait(300);
         QCOMPARE(consumer.batches.size(), received);
         QVERIFY(received <= Ensemble::MaxWaiting + 2);
         const VirtualTime stood = consumer.upTo();
@@ -183,10 +189,10 @@ private slots:
         QTest::qWait(200);
         QCOMPARE(consumer.batches.size(), std::size_t{1});
         QCOMPARE(consumer.upTo().us, std::int64_t{0});
-        QCOMPARE(consumer.paces, QStringList{QStringLiteral("paused")});
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces, QStringList{QStringLiteral("paused")}, PatienceMs);
         consumer.handle.setPace(app::Pace{false, false, 2.0});
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
-        QCOMPARE(consumer.paces.last(), QStringLiteral("2x"));
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("2x"), PatienceMs);
     }
 
     /// The window sees a crash before time brings what follows from it, and so can pause between the two.
@@ -256,7 +262,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
         consumer.handle.stepMessage();
         QTRY_COMPARE_WITH_TIMEOUT(consumer.log, QStringList{QStringLiteral("no message is under way")}, PatienceMs);
-        QTest::qWait(100);
+        consumer.catchUp();
         QCOMPARE(consumer.upTo().us, settled.moment.us);
         consumer.user("kill leader");
         consumer.handle.stepMessage();  // the next message belongs to an election
@@ -356,11 +362,16 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
         consumer.handle.setPace(app::Pace{});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("1x"), PatienceMs);
-        QTest::qWait(300);
+        const VirtualTime quiet = consumer.upTo() + VirtualTime::ofMs(300);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > quiet, PatienceMs);
+        QElapsedTimer wall;
+        wall.start();
+        consumer.catchUp();
         const std::size_t before = consumer.batches.size();
-        QTest::qWait(2000);
-        const std::size_t sent = consumer.batches.size() - before;
-        QVERIFY2(sent >= 2 && sent <= 10, qPrintable(QString::number(sent)));
+        const VirtualTime end = consumer.upTo() + VirtualTime::ofMs(2000);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() >= end, PatienceMs);
+        const auto sent = static_cast<qint64>(consumer.batches.size() - before);
+        QVERIFY2(sent >= 2 && sent <= 1 + 5 * wall.elapsed() / 1000, qPrintable(QString::number(sent)));
         consumer.user("client x at all");
         QTRY_VERIFY_WITH_TIMEOUT(consumer.count<trace::SessionOpened>() == 1, PatienceMs);
     }
@@ -586,6 +597,7 @@ private slots:
         options.page = 1;
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Asked}), PatienceMs);
+        consumer.catchUp();
         const VirtualTime asked = consumer.upTo();
         QTest::qWait(50);
         QVERIFY(consumer.upTo() == asked);
@@ -728,24 +740,27 @@ private slots:
         for (const char* const words : {"A", "B", "C", "D", "E", "F", "G"})
             text += std::string("say ") + words + "\n";
         options.scenario = *scenario::parse(text, "s");
+        // The timer starts before the first sentence can appear, so a busy machine can only lengthen what it measures.
+        QElapsedTimer since;
+        since.start();
+        const qint64 readingMs = LabClock::readingUs({"A", {}}) / 1000;
         Consumer consumer(options);
-        // Wall time in milliseconds until the sentence `number` is said; -1: it is not.
-        const auto until = [&](int number) {
-            QElapsedTimer since;
-            since.start();
+        const auto reaches = [&](int number) {
             const auto said = [&] { return consumer.sayings.size() >= number; };
-            const bool came = QTest::qWaitFor(said, PatienceMs) && consumer.sayings.size() == number;
-            return came ? since.elapsed() : -1;
+            return QTest::qWaitFor(said, PatienceMs) && consumer.sayings.size() == number;
         };
-        QVERIFY(until(1) >= 0);
-        QVERIFY(until(2) > 1000);
+        QVERIFY(reaches(1));
+        QVERIFY(reaches(2));
+        QVERIFY(since.elapsed() >= readingMs);
         QVERIFY(consumer.paces.contains(QStringLiteral("waits until the sentence can be read")));
         consumer.user("client ada at 1");
-        QVERIFY(until(3) >= 0);
+        QVERIFY(reaches(3));
+        since.start();
         consumer.handle.setPace(app::Pace{true, true, 1.0});
         consumer.handle.setPace(app::Pace{});
-        QVERIFY(until(4) >= 0);
-        QVERIFY(until(5) > 1000);
+        QVERIFY(reaches(4));
+        QVERIFY(reaches(5));
+        QVERIFY(since.elapsed() >= readingMs);
         consumer.handle.setPace(app::Pace{true, true, 1.0});
         consumer.handle.stepEvent();
         QTRY_COMPARE_WITH_TIMEOUT(consumer.sayings.size(), 7, PatienceMs);

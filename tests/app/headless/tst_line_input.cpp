@@ -1,4 +1,5 @@
 // Tests LineInput with a pipe: lines in one piece, in several pieces, without an end, and too long.
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include <QSignalSpy>
@@ -17,6 +18,10 @@ class LineInputTest : public QObject {
 
     void write(const QByteArray& bytes) {
         QCOMPARE(::write(m_ends[1], bytes.constData(), static_cast<size_t>(bytes.size())), ssize_t{bytes.size()});
+    }
+    bool isDrained() const {
+        int unread = 0;
+        return ::ioctl(m_ends[0], FIONREAD, &unread) == 0 && unread == 0;
     }
     void closeWriter() {
         ::close(m_ends[1]);
@@ -44,7 +49,7 @@ private slots:
         LineInput input(m_ends[0]);
         QSignalSpy lines(&input, &LineInput::line);
         write("sta");
-        QTest::qWait(20);
+        QTRY_VERIFY(isDrained());
         QVERIFY(lines.isEmpty());
         write("tus\nki");
         QTRY_COMPARE(lines.size(), 1);
@@ -72,7 +77,7 @@ private slots:
         const QByteArray piece(LineInput::MaxLine / 2, 'x');
         for (int i = 0; i < 6; ++i) {
             write(piece);
-            QTest::qWait(20);
+            QTRY_VERIFY(isDrained());  // Writing to a full pipe would block forever.
         }
         write("\nstatus\n");
         QTRY_COMPARE(lines.size(), 1);

@@ -6,6 +6,7 @@
 
 #include "app/loggrid/log_grid.h"
 #include "tests/support/batches.h"
+#include "tests/support/sliced_work.h"
 
 namespace tst_log_grid {
 
@@ -34,7 +35,10 @@ struct Fixture {
         grid.setFocus();
         if (!QTest::qWaitForWindowActive(&grid)) qFatal("the window never became active");
     }
-    void flush() { index.append(batches.take()); }
+    void flush() {
+        index.append(batches.take());
+        test::finishSlicedWork();
+    }
     /// Adds a transaction that node 1 proposes and that is durable on nodes 1 and 2. Returns the seq of node 2's
     /// Persisted record.
     std::uint64_t write() {

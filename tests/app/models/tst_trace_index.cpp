@@ -12,6 +12,7 @@
 #include "app/models/trace_index.h"
 #include "tests/support/batches.h"
 #include "tests/support/picture_summary.h"
+#include "tests/support/sliced_work.h"
 #include "tests/support/small_ensemble.h"
 
 namespace tst_trace_index {
@@ -268,10 +269,13 @@ private slots:
         b.add({}, 1, trace::TimerFired{trace::TimerKind::LeaderTick});
         records.append(b.take());
         model.follow();
+        test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 1);
         model.setShowAll(true);
+        test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 2);
         model.setFilter(QStringLiteral("KILLED"));
+        test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 1);
         QCOMPARE(model.data(model.index(0, EventLogModel::What)).toString(), QStringLiteral("node 1: is killed"));
         QCOMPARE(model.rowOf(1), 0);
@@ -287,6 +291,7 @@ private slots:
             ensemble.run(text);
         ensemble.settle();
         run.log.setFilter(QStringLiteral("client ada"));
+        test::finishSlicedWork();
         QStringList rows;
         for (int row = 0; row < run.log.rowCount(); ++row)
             rows << run.log.index(row, EventLogModel::What).data().toString();
@@ -311,6 +316,7 @@ private slots:
                 b.add({}, node, trace::ClientDisconnected{ConnectionId{++connection}, session, {}});
             records.append(b.take());
             model.follow();
+            test::finishSlicedWork();
         };
         const auto text = [&model](int row) { return model.index(row, EventLogModel::What).data().toString(); };
         end(4, 1);
@@ -325,10 +331,13 @@ private slots:
         end(4, 3);
         QCOMPARE(model.rowCount(), 6);
         model.setFilter(QStringLiteral("connection 7 "));
+        test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 1);  // who looks for one finds it
         model.setFilter({});
+        test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 6);
         model.setShowAll(true);
+        test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 27);
     }
 
@@ -344,6 +353,7 @@ private slots:
                       ordered ? command : 0);
             records.append(b.take());
             model.follow();
+            test::finishSlicedWork();
         };
         change(true, trace::LinkState::Cut);
         QCOMPARE(model.rowCount(), 1);
@@ -353,6 +363,7 @@ private slots:
         change(false, trace::LinkState::Cut);
         QCOMPARE(model.rowCount(), 6);
         model.setShowAll(true);
+        test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 15);
     }
 
@@ -374,7 +385,8 @@ private slots:
         model.setFilter(QStringLiteral("no record holds this"));
         QCOMPARE(model.rowCount(), 0);
         model.setFilter({});
-        QTRY_COMPARE(model.rowCount(), Many);
+        test::finishSlicedWork();
+        QCOMPARE(model.rowCount(), Many);
     }
 };
 

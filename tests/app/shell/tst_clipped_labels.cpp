@@ -23,6 +23,7 @@
 #include "tests/support/clipped_text.h"
 #include "tests/support/misplaced.h"
 #include "tests/support/said_text.h"
+#include "tests/support/sliced_work.h"
 #include "tests/support/window_pages.h"
 
 namespace tst_clipped_labels {
@@ -189,6 +190,7 @@ private slots:
         QFETCH(QString, language);
         const auto scene = at4s(language, u"five_nodes_split"_s);
         scene->window().frame().panels().open(u"events"_s);
+        test::finishSlicedWork();
         scene->settle();
         const auto* table = scene->window().findChild<QTableView*>(u"eventTable"_s);
         QVERIFY(table->model()->rowCount() > 20);
@@ -203,6 +205,7 @@ private slots:
     void rowsOfEventsAreWhole() {
         const auto scene = at4s(u"en"_s, u"first_light"_s, {1280, 720});
         scene->window().frame().panels().open(u"events"_s);
+        test::finishSlicedWork();
         auto* table = scene->window().findChild<QTableView*>(u"eventTable"_s);
         int wrapped = 0;
         for (const int height : {720, 733, 900}) {

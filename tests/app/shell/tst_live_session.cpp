@@ -45,8 +45,8 @@ private slots:
             language.choose(name);
             QTRY_VERIFY(!before);
             QTest::qWait(SettleMs);
-            QCOMPARE(session.window().height(), Height);
-            QCOMPARE(tree()->currentIndex().data().toString(), u"zookeeper"_s);
+            QTRY_COMPARE(session.window().height(), Height);
+            QTRY_COMPARE(tree()->currentIndex().data().toString(), u"zookeeper"_s);
         }
         session.window().frame().open(u"start"_s);
         const QPointer<MainWindow> before = &session.window();

@@ -38,6 +38,7 @@
 #include "app/widgets/large_button.h"
 #include "engine/sim/lab.h"
 #include "tests/support/own_settings.h"
+#include "tests/support/sliced_work.h"
 
 namespace tst_main_window {
 
@@ -893,7 +894,7 @@ private:
 
     void openPanel(const QString& name) {
         m_window->frame().panels().open(name);
-        QApplication::processEvents();
+        test::finishSlicedWork();
     }
 
     QAction* entryOf(const QString& keys) {

@@ -25,6 +25,7 @@
 #include "app/znodes/znode_panel.h"
 #include "engine/codec/client_protocol.h"
 #include "tests/support/own_settings.h"
+#include "tests/support/sliced_work.h"
 
 namespace tst_one_name {
 
@@ -77,6 +78,7 @@ Places placesOf(MainWindow& window, const Run& run, LiveFacts& live) {
     const auto settle = [&live] {
         emit live.refreshAsked();
         QTest::qWait(20);
+        test::finishSlicedWork();
     };
     window.frame().open(u"debug"_s);
     settle();

@@ -374,6 +374,7 @@ private slots:
     void timeAlonePaintsNothing() {
         Bench b;
         QTest::qWait(50);
+        QCoreApplication::processEvents();  // qWait() may end with a sleep during which a repaint became due.
         const int before = b.band.paints;
         for (int i = 0; i < 40; ++i) {
             b.pass(250);

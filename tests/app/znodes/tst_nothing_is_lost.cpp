@@ -21,6 +21,7 @@
 #include "app/znodes/znode_panel.h"
 #include "engine/base/rng.h"
 #include "tests/support/run_lab.h"
+#include "tests/support/sliced_work.h"
 
 namespace tst_nothing_is_lost {
 
@@ -277,7 +278,7 @@ private:
         auto* tabs = find<QTabWidget>("znodeDetails");
         auto* history = find<QTreeView>("znodeHistory");
         tabs->setCurrentIndex(2);
-        QCoreApplication::processEvents();
+        test::finishSlicedWork();
         history->setCurrentIndex(history->model()->index(static_cast<int>(m_rng.below(2)), 0));
         find<QPushButton>("historyTake")->click();
         tabs->setCurrentIndex(0);
