@@ -354,13 +354,14 @@ QString writeReport(const QString& file, const ComparedMoment& moment) {
     return out.commit() ? QString() : out.errorString();
 }
 
-QString playAndReport(const QString& comparison, const QString& report) {
+QString playAndReport(const QString& comparison, const QString& report, const std::function<void()>& onPlayed) {
     QFile file(comparison);
     if (!file.open(QIODevice::ReadOnly)) return comparison + u": "_s + file.errorString();
     const auto plan = compare::parsePlan(file.readAll().toStdString(), comparison.toStdString());
     if (!plan) return QString::fromStdString(plan.error().message());
     FollowedRun run(*plan);
     run.runFor(plan->end);
+    if (onPlayed) onPlayed();
     return writeReport(report, *run.moment());
 }
 

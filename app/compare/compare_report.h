@@ -2,6 +2,8 @@
 // a browser and as PDF, in the language of the window.
 #pragma once
 
+#include <functional>
+
 #include "app/compare/compared_moment.h"
 
 namespace qs::app {
@@ -11,6 +13,7 @@ QString reportOf(const ComparedMoment& moment);
 /// Writes the report, as PDF if the name ends in ".pdf". Returns what went wrong; empty: nothing did.
 QString writeReport(const QString& file, const ComparedMoment& moment);
 /// Plays a comparison file to its end, and writes its report. Returns what went wrong; empty: nothing did.
-QString playAndReport(const QString& comparison, const QString& report);
+/// Calls `onPlayed`, if it is set, before writing.
+QString playAndReport(const QString& comparison, const QString& report, const std::function<void()>& onPlayed = {});
 
 }  // namespace qs::app

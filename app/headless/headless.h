@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/ensemble/world.h"
+#include "engine/cli/result_files.h"
 #include "engine/scenario/scenario.h"
 
 namespace qs::app {
@@ -14,10 +15,10 @@ namespace qs::app {
 /// none. `keep`: the end of input does not end the run, and windows may connect to the ensemble and end it
 /// (kept_server.h); for server processes only. Returns the exit status: 0; 1 when the ensemble ended by itself,
 /// or a command to servers that another process keeps was refused; 2 when
-/// a port is busy, the data directory cannot be used, the trace file cannot be written or windows cannot connect (one
-/// line on standard error says which). Requires: a QCoreApplication whose event loop does not run; standard input and
-/// output belong to this run.
-int runHeadless(const World& world, const QString& traceFile, bool keep);
+/// a port is busy, the data directory cannot be used, the trace file or a standard stream fails, or windows cannot
+/// connect (one line on standard error says which). Requires: a QCoreApplication whose event loop does not run;
+/// standard input and output belong to this run.
+int runHeadless(const World& world, const QString& traceFile, bool keep, cli::ResultFiles& results);
 
 /// One future of a scenario (scenario::futures), and the world that plays it.
 struct HeadlessPlay {
@@ -26,7 +27,9 @@ struct HeadlessPlay {
 };
 /// Plays the futures one after the other, and writes a report as JUnit XML to the file `junit`; empty: none. Returns
 /// the worst exit status of `quorumscope-sim run`: 1 when a step failed, 3 when a check found a violation; or that of
-/// runHeadless(). Requires: as runHeadless(); a trace is of one future alone.
-int playHeadless(const std::vector<HeadlessPlay>& futures, const QString& traceFile, const QString& junit);
+/// runHeadless(). If SIGINT or SIGTERM interrupts the scenario, returns 128 plus the signal number and writes no
+/// report. Requires: as runHeadless(); a trace is of one future alone.
+int playHeadless(const std::vector<HeadlessPlay>& futures, const QString& traceFile, const QString& junit,
+                 cli::ResultFiles& results);
 
 }  // namespace qs::app

@@ -1,11 +1,14 @@
 #include "app/headless/headless_run.h"
 
+#include <poll.h>
 #include <unistd.h>
 
 #include <QCoreApplication>
 #include <QTimer>
 #include <cerrno>
 #include <cstdio>
+#include <cstring>
+#include <utility>
 
 #include "app/ensemble/listen_address.h"
 
@@ -40,16 +43,21 @@ bool isKeptByAnother(const World& world) {
     return local && local->keepRunning;
 }
 
-/// Writes to standard output. False: that failed, or a signal to quit came while standard output was full.
-bool writeAll(const QByteArray& bytes) {
+/// Writes to standard output. Returns 0 on success, or the errno value. EINTR means that SIGINT or SIGTERM arrived
+/// while standard output was full.
+int writeAll(const QByteArray& bytes) {
     qsizetype done = 0;
     while (done < bytes.size()) {
         const ssize_t count =
             ::write(STDOUT_FILENO, bytes.constData() + done, static_cast<size_t>(bytes.size() - done));
         if (count > 0) done += count;
-        if (count < 0 && (errno != EINTR || QuitSignals::arrived())) return false;
+        if (count < 0 && errno != EINTR && errno != EAGAIN) return errno;
+        if (done == bytes.size()) break;
+        if (QuitSignals::received() != 0) return EINTR;
+        pollfd output{STDOUT_FILENO, POLLOUT, 0};  // The parent process may have made the descriptor non-blocking.
+        ::poll(&output, 1, -1);
     }
-    return true;
+    return 0;
 }
 
 }  // namespace
@@ -82,6 +90,9 @@ HeadlessRun::HeadlessRun(const World& world, std::unique_ptr<TraceFile> trace, b
 void HeadlessRun::connectInput() {
     connect(&m_input, &LineInput::line, this, &HeadlessRun::takeLine);
     connect(&m_input, &LineInput::overlong, this, &HeadlessRun::refuseOverlong);
+    connect(&m_input, &LineInput::failed, this, [this](int error) {
+        if (!m_kept) failStream("read standard input", error);
+    });
     connect(&m_input, &LineInput::ended, this, [this] {
         if (m_kept) return;
         m_lines.enqueue(QByteArray());
@@ -235,6 +246,7 @@ void HeadlessRun::onBatch(const trace::BatchPtr& batch) {
     if (m_trace && !m_trace->write(*batch)) {
         logLine(QStringLiteral("quorumscope: ") + m_trace->problem());
         m_trace.reset();
+        m_traceFailed = true;
         finish(2);
     }
 }
@@ -248,7 +260,15 @@ void HeadlessRun::answer(bool ok, const QString& text) {
 
 /// A run of commands ends when nobody reads its answers. A scenario plays on, for its exit code tells the result.
 void HeadlessRun::print(const QString& line) {
-    if (!writeAll(line.toUtf8() + '\n') && !m_play) finish(0);
+    const int error = writeAll(line.toUtf8() + '\n');
+    if (error == 0) return;
+    failStream("write to standard output", error);
+    if (!m_play) finish(0);
+}
+
+void HeadlessRun::failStream(const char* what, int error) {
+    if (std::exchange(m_streamFailed, true)) return;
+    logLine(QString::asprintf("quorumscope: cannot %s: %s", what, std::strerror(error)));
 }
 
 void HeadlessRun::finish(int status) {

@@ -32,6 +32,10 @@ public:
     void stop();
     /// How the scenario has ended; none: the run has ended before, or played none.
     const std::optional<scenario::Report>& report() const { return m_report; }
+    /// Returns true if the trace could not be written. The result is final only after stop().
+    bool traceFailed() const { return m_traceFailed; }
+    /// Returns true if standard input could not be read or standard output could not be written.
+    bool streamFailed() const { return m_streamFailed; }
 
 private:
     static constexpr int MaxWaitingLines = 1000;
@@ -52,6 +56,7 @@ private:
     void onBatch(const trace::BatchPtr& batch);
     void answer(bool ok, const QString& text);
     void print(const QString& line);
+    void failStream(const char* what, int error);
     void finish(int status);
 
     std::unique_ptr<TraceFile> m_trace;
@@ -75,6 +80,8 @@ private:
     bool m_goesOn = false;    ///< commands are carried out, though no leader has served
     bool m_busy = false;      ///< a command waits for its answer
     bool m_finished = false;
+    bool m_traceFailed = false;
+    bool m_streamFailed = false;
 };
 
 }  // namespace qs::app

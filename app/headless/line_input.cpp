@@ -20,6 +20,10 @@ void LineInput::read() {
     char buffer[4096];
     const ssize_t count = ::read(static_cast<int>(m_notifier.socket()), buffer, sizeof buffer);
     if (count < 0 && (errno == EINTR || errno == EAGAIN)) return;
+    if (count < 0) {
+        emit failed(errno);
+        m_pending.clear();
+    }
     if (count <= 0) {
         finish();
         return;

@@ -25,6 +25,8 @@ signals:
     void overlong();
     /// The input has ended.
     void ended();
+    /// Reading failed with the errno value `error`. An incomplete last line is discarded, and ended() follows.
+    void failed(int error);
 
 private:
     void read();

@@ -12,10 +12,10 @@ namespace qs::app {
 namespace {
 
 int pipeEnds[2] = {-1, -1};
-volatile std::sig_atomic_t signalArrived = 0;
+volatile std::sig_atomic_t receivedSignal = 0;
 
-void onSignal(int) {
-    signalArrived = 1;
+void onSignal(int number) {
+    receivedSignal = number;
     const char byte = 0;
     [[maybe_unused]] const ssize_t written = ::write(pipeEnds[1], &byte, 1);
 }
@@ -32,7 +32,7 @@ void install(void (*handler)(int)) {
 }  // namespace
 
 QuitSignals::QuitSignals(QObject* parent) : QObject(parent) {
-    signalArrived = 0;
+    receivedSignal = 0;
     QS_CHECK(::pipe2(pipeEnds, O_CLOEXEC | O_NONBLOCK) == 0);
     m_notifier = new QSocketNotifier(pipeEnds[0], QSocketNotifier::Read, this);
     connect(m_notifier, &QSocketNotifier::activated, this, [this] {
@@ -50,8 +50,8 @@ QuitSignals::~QuitSignals() {
     ::close(pipeEnds[1]);
 }
 
-bool QuitSignals::arrived() {
-    return signalArrived != 0;
+int QuitSignals::received() {
+    return receivedSignal;
 }
 
 }  // namespace qs::app

@@ -14,8 +14,8 @@ public:
     explicit QuitSignals(QObject* parent = nullptr);
     ~QuitSignals() override;
 
-    /// True: one of the signals has arrived. For code during which the event loop does not run.
-    static bool arrived();
+    /// Returns the number of the last signal that the most recent QuitSignals received, or 0 if it received none.
+    static int received();
 
 signals:
     void quitAsked();

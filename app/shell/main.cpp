@@ -1,5 +1,8 @@
 // quorumscope: reads the command line and starts the window, the headless ensemble, the screenshot or the worksheet.
 #include <QApplication>
+#include <QFontMetrics>
+#include <algorithm>
+#include <csignal>
 #include <cstdio>
 
 #include "app/compare/compare_report.h"
@@ -15,12 +18,16 @@
 #include "app/shell/screenshot.h"
 #include "app/widgets/theme.h"
 #include "engine/base/overload.h"
+#include "engine/cli/result_files.h"
+#include "engine/cli/standard_streams.h"
 
 namespace {
 
 using namespace qs::app;
 using namespace Qt::StringLiterals;
+using qs::cli::ResultFiles;
 
+constexpr const char* Program = "quorumscope";
 constexpr int ExitBadArguments = 2;
 
 void nameTheApplication() {
@@ -48,7 +55,7 @@ int refuse(const std::string& why) {
 }
 
 /// Plays each future of a scenario without a window, in a Lab or with server processes.
-int play(Options options, quint16 port) {
+int play(Options options, quint16 port, ResultFiles& results) {
     const auto futures = readFutures(options.scenario);
     if (!futures) return refuse(futures.error().message());
     const qs::scenario::Scenario& first = futures->front();
@@ -70,13 +77,13 @@ int play(Options options, quint16 port) {
         lab.scenario = future;
         plays.push_back({*local ? World(**local) : World(lab), future});
     }
-    return playHeadless(plays, options.traceFile, options.junit);
+    return playHeadless(plays, options.traceFile, options.junit, results);
 }
 
-int headless(int argc, char** argv, const Options& options) {
+int headless(int argc, char** argv, const Options& options, ResultFiles& results) {
     const QCoreApplication application(argc, argv);
     const quint16 port = options.clientPort.value_or(LabEnsembleOptions{}.clientPort);
-    if (!options.scenario.isEmpty()) return play(options, port);
+    if (!options.scenario.isEmpty()) return play(options, port, results);
     const auto local = localOptions(options, port);
     if (!local) return refuse(local.error().message());
     World world = headlessLab(options, port);
@@ -91,24 +98,42 @@ int headless(int argc, char** argv, const Options& options) {
         servers.keepRunning = alreadyKept;  // true: take over the running servers; false: run them from this process
         world = servers;
     }
-    return runHeadless(world, options.traceFile, options.keepRunning);
+    return runHeadless(world, options.traceFile, options.keepRunning, results);
 }
 
 /// Plays a comparison, and writes its report.
-int report(const Options& options) {
+int report(const Options& options, ResultFiles& results) {
     const LanguageChoice language(options.language);
     applyTheme(lightTheme());
-    const QString problem = playAndReport(options.comparison, options.report);
+    const QString problem =
+        playAndReport(options.comparison, options.report, [&] { results.markProduced(options.report.toStdString()); });
     if (problem.isEmpty()) return 0;
     std::fprintf(stderr, "quorumscope: %s\n", qUtf8Printable(problem));
     return ExitBadArguments;
 }
 
-/// Does `work` in place of a window, and needs no display.
-int withoutDisplay(int argc, char** argv, const Options& options, int (*work)(const Options&)) {
+/// Returns true if the installed fonts can draw the user interface in `language`. The list of font families cannot
+/// answer this, because it contains aliases such as "Sans Serif" even if no font is installed.
+bool hasFontFor(const QString& language) {
+    const LanguageChoice choice(language);
+    const QString translatedSample = LanguageChoice::choices().first().second;
+    const QFontMetrics metrics(QApplication::font());
+    return std::ranges::all_of(translatedSample, [&](QChar letter) { return metrics.inFont(letter); });
+}
+
+/// Renders a report, a worksheet or a screenshot. Needs no display.
+int render(int argc, char** argv, const Options& options, ResultFiles& results) {
     qputenv("QT_QPA_PLATFORM", "offscreen");
     const QApplication application(argc, argv);
-    return work(options);
+    if (!hasFontFor(options.language))
+        return refuse(
+            "no font is installed for this language; on Debian, install fonts-dejavu-core and fonts-noto-cjk");
+    if (!options.report.isEmpty()) return report(options, results);
+    const bool isWorksheet = !options.worksheet.isEmpty();
+    const int status = isWorksheet ? printWorksheet(options) : renderScreenshot(options);
+    if (status != ExitBadArguments)
+        results.markProduced((isWorksheet ? options.worksheet : options.screenshot).toStdString());
+    return status;
 }
 
 /// True if no display is configured. Qt would abort then, so the caller prints an error message instead of starting Qt.
@@ -126,37 +151,53 @@ int window(int argc, char** argv, const Options& options) {
     return options.connect.isEmpty() ? runWindow(options) : runAttached(options);
 }
 
-int run(int argc, char** argv, const Options& options) {
-    if (!options.report.isEmpty()) return withoutDisplay(argc, argv, options, report);
-    if (options.headless) return headless(argc, argv, options);
-    if (!options.worksheet.isEmpty()) return withoutDisplay(argc, argv, options, printWorksheet);
-    if (!options.screenshot.isEmpty()) return withoutDisplay(argc, argv, options, renderScreenshot);
+int run(int argc, char** argv, const Options& options, ResultFiles& results) {
+    std::signal(SIGPIPE, SIG_IGN);  // A closed pipe is a write error. It must not kill the window or the servers.
+    if (!options.report.isEmpty()) return render(argc, argv, options, results);
+    if (options.headless) return headless(argc, argv, options, results);
+    if (!options.worksheet.isEmpty() || !options.screenshot.isEmpty()) return render(argc, argv, options, results);
     return window(argc, argv, options);
+}
+
+/// Sets aside the results of earlier runs, and then calls `work` with the ResultFiles.
+template <class Work>
+int withResultFiles(const QStringList& arguments, Work work) {
+    std::vector<std::string> paths;
+    for (const QString& path : resultPaths(arguments))
+        paths.push_back(path.toStdString());
+    ResultFiles results(Program);
+    if (const auto error = results.setAside(paths)) return refuse(error->message());
+    return work(results);
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
+    qs::cli::prepareStandardStreams();
     nameTheApplication();
     QStringList arguments;
     for (int i = 0; i < argc; ++i) {
         arguments.append(QString::fromLocal8Bit(argv[i]));
     }
-    return std::visit(qs::overload{
-                          [&](const Options& options) { return run(argc, argv, options); },
-                          [&](HelpAsked) {
-                              const QCoreApplication application(argc, argv);
-                              std::fputs(qPrintable(helpText()), stdout);
-                              return 0;
-                          },
-                          [](VersionAsked) {
-                              std::puts("quorumscope " QS_VERSION);
-                              return 0;
-                          },
-                          [](const BadArguments& bad) {
-                              std::fprintf(stderr, "quorumscope: %s\n", qPrintable(bad.line));
-                              return ExitBadArguments;
-                          },
-                      },
-                      parseArguments(arguments));
+    const int status = std::visit(
+        qs::overload{
+            [&](const Options& options) {
+                return withResultFiles(arguments,
+                                       [&](ResultFiles& results) { return run(argc, argv, options, results); });
+            },
+            [&](HelpAsked) {
+                const QCoreApplication application(argc, argv);
+                std::fputs(qPrintable(helpText()), stdout);
+                return 0;
+            },
+            [](VersionAsked) {
+                std::puts("quorumscope " QS_VERSION);
+                return 0;
+            },
+            [&](const BadArguments& bad) {
+                return withResultFiles(arguments, [&](ResultFiles&) { return refuse(bad.line.toStdString()); });
+            },
+        },
+        parseArguments(arguments));
+    return qs::cli::finishStandardOutput(Program, status);
 }

@@ -53,6 +53,8 @@ using ParsedArguments = std::variant<Options, HelpAsked, VersionAsked, BadArgume
 
 /// `arguments` starts with the program name, as argv does.
 ParsedArguments parseArguments(const QStringList& arguments);
+/// Returns the result files that `arguments` name, even if the arguments are otherwise invalid.
+QStringList resultPaths(const QStringList& arguments);
 /// Requires: a QCoreApplication.
 QString helpText();
 

@@ -1,7 +1,6 @@
 #include "app/shell/screenshot.h"
 
 #include <QFile>
-#include <QFontDatabase>
 #include <QImageWriter>
 #include <QPixmap>
 #include <cstdio>
@@ -22,9 +21,6 @@ int refuse(int status, const QString& line) {
 }  // namespace
 
 int renderScreenshot(const Options& options) {
-    if (QFontDatabase::families().isEmpty()) {
-        return refuse(2, u"no font is installed; on Debian: apt-get install fonts-dejavu-core"_s);
-    }
     const auto scene = StillWindow::open({options.scenario, options.at, options.theme, options.language, options.size});
     if (!scene) return refuse(2, QString::fromStdString(scene.error().message()));
     const QPixmap picture = (*scene)->window().grab();

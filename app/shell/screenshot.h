@@ -6,8 +6,8 @@
 
 namespace qs::app {
 
-/// Returns the exit status: 0 for success, 1 if the file cannot be written, 2 for a bad scenario or if no font is
-/// installed. One line on standard error gives the reason. Requires: a QApplication on the offscreen platform.
+/// Returns the exit status: 0 for success, 1 if the file cannot be written, 2 for a bad scenario. One line on
+/// standard error gives the reason. Requires: a QApplication on the offscreen platform.
 int renderScreenshot(const Options& options);
 
 }  // namespace qs::app

@@ -17,6 +17,8 @@
 #include "engine/campaign/report.h"
 #include "engine/campaign/swarm.h"
 #include "engine/campaign/trace_json.h"
+#include "engine/cli/result_files.h"
+#include "engine/cli/standard_streams.h"
 #include "engine/explorer/explore.h"
 #include "engine/replay/replay.h"
 #include "engine/scenario/runner.h"
@@ -53,6 +55,11 @@ bool writeFile(const std::string& path, const std::string& bytes) {
     return false;
 }
 
+bool writeResult(cli::ResultFiles& results, const std::string& path, const std::string& bytes) {
+    results.markProduced(path);
+    return writeFile(path, bytes);
+}
+
 // --- run -----------------------------------------------------------------------------------------------------------
 
 struct RunOptions {
@@ -71,7 +78,7 @@ Result<scenario::Scenario> readScenario(const std::string& file, const scenario:
     return scenario::parse(text->bytes(), file, settings);
 }
 
-bool writeTrace(const RunOptions& options, scenario::Runner& runner) {
+bool writeTrace(const RunOptions& options, scenario::Runner& runner, cli::ResultFiles& results) {
     const trace::Batch batch = runner.takeBatch();
     std::string stream;
     if (!options.trace.empty()) trace::StreamWriter(stream, runner.lab().setting()).write(batch);
@@ -82,12 +89,12 @@ bool writeTrace(const RunOptions& options, scenario::Runner& runner) {
         tables.append(batch.texts, batch.txns);
         json = campaign::toJsonLines(batch, tables);
     }
-    return writeFile(options.trace, stream) && writeFile(options.traceJson, json);
+    return writeResult(results, options.trace, stream) && writeResult(results, options.traceJson, json);
 }
 
 /// Plays one branch, writes the trace files that the options name, appends to `transcript` and prints the result.
 /// Returns the exit code.
-int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& transcript) {
+int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& transcript, cli::ResultFiles& results) {
     using Keeps = scenario::Runner::Keeps;
     const bool keepsTrace = !options.trace.empty() || !options.traceJson.empty();
     scenario::Runner runner(s, options.transcript.empty() ? Keeps::Sayings : Keeps::Transcript);
@@ -100,7 +107,7 @@ int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& 
         runner.lab().takeClientOutput();
     }
     transcript += runner.transcript();
-    if (!writeTrace(options, runner)) return BadInput;
+    if (!writeTrace(options, runner, results)) return BadInput;
     std::cout << scenario::inWords(s, runner.report());
     return runner.exitCode();
 }
@@ -125,7 +132,7 @@ Result<scenario::Scenario> readScenario(const std::string& file, const std::vect
     return readScenario(file, settings);
 }
 
-int run(const RunOptions& options) {
+int run(const RunOptions& options, cli::ResultFiles& results) {
     auto parsed = readScenario(options.file, options.settings);
     if (!parsed) return refuse(parsed.error().message());
     scenario::Scenario s = std::move(parsed).value();
@@ -143,11 +150,11 @@ int run(const RunOptions& options) {
     std::string transcript;
     for (const scenario::Scenario& future : futures) {
         if (futures.size() > 1) transcript += "=== " + future.name.text + "\n";
-        const int exitCode = runOne(options, future, transcript);
+        const int exitCode = runOne(options, future, transcript, results);
         if (exitCode == BadInput) return BadInput;
         worst = std::max(worst, exitCode);
     }
-    return writeFile(options.transcript, transcript) ? worst : BadInput;
+    return writeResult(results, options.transcript, transcript) ? worst : BadInput;
 }
 
 // --- trace, check --------------------------------------------------------------------------------------------------
@@ -316,15 +323,19 @@ struct CompareArguments {
     bool json = false;
 };
 
+std::string historyFile(const std::string& name, std::size_t system) {
+    return name + "-" + std::to_string(system);
+}
+
 /// Writes the history of each system to a file of its own: NAME-1, NAME-2 ...
-bool writeHistories(const std::string& name, const compare::Comparison& comparison) {
-    int number = 0;
+bool writeHistories(const std::string& name, const compare::Comparison& comparison, cli::ResultFiles& results) {
+    std::size_t number = 0;
     for (const compare::System& system : comparison.systems())
-        if (!writeFile(name + "-" + std::to_string(++number), campaign::historyLines(system))) return false;
+        if (!writeResult(results, historyFile(name, ++number), campaign::historyLines(system))) return false;
     return true;
 }
 
-int compareSystems(const CompareArguments& args) {
+int compareSystems(const CompareArguments& args, cli::ResultFiles& results) {
     const auto text = campaign::InputFile::open(args.file, "comparison", scenario::LongestText);
     if (!text) return refuse(text.error().message());
     const auto plan = compare::parsePlan(text->bytes(), args.file);
@@ -332,7 +343,7 @@ int compareSystems(const CompareArguments& args) {
     compare::Comparison comparison(*plan);
     comparison.runUntil(plan->end);
     std::cout << (args.json ? campaign::toJson(comparison) + "\n" : campaign::describe(comparison));
-    if (!args.history.empty() && !writeHistories(args.history, comparison)) return BadInput;
+    if (!args.history.empty() && !writeHistories(args.history, comparison, results)) return BadInput;
     const auto isBroken = [](const compare::System& system) {
         return std::ranges::any_of(system.checks(), [](const auto& check) { return check.violations > 0; });
     };
@@ -397,11 +408,23 @@ int list(const std::string& what, const std::string& folder) {
     return 0;
 }
 
+/// Returns the result files that the command line names. Reads the raw values, which exist even after a parse error.
+std::vector<std::string> resultPaths(const CLI::App& runCommand, const CLI::App& compareCommand) {
+    std::vector<std::string> paths;
+    for (const char* option : {"--trace", "--trace-json", "--transcript"})
+        for (const std::string& path : runCommand.get_option(option)->results())
+            paths.push_back(path);
+    for (const std::string& name : compareCommand.get_option("--history")->results())
+        for (std::size_t system = 1; system <= compare::MostSystems; ++system)
+            paths.push_back(historyFile(name, system));
+    return paths;
+}
+
 int dispatch(int argc, char** argv) {
     CLI::App app{"Runs Quorumscope's ensembles under virtual time, without a window.", Program};
     app.set_version_flag("--version", "quorumscope-sim " QS_VERSION);
     app.require_subcommand(1);
-    app.footer("Exit codes: 0 ok, 1 an expectation failed, 2 bad input, 3 a check found a violation.");
+    app.footer("Exit codes: 0 ok, 1 an expectation failed, 2 bad input or a write error, 3 a check found a violation.");
     std::string mutant;
 
     RunOptions runOptions;
@@ -485,32 +508,37 @@ int dispatch(int argc, char** argv) {
     listCommand->add_option("WHAT", what, "what to list")->required()->check(CLI::IsMember(kinds));
     listCommand->add_option("--scenarios", folder, "folder of scenario files; those shipped");
 
+    std::optional<std::string> usageError;
     try {
         app.parse(argc, argv);
     } catch (const CLI::Success& success) {
         return app.exit(success);
     } catch (const CLI::ParseError& error) {
-        return refuse(error.what());
+        usageError = error.what();
     }
+    cli::ResultFiles results(Program);
+    if (const auto error = results.setAside(resultPaths(*runCommand, *compareCommand))) return refuse(error->message());
+    if (usageError) return refuse(*usageError);
     if (!activateMutant(mutant)) return refuse("--mutant: there is no mutant " + mutant);
-    if (*runCommand) return run(runOptions);
+    if (*runCommand) return run(runOptions, results);
     if (*traceCommand) return printTrace(recorded);
     if (*checkCommand) return judgeTrace(recorded);
     if (*replayCommand) return replayInputs(inputs);
     if (*swarmCommand) return swarm(swarmArguments, mutant);
     if (*operatorsCommand) return operators(operatorsArguments, mutant);
     if (*exploreCommand) return explore(exploreArguments);
-    if (*compareCommand) return compareSystems(compareArguments);
+    if (*compareCommand) return compareSystems(compareArguments, results);
     return list(what, folder);
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
+    cli::prepareStandardStreams();
     // The program sets the user's locale, as the window does. A trace must not depend on the locale (M-01).
     std::setlocale(LC_ALL, "");
     try {
-        return dispatch(argc, argv);
+        return cli::finishStandardOutput(Program, dispatch(argc, argv));
     } catch (const CheckFailed& failed) {
         std::cerr << Program << ": " << failed.what() << "\n";
         return Violation;

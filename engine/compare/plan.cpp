@@ -7,8 +7,6 @@ namespace qs::compare {
 
 namespace {
 
-constexpr std::size_t MostSystems = 4;
-
 class PlanReader {
 public:
     explicit PlanReader(const std::string& file) : m_file(file) {}

@@ -15,6 +15,7 @@
 #include <variant>
 
 #include "engine/base/check.h"
+#include "engine/cli/standard_streams.h"
 #include "engine/host/before_alone.h"
 #include "engine/host/control_link.h"
 #include "engine/host/data_directory.h"
@@ -94,7 +95,10 @@ End serve(const config::ZooConfig& config, NodeId self, const std::string& input
         log.open(inputs, std::ios::binary | std::ios::trunc);
         if (!log) return refuse({inputs, "cannot be written"});
         // Flushed after each frame, because the process may be killed.
-        supervisor.inputs = [&log](const std::string& frame) { log << frame << std::flush; };
+        supervisor.inputs = [&log, &inputs](const std::string& frame) {
+            if (log && !(log << frame << std::flush))
+                host::logLine(host::Level::Error, inputs + ": write failed; further inputs are not recorded");
+        };
     }
     if (host::ControlLink* link = control->get()) {
         const auto level = host::ControlLink::wantedTrace();
@@ -117,7 +121,7 @@ End serve(const config::ZooConfig& config, NodeId self, const std::string& input
     }
     if (const auto with = (*server)->startsAgain()) return *with;
     const std::string& failure = (*server)->failure();
-    if (failure.empty()) return 0;
+    if (failure.empty()) return log ? 0 : Failed;
     host::logLine(host::Level::Error, failure);
     return Failed;
 }
@@ -163,6 +167,7 @@ int serve(const std::string& file, const std::string& inputs) {
 }  // namespace
 
 int main(int argc, char** argv) {
+    cli::prepareStandardStreams();
     CLI::App app("One server process of a ZooKeeper ensemble.", "quorumscope-replica");
     app.set_version_flag("--version", QS_VERSION);
     app.footer("Exit codes: 0 after SIGTERM or SIGINT, 1 after a failure, 2 bad input.");
@@ -174,7 +179,7 @@ int main(int argc, char** argv) {
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {
-        return app.exit(error) == 0 ? 0 : BadInput;
+        return cli::finishStandardOutput(app.get_name(), app.exit(error) == 0 ? 0 : BadInput);
     }
     std::signal(SIGPIPE, SIG_IGN);
     letOthersFinish();

@@ -14,7 +14,7 @@ qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES qs_app_attach Qt6::W
 add_executable(press_in_debug press_in_debug.cpp)
 target_link_libraries(press_in_debug PRIVATE qs_app_shell Qt6::Widgets Qt6::Test)
 foreach(case harness headless attach kazoo programs witnesses ci orders lock recipes code faults bad_bytes cli_mt c_client java_client oracle local kills keep_running replica
-             clients lost_writes replay reconfig mixed moved disks settings words long_transactions turns greedy kazoo_suite)
+             exit_codes clients lost_writes replay reconfig mixed moved disks settings words long_transactions turns greedy kazoo_suite)
   set(program quorumscope)
   if(case MATCHES "replica|orders|clients|lost_writes|replay|reconfig|mixed|moved|disks|settings|words|transactions|turns|greedy|suite")
     set(program quorumscope-replica)

@@ -1,0 +1,177 @@
+"""Tests the exit codes and result files of the three programs when they lose a standard stream or are stopped."""
+
+import os
+import pathlib
+import resource
+import signal
+import subprocess
+import tempfile
+import unittest
+
+from harness import DEADLINE, PROGRAM, free_block, main
+from servers import Servers
+
+SIM = PROGRAM + "-sim"
+REPLICA = PROGRAM + "-replica"
+RESOURCES = pathlib.Path(__file__).resolve().parents[2] / "resources"
+COMPARISON = RESOURCES / "comparisons/no_fault_still_a_price.comparison"
+LESSON = RESOURCES / "scenarios/stale_read.scenario"
+EARLIER = '<testsuite tests="1" failures="0"/>\n'
+
+
+def execute(command, **options):
+    options = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE, **options}
+    return subprocess.run(command, timeout=DEADLINE, check=False, text=True, **options)
+
+
+def headless(*arguments):
+    return [PROGRAM, "--headless", "--client-port", str(free_block(3)), *arguments]
+
+
+def limit_file_size(size):
+    return lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (size, size))
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+        self.passing = self.write("passing.scenario", "expect leader\n")
+        self.out = self.folder / "out-1"
+
+    def write(self, name, text):
+        (self.folder / name).write_text(text)
+        return self.folder / name
+
+
+class Streams(Case):
+    def commands(self):
+        return [*([program, option] for program in (PROGRAM, SIM, REPLICA) for option in ("--help", "--version")),
+                [SIM, "run", self.passing], [SIM, "list", "checks"], headless(self.passing), headless()]
+
+    def assert_output_lost(self, **options):
+        for command in self.commands():
+            with self.subTest(command):
+                done = execute(command, **options)
+                self.assertEqual(done.returncode, 2, done.stderr)
+                self.assertEqual(done.stderr.count("cannot write to standard output"), 1, done.stderr)
+
+    def test_full_disk(self):
+        with open("/dev/full", "wb") as full:
+            self.assert_output_lost(stdout=full)
+
+    def test_closed_output(self):
+        self.assert_output_lost(preexec_fn=lambda: os.close(1))
+
+    def test_closed_pipe(self):
+        reader, writer = os.pipe()
+        os.close(reader)
+        self.addCleanup(os.close, writer)
+        self.assert_output_lost(stdout=writer, restore_signals=False)  # The programs inherit an ignored SIGPIPE.
+
+    def test_closed_input(self):
+        done = execute(headless(), preexec_fn=lambda: os.close(0))
+        self.assertEqual(done.returncode, 2, done.stderr)
+        self.assertIn("cannot read standard input", done.stderr)
+
+    def test_server_does_not_reuse_closed_descriptors(self):
+        with Servers("o") as servers:
+            servers.processes[1] = subprocess.Popen([REPLICA, servers.config(1)], preexec_fn=lambda: os.closerange(0, 3))
+            servers.serving()
+            for descriptor in range(3):
+                self.assertEqual(os.readlink("/proc/%d/fd/%d" % (servers.processes[1].pid, descriptor)), "/dev/null")
+            self.assertEqual(servers.end(1), 0)
+
+    def test_server_reports_lost_inputs(self):
+        with Servers("o") as servers:
+            servers.processes[1] = subprocess.Popen([REPLICA, "--inputs", "/dev/full", servers.config(1)],
+                                                    stderr=subprocess.DEVNULL)
+            servers.serving()
+            self.assertEqual(servers.end(1), 1)
+
+    def test_trace_that_exceeds_the_file_size_limit(self):
+        done = execute(headless(self.passing, "--trace", self.out), preexec_fn=limit_file_size(100))
+        self.assertEqual(done.returncode, 2, done.stderr)
+
+
+class Results(Case):
+    def commands(self, scenario, lesson, comparison):
+        """Returns one command for each kind of result file. Each writes to self.out."""
+        return [headless(scenario, "--junit", self.out), headless(scenario, "--trace", self.out),
+                [PROGRAM, scenario, "--at", "1s", "--screenshot", self.out], [PROGRAM, lesson, "--worksheet", self.out],
+                [PROGRAM, "--headless", "compare", comparison, "--report", self.out],
+                *([SIM, "run", scenario, option, self.out] for option in ("--trace", "--trace-json", "--transcript")),
+                [SIM, "compare", comparison, "--history", self.folder / "out"]]
+
+    def assert_set_aside(self):
+        self.assertFalse(self.out.exists())
+        self.assertEqual((self.folder / "out-1.quorumscope-old").read_text(), EARLIER)
+
+    def test_early_error(self):
+        bad = self.write("bad", "nonsense\n")
+        for command in self.commands(bad, bad, bad):
+            for more in [], ["--bogus"]:
+                with self.subTest(command + more):
+                    self.out.write_text(EARLIER)
+                    done = execute(command + more)
+                    self.assertEqual(done.returncode, 2, done.stderr)
+                    self.assertIn("is from an earlier run", done.stderr)
+                    self.assert_set_aside()
+
+    def test_finished_run_replaces_the_result(self):
+        for command in self.commands(self.passing, LESSON, COMPARISON):
+            with self.subTest(command):
+                self.out.write_text(EARLIER)
+                self.out.chmod(0o600)
+                done = execute(command)
+                self.assertEqual(done.returncode, 0, done.stderr)
+                self.assertNotEqual(self.out.read_bytes(), EARLIER.encode())
+                self.assertEqual(self.out.stat().st_mode & 0o777, 0o600)
+                self.assertEqual(list(self.folder.glob("*-old")), [])
+
+    def test_signal(self):
+        endless = self.write("endless.scenario", "wait 3600s\n")
+        for number, status in ((signal.SIGINT, 130), (signal.SIGTERM, 143), (signal.SIGHUP, -signal.SIGHUP),
+                               (signal.SIGKILL, -signal.SIGKILL)):
+            with self.subTest(number):
+                self.out.write_text(EARLIER)
+                with subprocess.Popen(headless(endless, "--junit", self.out), stdout=subprocess.PIPE,
+                                      stderr=subprocess.DEVNULL,
+                                      preexec_fn=lambda: signal.signal(signal.SIGHUP, signal.SIG_DFL)) as process:
+                    self.assertIn(b"serving", process.stdout.readline())
+                    process.send_signal(number)
+                    self.assertEqual(process.wait(DEADLINE), status)
+                self.assert_set_aside()
+
+    def test_simulator_is_killed(self):
+        pipe = self.folder / "pipe"
+        os.mkfifo(pipe)
+        self.out.write_text(EARLIER)
+        with subprocess.Popen([SIM, "run", pipe, "--transcript", self.out]) as process, open(pipe, "wb"):
+            process.kill()  # It has opened the scenario and is waiting for its content.
+        self.assert_set_aside()
+
+    def test_standard_output_as_result_file(self):
+        self.out.write_text(EARLIER)
+        with open(self.out, "ab") as log:
+            self.assertEqual(execute([SIM, "run", self.passing, "--trace-json", "/dev/stdout"], stdout=log).returncode, 0)
+        self.assertIn("ok: ", self.out.read_text())
+
+    def test_missing_font(self):
+        latin = execute(["fc-match", "-f", "%{file}", "DejaVu Sans"]).stdout
+        (self.folder / "latin").mkdir()
+        (self.folder / "latin/font.ttf").symlink_to(latin)
+        for fonts, language in ("none", "en"), ("latin", "zh_CN"):
+            config = self.write("fonts.conf", "<fontconfig><dir>%s</dir><cachedir>%s</cachedir></fontconfig>"
+                                % (self.folder / fonts, self.folder / "cache"))
+            for command in self.commands(self.passing, LESSON, COMPARISON)[2:5]:
+                with self.subTest(command, language=language):
+                    done = execute(command + ["--language", language], env=dict(os.environ, FONTCONFIG_FILE=str(config)))
+                    self.assertEqual(done.returncode, 2, done.stderr)
+                    self.assertIn("no font", done.stderr)
+                    self.assertFalse(self.out.exists())
+
+
+if __name__ == "__main__":
+    main()
