@@ -352,7 +352,7 @@ QString writeReport(const QString& file, const ComparedMoment& moment) {
     });
 }
 
-QString playAndReport(const QString& comparison, const QString& report) {
+QString playAndReport(const QString& comparison, const QString& report, const std::function<void()>& onPlayed) {
     const auto text = files::readFile(comparison.toStdString(), scenario::LongestText, files::Pipes::Allow);
     const auto plan = text ? compare::parsePlan(*text, comparison.toStdString()) : text.error();
     if (!plan) return QString::fromStdString(plan.error().message());
@@ -362,6 +362,7 @@ QString playAndReport(const QString& comparison, const QString& report) {
     if (run.isStopped())
         return u"%1: the run exceeds the limit of %2 trace records for a report"_s.arg(comparison,
                                                                                        QString::number(MaxRecords));
+    if (onPlayed) onPlayed();
     return writeReport(report, *run.moment());
 }
 

@@ -15,6 +15,7 @@
 
 #include "engine/base/check.h"
 #include "engine/base/printable.h"
+#include "engine/cli/standard_streams.h"
 #include "engine/files/output_file.h"
 #include "engine/files/read_file.h"
 #include "engine/host/before_alone.h"
@@ -167,6 +168,7 @@ int serve(const std::string& file, const std::string& inputs) {
 }  // namespace
 
 int main(int argc, char** argv) {
+    cli::prepareStandardStreams();
     CLI::App app("One server process of a ZooKeeper ensemble.", "quorumscope-replica");
     app.set_version_flag("--version", QS_VERSION);
     app.footer("Exit codes: 0 after SIGTERM or SIGINT, 1 after a failure, 2 bad input.");
@@ -179,7 +181,7 @@ int main(int argc, char** argv) {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {
         const PrintableFilter errors(std::cerr);  // The message quotes the arguments.
-        return app.exit(error) == 0 ? 0 : BadInput;
+        return cli::finishStandardOutput(app.get_name(), app.exit(error) == 0 ? 0 : BadInput);
     }
     std::signal(SIGPIPE, SIG_IGN);
     letOthersFinish();
