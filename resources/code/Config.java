@@ -5,6 +5,8 @@ import org.apache.curator.framework.recipes.cache.CuratorCache;
 import org.apache.curator.retry.ExponentialBackoffRetry;
 
 public class Config {
+    static final int RUN_SECONDS = 1;
+
     public static void main(String[] args) throws Exception {
         CuratorFramework zk = CuratorFrameworkFactory.newClient(
             "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183", new ExponentialBackoffRetry(100, 10));
@@ -15,7 +17,7 @@ public class Config {
             });
             config.start();
             zk.create().orSetData().forPath("/config", "blue".getBytes());
-            Thread.sleep(1000);
+            Thread.sleep(RUN_SECONDS * 1000);
         }
         zk.close();
     }

@@ -8,6 +8,8 @@ import org.apache.curator.retry.ExponentialBackoffRetry;
 import org.apache.zookeeper.CreateMode;
 
 public class Registry {
+    static final int RUN_SECONDS = 1;
+
     public static void main(String[] args) throws Exception {
         CuratorFramework zk = CuratorFrameworkFactory.newClient(
             "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183", new ExponentialBackoffRetry(100, 10));
@@ -20,7 +22,7 @@ public class Registry {
             services.listenable().addListener((type, before, now) ->
                 System.out.println(type + " " + (now == null ? before : now).getPath()));
             services.start();
-            Thread.sleep(1000);
+            Thread.sleep(RUN_SECONDS * 1000);
         }
         entry.close();
         zk.close();

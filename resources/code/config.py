@@ -3,9 +3,12 @@ import time
 
 from kazoo.client import KazooClient
 
-zk = KazooClient("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183")
+RUN_SECONDS = 1
+
+zk = KazooClient("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183",
+                 command_retry={"max_tries": -1, "max_delay": 1})
 zk.start()
-zk.ensure_path("/config")
+zk.retry(zk.ensure_path, "/config")
 
 
 @zk.DataWatch("/config")
@@ -14,6 +17,6 @@ def changed(value, stat):
         print("version", stat.version, value.decode())
 
 
-zk.set("/config", b"blue")
-time.sleep(1)
+zk.retry(zk.set, "/config", b"blue")
+time.sleep(RUN_SECONDS)
 zk.stop()

@@ -1,13 +1,29 @@
 # apt install python3-kazoo
+import threading
+
 from kazoo.client import KazooClient
 
-zk = KazooClient("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183")
+RUN_SECONDS = 1
+
+zk = KazooClient("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183",
+                 command_retry={"max_tries": -1, "max_delay": 1})
 zk.start()
+election = zk.Election("/election", "me")
+disconnected = threading.Event()
+zk.add_listener(lambda state: disconnected.set() if state != "CONNECTED" else None)
+done = False
 
 
 def lead():
-    print("I lead")  # until this function ends, or the session does
+    """kazoo does not interrupt this function when the session expires, so it must watch the connection itself."""
+    global done
+    disconnected.clear()
+    if zk.retry(zk.exists, "/election/" + election.lock.node):
+        print("I lead")
+        done = not disconnected.wait(RUN_SECONDS)
+        print("I no longer lead")
 
 
-zk.Election("/election", "me").run(lead)
+while not done:
+    election.run(lead)
 zk.stop()

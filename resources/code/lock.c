@@ -1,39 +1,48 @@
 // apt install libzookeeper-mt-dev; gcc lock.c -lzookeeper_mt
 #define THREADED
+#include <stdatomic.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 #include <zookeeper/zookeeper.h>
 
+static const char servers[] = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183";
+static atomic_int changed;  // a watch has fired, or the connection state has changed
+static void on_event(zhandle_t *zk, int type, int state, const char *path, void *context) { changed = 1; }
 static const char *number(const char *name) { return name + strlen(name) - 10; }
-static int by_number(const void *a, const void *b) {
-    return strcmp(number(*(char *const *)a), number(*(char *const *)b));
-}
-static void on_change(zhandle_t *zk, int type, int state, const char *path, void *changed) { *(volatile int *)changed = 1; }
 
-int main(void) {
-    zhandle_t *zk = zookeeper_init("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183", NULL, 10000, NULL, NULL, 0);
+// Joins the queue and waits until this client is first. Returns ZOK and the stat of its znode, or an error code.
+static int acquire(zhandle_t *zk, struct Stat *stat) {
     char own[256], before[512], data[64];
     zoo_create(zk, "/lock", "", 0, &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0);
-    if (zoo_create(zk, "/lock/me-lock-", "me", 2, &ZOO_OPEN_ACL_UNSAFE, ZOO_EPHEMERAL | ZOO_SEQUENCE, own, sizeof own))
-        return 1;
-    for (int place = -1; place != 0;) {
-        struct String_vector queue;
-        if (zoo_get_children(zk, "/lock", 0, &queue)) return 1;
-        qsort(queue.data, queue.count, sizeof *queue.data, by_number);
-        for (place = 0; strcmp(number(queue.data[place]), number(own)) != 0;) ++place;
-        volatile int changed = 0;  // the one before has gone: look again
-        int length = sizeof data;
-        if (place > 0) snprintf(before, sizeof before, "/lock/%s", queue.data[place - 1]);
-        if (place > 0 && zoo_wget(zk, before, on_change, (void *)&changed, data, &length, NULL) == ZOK)
-            while (!changed) usleep(1000);
+    int rc = zoo_create(zk, "/lock/me-lock-", "me", 2, &ZOO_OPEN_ACL_UNSAFE, ZOO_EPHEMERAL | ZOO_SEQUENCE, own, sizeof own);
+    struct String_vector queue;
+    while (rc == ZOK && (rc = zoo_get_children(zk, "/lock", 0, &queue)) == ZOK) {
+        before[0] = 0;
+        for (int i = 0; i < queue.count; ++i) {
+            const char *other = number(queue.data[i]);
+            if (strcmp(other, number(own)) < 0 && (!before[0] || strcmp(other, number(before)) > 0))
+                snprintf(before, sizeof before, "/lock/%s", queue.data[i]);
+        }
         deallocate_String_vector(&queue);
+        if (!before[0]) return zoo_exists(zk, own, 0, stat);
+        int length = sizeof data;
+        changed = 0;
+        if (zoo_get(zk, before, 1, data, &length, NULL) == ZOK)
+            while (!changed) usleep(1000);
     }
-    // Show this token wherever you write, and refuse lower ones there: the lock can be lost without notice.
-    struct Stat stat;
-    if (zoo_exists(zk, own, 0, &stat)) return 1;
-    printf("the lock is mine, token %#llx\n", (unsigned long long)stat.czxid);
-    zookeeper_close(zk);  // the znode goes with the session
-    return 0;
+    return rc;
+}
+
+int main(void) {
+    for (;; usleep(100000)) {  // an expired handle cannot be reused, so each attempt opens a new session
+        zhandle_t *zk = zookeeper_init(servers, on_event, 10000, NULL, NULL, 0);
+        struct Stat own;
+        int rc = acquire(zk, &own);
+        // The lock can be lost at any time. Send the token with each write, and reject lower tokens there.
+        if (rc == ZOK) printf("the lock is mine, token %#llx\n", (unsigned long long)own.czxid);
+        zookeeper_close(zk);  // closing the session releases the lock
+        if (rc == ZOK) return 0;
+        fprintf(stderr, "%s; retrying\n", zerror(rc));
+    }
 }

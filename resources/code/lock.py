@@ -1,11 +1,15 @@
 # apt install python3-kazoo
 from kazoo.client import KazooClient
 
-zk = KazooClient("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183")
+zk = KazooClient("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183",
+                 command_retry={"max_tries": -1, "max_delay": 1})
 zk.start()
 lock = zk.Lock("/lock", "me")
-with lock:
-    # Show this token wherever you write, and refuse lower ones there: the lock can be lost without notice.
-    token = zk.exists("/lock/" + lock.node).czxid
-    print("the lock is mine, token", hex(token))
+own = None
+while own is None:  # if the session has expired, acquire the lock again
+    with lock:
+        own = zk.retry(zk.exists, "/lock/" + lock.node)
+        if own:
+            # The lock can be lost at any time. Send the token with each write, and reject lower tokens there.
+            print("the lock is mine, token", hex(own.czxid))
 zk.stop()

@@ -2,14 +2,22 @@
 #define THREADED
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 #include <zookeeper/zookeeper.h>
 
+static const char servers[] = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183";
+
 int main(void) {
-    zhandle_t *zk = zookeeper_init("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183", NULL, 10000, NULL, NULL, 0);
     char path[256];
-    zoo_create(zk, "/names", "", 0, &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0);
-    if (zoo_create(zk, "/names/order-", "", 0, &ZOO_OPEN_ACL_UNSAFE, ZOO_SEQUENCE, path, sizeof path)) return 1;
+    for (;; usleep(100000)) {  // an expired handle cannot be reused, so each attempt opens a new session
+        zhandle_t *zk = zookeeper_init(servers, NULL, 10000, NULL, NULL, 0);
+        zoo_create(zk, "/names", "", 0, &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0);
+        // A retry can leave an unused znode behind. The name is still unique.
+        int rc = zoo_create(zk, "/names/order-", "", 0, &ZOO_OPEN_ACL_UNSAFE, ZOO_SEQUENCE, path, sizeof path);
+        zookeeper_close(zk);
+        if (rc == ZOK) break;
+        fprintf(stderr, "%s; retrying\n", zerror(rc));
+    }
     printf("my name is %s\n", strrchr(path, '/') + 1);
-    zookeeper_close(zk);
     return 0;
 }

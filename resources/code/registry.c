@@ -1,26 +1,41 @@
 // apt install libzookeeper-mt-dev; gcc registry.c -lzookeeper_mt
 #define THREADED
+#include <stdatomic.h>
 #include <stdio.h>
 #include <unistd.h>
 #include <zookeeper/zookeeper.h>
 
-static void list(zhandle_t *zk, int type, int state, const char *path, void *context) {
+enum { RUN_SECONDS = 1 };
+static const char servers[] = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183";
+static atomic_int changed;  // a watch has fired, or the connection state has changed
+static void on_event(zhandle_t *zk, int type, int state, const char *path, void *context) { changed = 1; }
+
+// Registers this service unless it is registered, prints all services, and watches the list.
+static int refresh(zhandle_t *zk) {
+    const char where[] = "127.0.0.1:8080";
     struct String_vector names;
-    if (type == ZOO_SESSION_EVENT || zoo_wget_children(zk, "/services", list, NULL, &names)) return;
+    zoo_create(zk, "/services", "", 0, &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0);
+    int rc = zoo_create(zk, "/services/billing", where, sizeof where - 1, &ZOO_OPEN_ACL_UNSAFE, ZOO_EPHEMERAL, NULL, 0);
+    if (rc == ZOK || rc == ZNODEEXISTS) rc = zoo_get_children(zk, "/services", 1, &names);
+    if (rc != ZOK) return rc;
     printf("listed:");
     for (int i = 0; i < names.count; ++i) printf(" %s", names.data[i]);
     printf("\n");
     deallocate_String_vector(&names);
+    return ZOK;
 }
 
 int main(void) {
-    zhandle_t *zk = zookeeper_init("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183", NULL, 10000, NULL, NULL, 0);
-    const char where[] = "127.0.0.1:8080";
-    zoo_create(zk, "/services", "", 0, &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0);
-    if (zoo_create(zk, "/services/billing", where, sizeof where - 1, &ZOO_OPEN_ACL_UNSAFE, ZOO_EPHEMERAL, NULL, 0))
-        return 1;
-    list(zk, 0, 0, NULL, NULL);
-    sleep(1);
-    zookeeper_close(zk);  // the entry goes with the session
-    return 0;
+    setlinebuf(stdout);
+    zhandle_t *zk = zookeeper_init(servers, on_event, 10000, NULL, NULL, 0);
+    int rc = ZCONNECTIONLOSS;
+    for (int steps = RUN_SECONDS * 100; steps > 0; --steps, usleep(10000)) {
+        if (zoo_state(zk) == ZOO_EXPIRED_SESSION_STATE) {  // the entry and the watch are gone
+            zookeeper_close(zk);
+            zk = zookeeper_init(servers, on_event, 10000, NULL, NULL, 0);
+        }
+        if (atomic_exchange(&changed, 0) || rc != ZOK) rc = refresh(zk);
+    }
+    zookeeper_close(zk);  // closing the session deletes the entry
+    return rc != ZOK;
 }

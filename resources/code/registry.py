@@ -2,16 +2,37 @@
 import time
 
 from kazoo.client import KazooClient
+from kazoo.exceptions import NodeExistsError
 
-zk = KazooClient("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183")
+RUN_SECONDS = 1
+
+zk = KazooClient("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183",
+                 command_retry={"max_tries": -1, "max_delay": 1})
 zk.start()
-zk.create("/services/billing", b"127.0.0.1:8080", ephemeral=True, makepath=True)
+
+
+def register():
+    try:
+        zk.retry(zk.create, "/services/billing", b"127.0.0.1:8080", ephemeral=True, makepath=True)
+    except NodeExistsError:
+        pass
+
+
+@zk.add_listener
+def reconnected(state):
+    if state == "CONNECTED":  # the session may be a new one, which has no entry yet
+        zk.handler.spawn(register)
+
+
+register()
 
 
 @zk.ChildrenWatch("/services")
 def changed(names):
     print("listed:", sorted(names))
+    if "billing" not in names:  # the entry belonged to an earlier process
+        register()
 
 
-time.sleep(1)  # the entry goes when the session ends
-zk.stop()
+time.sleep(RUN_SECONDS)
+zk.stop()  # closing the session deletes the entry

@@ -1,11 +1,16 @@
 """Runs the programs that the tab Recipes offers for kazoo, Curator and the C client, with the connect string of server
-processes in them, and looks whether a lock of Curator is seen as a lock."""
+processes in them, and looks whether a lock of Curator is seen as a lock. Also runs each program through a
+session expiry."""
 
+import contextlib
 import os
 import re
 import shutil
+import socket
+import struct
 import subprocess
 import tempfile
+import threading
 import unittest
 
 from curator import java, javac
@@ -18,9 +23,29 @@ LOCK_WORDS = os.path.join(os.path.dirname(PROGRAM), "..", "tests", "lock_words")
 SAYS = {"lock": "the lock is mine, token 0x", "election": "I lead", "registry": "billing", "config": "blue",
         "names": "my name is "}
 CONNECT = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183"
+PING = 11
+GET_CHILDREN = {8, 12}
 
 if not os.path.exists("/usr/include/zookeeper/zookeeper.h") or shutil.which("gcc") is None:
     skip("the C client is missing: apt-get install gcc libzookeeper-mt-dev")
+
+
+def copy(name, folder, servers, seconds=1):
+    """Copies an example into the folder, with the given connect string and run time. Returns the path of the copy."""
+    with open(os.path.join(CODE, name), encoding="utf-8") as file:
+        text = file.read()
+    assert text.count(CONNECT) == 1, name
+    path = os.path.join(folder, name)
+    with open(path, "w", encoding="utf-8") as file:
+        file.write(text.replace(CONNECT, servers).replace("RUN_SECONDS = 1", "RUN_SECONDS = %d" % seconds))
+    return path
+
+
+def compile_c(source):
+    """Returns the command that runs the compiled program."""
+    out = source.removesuffix(".c")
+    subprocess.run(["gcc", source, "-o", out, "-lzookeeper_mt"], check=True)
+    return [out]
 
 
 class Code(unittest.TestCase):
@@ -33,14 +58,7 @@ class Code(unittest.TestCase):
         self.servers.serving()
 
     def program(self, name):
-        """Writes the program with the connect string of these servers, and returns its path."""
-        with open(os.path.join(CODE, name), encoding="utf-8") as file:
-            text = file.read()
-        self.assertEqual(text.count(CONNECT), 1, name)
-        path = os.path.join(self.folder, name)
-        with open(path, "w", encoding="utf-8") as file:
-            file.write(text.replace(CONNECT, self.servers.servers))
-        return path
+        return copy(name, self.folder, self.servers.servers)
 
     def java(self, recipe):
         name = recipe.capitalize()
@@ -48,9 +66,7 @@ class Code(unittest.TestCase):
         return java(self.folder, name)
 
     def c(self, recipe):
-        out = os.path.join(self.folder, recipe)
-        subprocess.run(["gcc", self.program(recipe + ".c"), "-o", out, "-lzookeeper_mt"], check=True)
-        return [out]
+        return compile_c(self.program(recipe + ".c"))
 
     def test_every_program_runs(self):
         for recipe, says in SAYS.items():
@@ -83,6 +99,193 @@ class Code(unittest.TestCase):
         self.assertRegex(queue[1], "^java waits, watches python3; data ")
         self.assertEqual(queue[2], 'lock waits, watches java; data "me"')
         self.assertRegex(queue[3], "^java-2 waits, watches lock; data ")
+
+
+class Proxy:
+    """Forwards one client at a time to node 1, and expires the client's session on demand or at a chosen request."""
+
+    def __init__(self, servers):
+        self.servers = servers
+        self.session = 0
+        self.expires_at = None  # a predicate on (opcode, frame); reset when it has matched
+        self.listener = socket.create_server(("127.0.0.1", 0))
+        # Clients pause after they have tried every address, so list the address several times.
+        self.address = ",".join(["127.0.0.1:%d" % self.listener.getsockname()[1]] * 3)
+        threading.Thread(target=self._accept, daemon=True).start()
+
+    def expire(self):
+        self.servers.ok("expire session %#x" % self.session)
+
+    def _accept(self):
+        with contextlib.suppress(OSError):
+            while True:
+                near = self.listener.accept()[0]
+                far = socket.create_connection(("127.0.0.1", self.servers.port))
+                for target in (self._requests, self._responses):
+                    threading.Thread(target=target, args=(near, far), daemon=True).start()
+
+    @staticmethod
+    def _frames(link):
+        with link.makefile("rb") as stream:
+            while len(length := stream.read(4)) == 4:
+                yield length + stream.read(int.from_bytes(length, "big"))
+
+    def _requests(self, near, far):
+        with contextlib.suppress(OSError):
+            for index, frame in enumerate(self._frames(near)):
+                opcode = struct.unpack_from(">i", frame, 8)[0]
+                if index > 0 and opcode != PING and self.expires_at and self.expires_at(opcode, frame):
+                    self.expires_at = None
+                    return self.expire()  # drops the request; the server closes the connection
+                far.sendall(frame)
+            far.shutdown(socket.SHUT_RDWR)
+
+    def _responses(self, near, far):
+        with near, far, contextlib.suppress(OSError):
+            try:
+                for index, frame in enumerate(self._frames(far)):
+                    if index == 0:
+                        self.session = struct.unpack_from(">Q", frame, 12)[0] or self.session
+                    near.sendall(frame)
+            finally:
+                near.shutdown(socket.SHUT_RDWR)
+
+
+class Example:
+    """A running example program and the lines that it has printed."""
+
+    def __init__(self, command):
+        self.process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
+        self.lines = []
+        self.reader = threading.Thread(target=lambda: self.lines.extend(self.process.stdout), daemon=True)
+        self.reader.start()
+
+    def wait_for(self, condition, what):
+        """Returns the first true value of condition(). Fails if the program exits first."""
+        def check():
+            running = self.reader.is_alive()
+            value = condition()
+            assert value or running, "exited before %s; output: %s" % (what, self.lines)
+            return value
+        return require(check, what)
+
+    def prints(self, text, count=1):
+        """Waits until `count` lines contain the text. Returns the last such line."""
+        return self.wait_for(lambda: [line for line in list(self.lines) if text in line][count - 1:], repr(text))[-1]
+
+
+class SessionExpiry(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.folder = cls.enterClassContext(tempfile.TemporaryDirectory(prefix="code-"))
+        cls.servers = cls.enterClassContext(Headless())
+        cls.servers.serving()
+        cls.zk = client(cls.servers.server(1))
+        cls.addClassCleanup(stop, cls.zk)
+        cls.proxy = Proxy(cls.servers)
+        cls.addClassCleanup(cls.proxy.listener.close)
+        subprocess.run(javac(cls.folder, *[cls.source(recipe.capitalize() + ".java") for recipe in SAYS]), check=True)
+
+    @classmethod
+    def source(cls, name):
+        return copy(name, cls.folder, cls.proxy.address, seconds=600)
+
+    def run_each(self, recipe, path, check, prefixes=None):
+        """Calls check(example) for each language, with a fresh znode at `path`. `prefixes` maps each language to the
+        znode prefix of its queue. If it is given, self.enqueue() joins the queue, and self.holder is already in it."""
+        commands = {"py": ["/usr/bin/python3", "-u", self.source(recipe + ".py")],
+                    "java": java(self.folder, recipe.capitalize()), "c": compile_c(self.source(recipe + ".c"))}
+        for language, command in commands.items():
+            with self.subTest(language):
+                self.zk.create(path)
+                if prefixes:
+                    self.enqueue = lambda: self.zk.create(path + "/" + prefixes[language], sequence=True)
+                    self.holder = self.enqueue()
+                if recipe == "names":
+                    self.proxy.expires_at = lambda opcode, frame: b"order-" in frame
+                example = Example(command)
+                try:
+                    check(example)
+                finally:
+                    example.process.kill()
+                    example.process.wait()
+                    self.proxy.expires_at = None
+                    self.zk.delete(path, recursive=True)
+
+    def entry(self, example, path, after=0):
+        """Waits for the example's ephemeral znode below `path` with a czxid above `after`, and returns that czxid."""
+        def find():
+            stats = [self.zk.exists(path + "/" + name) for name in self.zk.get_children(path)]
+            return max([stat.czxid for stat in stats if stat and stat.ephemeralOwner and stat.czxid > after], default=0)
+        return example.wait_for(find, "a new znode below " + path)
+
+    def expire_in_queue(self, example, path):
+        """Expires the session of a waiting example. Returns the czxid with which the example rejoins the queue."""
+        first = self.entry(example, path)
+        example.wait_for(lambda: self.servers.watched(path), "a watch")
+        self.proxy.expire()
+        second = self.entry(example, path, first)
+        example.wait_for(lambda: self.servers.watched(path), "a new watch")
+        self.assertEqual(example.lines, [])
+        return second
+
+    def test_lock_reports_only_its_own_token(self):
+        def check(example):
+            waiting = self.expire_in_queue(example, "/lock")
+            successor = self.enqueue()
+            # Expire the session right after the listing that shows the example that it holds the lock.
+            opcodes = []
+            self.proxy.expires_at = lambda opcode, frame: opcodes.append(opcode) or GET_CHILDREN & set(opcodes[:-1])
+            self.zk.delete(self.holder)
+            token = self.entry(example, "/lock", waiting)
+            self.assertEqual(example.lines, [])
+            self.zk.delete(successor)
+            self.assertEqual(example.prints("token"), "the lock is mine, token %#x\n" % token)
+        self.run_each("lock", "/lock", check, {"py": "x__lock__", "java": "x-lock-", "c": "x-lock-"})
+
+    def test_leader_steps_down_and_runs_again(self):
+        def check(example):
+            leading = self.expire_in_queue(example, "/election")
+            successor = self.enqueue()
+            self.zk.delete(self.holder)
+            example.prints("I lead")
+            self.proxy.expire()
+            example.prints("I no longer lead")
+            self.entry(example, "/election", leading)
+            self.assertEqual(example.lines, ["I lead\n", "I no longer lead\n"])
+            self.zk.delete(successor)
+            example.prints("I lead", 2)
+        self.run_each("election", "/election", check, {"py": "x__lock__", "java": "x-latch-", "c": "x-lock-"})
+
+    def test_config_keeps_watching(self):
+        def check(example):
+            example.prints("blue")
+            expired = self.proxy.session
+            self.proxy.expire()
+            example.wait_for(lambda: self.proxy.session != expired, "a new session")
+            for value in ("green", "red"):
+                self.zk.set("/config", value.encode())
+                example.prints(value)
+        self.run_each("config", "/config", check)
+
+    def test_registry_registers_again_and_keeps_watching(self):
+        def check(example):
+            example.prints("billing")
+            first = self.entry(example, "/services")
+            self.proxy.expire()
+            self.entry(example, "/services", first)
+            for name in ("orders", "search"):
+                self.zk.create("/services/" + name)
+                example.prints(name)
+        self.run_each("registry", "/services", check)
+
+    def test_names_retries_in_a_new_session(self):
+        def check(example):
+            name = example.prints("my name is").split()[-1]
+            self.assertIsNone(self.proxy.expires_at)
+            self.zk.sync("/names")
+            self.assertEqual(self.zk.get_children("/names"), [name])
+        self.run_each("names", "/names", check)
 
 
 if __name__ == "__main__":
