@@ -137,6 +137,7 @@ private:
     static QString cellOf(const CutCost& cost) {
         QStringList details;
         if (!cost.noWrite.empty()) details << tr("no write confirmed at %1").arg(atNodes(cost.noWrite));
+        if (!cost.stopped.empty()) details << tr("not counted while crashed or frozen: %1").arg(atNodes(cost.stopped));
         details << tr("old reads: %1").arg(cost.oldReads)
                 << (cost.atRisk > 0 ? tr("writes at risk: %1").arg(cost.atRisk) : tr("lost writes: %1").arg(cost.lost));
         return cell(cost.asked.due == 0 ? tr("no answer was due") : tr("%1 % answered").arg(cost.asked.percent()),
@@ -160,9 +161,12 @@ private:
         }
         if (rows.isEmpty()) return {};
         return tableHead() + rows + u"</table>\n"_s +
-               paragraph(tr("A row counts the requests that were sent and due during its cut. A node that is cut off "
-                            "may still answer reads until it notices."),
-                         "muted");
+               paragraph(
+                   tr("A row counts the requests that were sent and due during its cut. A node that is cut off "
+                      "may still answer reads until it notices.") +
+                       u' ' +
+                       tr("Lost writes here are those that were overwritten from the other side of the partition."),
+                   "muted");
     }
 
     QString legend() const {
@@ -254,7 +258,9 @@ private:
     QString meanings() const {
         QString out;
         std::vector<MeterLine> lines = meterLinesOf(m_moment->systems.front(), *m_moment);
-        lines.front().tip = tr("Requests that were done within their deadline, of all in the whole run.");
+        lines.front().tip =
+            tr("The share of all requests that succeeded within their deadline. Requests to crashed or frozen nodes "
+               "are not counted.");
         lines.back().tip =
             tr("Time from a request to its answer, in the whole run. Half of the writes took no longer "
                "than the first figure.");

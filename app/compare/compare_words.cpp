@@ -78,7 +78,16 @@ MeterLine answeredLine(const ComparedMeters& meters) {
                   "Requests that were done within their deadline, of those of the last two seconds. Since "
                   "the start: %1 of %2.")
                   .arg(whole.answered)
-                  .arg(whole.due);
+                  .arg(whole.due) +
+              u' ' + CompareWords::tr("Requests to crashed or frozen nodes are not counted.");
+    const NodeSet& stopped = meters.lately.stopped;
+    if (lately.due == 0 && !stopped.empty()) {
+        out.value = CompareWords::tr("%1 %").arg(0);
+        out.details = CompareWords::tr("no node is running");
+        out.gauge = MeterLine::Gauge{0, 100};
+        out.isBad = true;
+        return out;
+    }
     if (lately.due == 0) {
         out.value = CompareWords::tr("...", "not known yet");
         out.details = CompareWords::tr("the next answers are not due yet");
@@ -92,7 +101,8 @@ MeterLine answeredLine(const ComparedMeters& meters) {
         return nodes.size() == std::ssize(meters.lately.byServer) ? all : some.arg(atNodes(nodes));
     };
     if (gaps.some.empty()) {
-        out.details = CompareWords::tr("every node answers");
+        out.details =
+            stopped.empty() ? CompareWords::tr("every node answers") : CompareWords::tr("every running node answers");
     } else if (gaps.noWrite != gaps.silent) {
         out.details =
             at(gaps.noWrite, CompareWords::tr("no node takes a write"), CompareWords::tr("no write is answered at %1"));
@@ -123,7 +133,7 @@ MeterLine consistencyLine(const ComparedMeters& meters) {
             break;
         case compare::Consistency::Undecided:
             out.value = CompareWords::tr("per session");
-            out.details = CompareWords::tr("no value went back; perhaps sequential");
+            out.details = CompareWords::tr("monotonic reads; perhaps sequential");
             break;
         case compare::Consistency::PerSession:
             out.value = CompareWords::tr("per session");
@@ -165,13 +175,15 @@ MeterLine lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
     const std::size_t gone = lost.withoutCrossed();
     MeterLine out{CompareWords::tr("Lost writes"), QString::number(gone), {}, {}, {}};
     out.tip = CompareWords::tr(
-        "Writes that were confirmed to a client, and are gone: another write took their place without knowing of them. "
-        "Of all writes of a side, only the newest of each key can be lost to the other side: the ones before it "
-        "were replaced by their own clients. At risk are those that will be lost when the cut heals. Writes that "
-        "gave way to one made at the same time are counted apart: no client can tell them from writes that were "
-        "replaced.");
+        "Acknowledged writes that are gone. A write is lost if it is overwritten from the other side of a partition, "
+        "if "
+        "it is overwritten by a write that was acknowledged before it began, or if disks lose it. A write is at risk "
+        "if "
+        "healing the partition now would lose it. Writes that are overwritten by a concurrent write without a "
+        "partition "
+        "are counted separately, because clients cannot tell that from an ordinary overwrite.");
     out.isBad = gone > 0;
-    if (isExchanging(moment)) {
+    if (isExchanging(moment) && system.plan.lab.protocol == Protocol::Eventual) {
         out.value = CompareWords::tr("...", "not known yet");
         out.details = CompareWords::tr("the sides exchange their writes");
     } else if (meters.atRisk > 0) {
@@ -195,8 +207,7 @@ MeterLine lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
             CompareWords::tr("%n time(s) clients found several, as %1", nullptr, static_cast<int>(meters.settled))
                 .arg(values.join(u" | "_s));
     } else if (lost.toOwnSide > 0) {
-        out.details =
-            CompareWords::tr("%n gave way to one made at the same time", nullptr, static_cast<int>(lost.toOwnSide));
+        out.details = CompareWords::tr("overwritten by concurrent writes: %1").arg(lost.toOwnSide);
     } else {
         out.details = CompareWords::tr("no confirmed write is gone");
     }
@@ -211,15 +222,18 @@ MeterLine latencyLine(const ComparedMeters& meters) {
         "first figure.");
     if (meters.writes.count == 0) return out;
     out.value = CompareWords::tr("%1 a write").arg(millisOf(meters.writes.median));
-    out.details = CompareWords::tr("99 of 100 within %1; a read takes %2")
-                      .arg(millisOf(meters.writes.most99), millisOf(meters.reads.median));
+    out.details = meters.reads.count == 0
+                      ? CompareWords::tr("p99 %1; no read was answered").arg(millisOf(meters.writes.most99))
+                      : CompareWords::tr("99 of 100 within %1; a read takes %2")
+                            .arg(millisOf(meters.writes.most99), millisOf(meters.reads.median));
     return out;
 }
 
 /// The part of a sentence that says where the system answered these requests; empty: nobody knows yet.
 QString whereItAnswers(const ComparedSystem& system, const compare::Availability& asked) {
-    if (asked.together.due == 0) return {};
     const QString name = systemCalled(system.plan);
+    if (asked.together.due == 0)
+        return asked.stopped.empty() ? QString() : CompareWords::tr("%1 had no running node").arg(name);
     const Gaps gaps = gapsIn(asked);
     const auto isAll = [&asked](const NodeSet& nodes) { return nodes.size() == std::ssize(asked.byServer); };
     if (isAll(gaps.silent)) return CompareWords::tr("%1 answered nobody").arg(name);
@@ -232,7 +246,9 @@ QString whereItAnswers(const ComparedSystem& system, const compare::Availability
         NodeSet others;
         for (const auto& [node, all] : asked.byServer)
             if (!behind.contains(node)) others.insert(node);
-        return CompareWords::tr("%1 answered %2 % of the requests at %3, and %4 % elsewhere")
+        return (asked.stopped.empty()
+                    ? CompareWords::tr("%1 answered %2 % of the requests at %3, and %4 % elsewhere")
+                    : CompareWords::tr("%1 answered %2 % of the requests at %3, and %4 % at the other running nodes"))
             .arg(name)
             .arg(shareOf(asked, behind).percent())
             .arg(atNodes(behind))
@@ -240,6 +256,7 @@ QString whereItAnswers(const ComparedSystem& system, const compare::Availability
     }
     if (!gaps.some.empty())
         return CompareWords::tr("%1 left requests at %2 without an answer").arg(name, atNodes(gaps.some));
+    if (!asked.stopped.empty()) return CompareWords::tr("%1 answered at every running node").arg(name);
     return CompareWords::tr("%1 answered everywhere").arg(name);
 }
 
@@ -268,7 +285,7 @@ QString loss(const ComparedSystem& system) {
     const compare::Lost& lost = system.meters.lost;
     const int count = static_cast<int>(lost.withoutCrossed());
     if (count == 0) return CompareWords::tr("%1 has lost no confirmed write").arg(systemCalled(system.plan));
-    if (lost.toNothing == 0)
+    if (lost.toOtherSide == lost.withoutCrossed())
         return CompareWords::tr("%1 has lost %n confirmed write(s) to the other side", nullptr, count)
             .arg(systemCalled(system.plan));
     const QString all =
@@ -309,7 +326,7 @@ QString price(const ComparedMoment& moment) {
 QString answersLately(const ComparedMoment& moment) {
     const bool isWhole = std::ranges::all_of(moment.systems, [](const ComparedSystem& system) {
         const compare::Share& lately = system.meters.lately.together;
-        return lately.due > 0 && lately.answered == lately.due;
+        return lately.due > 0 && lately.answered == lately.due && lately.excluded == 0;
     });
     const QString answers =
         isWhole ? CompareWords::tr("both systems answered everywhere") : joined(moment, whereItAnswersNow);
@@ -356,10 +373,12 @@ const compare::LostWrite* exampleIn(const ComparedSystem& system, const Compared
 }
 
 QString lostWords(const compare::LostWrite& lost) {
-    const QString what = lost.to.empty() ? CompareWords::tr("key %1 = %2, confirmed at node %3, is gone")
-                         : lost.toUnconfirmed
-                             ? CompareWords::tr("key %1 = %2, confirmed at node %3, gave way to %4, which was not")
-                             : CompareWords::tr("key %1 = %2, confirmed at node %3, gave way to %4");
+    const QString what =
+        lost.to.empty()      ? CompareWords::tr("key %1 = %2, confirmed at node %3, is gone")
+        : lost.toUnconfirmed ? CompareWords::tr("key %1 = %2, confirmed at node %3, gave way to %4, which was not")
+        : lost.toEarlier
+            ? CompareWords::tr("key %1 = %2, acknowledged at node %3, was overwritten by the earlier write %4")
+            : CompareWords::tr("key %1 = %2, confirmed at node %3, gave way to %4");
     const QString words = what.arg(lost.write.key).arg(spelt(lost.write.value)).arg(lost.write.node.value);
     return lost.to.empty() ? words : words.arg(spelt(lost.to));
 }

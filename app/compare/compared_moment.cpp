@@ -84,8 +84,8 @@ std::vector<std::string> lastSiblings(const compare::History& history, const com
     for (auto op = history.rbegin(); op != history.rend() && out.empty(); ++op) {
         const auto* write = op->isWrite ? lineage.find(compare::pathOf(op->key), op->value) : nullptr;
         if (!write || write->onTop.size() < 2) continue;
-        for (const Zxid below : write->onTop)
-            out.push_back(lineage.find(below)->value);
+        for (const compare::Lineage::Id below : write->onTop)
+            out.push_back(lineage.writes()[below].value);
     }
     return out;
 }
@@ -97,6 +97,7 @@ CutCost costOf(const compare::Cut& cut, const compare::History& history, const s
     const compare::Availability asked = compare::availabilityOf(history, deadline, cut.since, end);
     CutCost out;
     out.asked = asked.together;
+    out.stopped = asked.stopped;
     out.isTelling = asked.together.due > 0 && std::ranges::all_of(asked.byServer, [](const auto& server) {
                         return server.second.due >= AReadAndAWrite;
                     });
@@ -179,6 +180,8 @@ std::vector<AnswerSpan> answersOf(const compare::History& history, const std::ve
         span.from = VirtualTime{op->asked.us / Slice.us * Slice.us};
         span.until = span.from + Slice;
         if (span.until > now) return out;
+        // At a low request rate, a slice has no request for some servers. They keep their previous state.
+        if (!out.empty()) span.silent = out.back().silent;
         NodeSet askedToWrite;
         NodeSet wrote;
         NodeSet answered;
@@ -252,10 +255,7 @@ ComparedSystem comparedSystemOf(const compare::System& system, const TraceIndex&
     out.answers = answersOf(system.history(), system.cuts(), deadline, system.lab().now());
     out.served = compare::servedBy(system);
     out.lost = compare::lostWrites(system.history(), system.lineage(), system.cuts());
-    std::erase_if(out.lost, [now](const compare::LostWrite& lost) {
-        const bool isReplaced = !lost.toOtherSide && !lost.to.empty();  // by one made at the same time
-        return isReplaced || lost.at > now;
-    });
+    std::erase_if(out.lost, [now](const compare::LostWrite& lost) { return lost.isCrossed() || lost.at > now; });
     return out;
 }
 

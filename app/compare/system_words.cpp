@@ -121,17 +121,20 @@ QString systemMeaning(const compare::SystemPlan& system) {
         case SystemKind::Siblings:
             return SystemWords::tr(
                 "Every node takes reads and writes without asking another one. That is the A of CAP, for available. "
-                "Writes that did not know of each other stay beside each other: no write is lost, and after a cut "
-                "clients find several values. One that has read them writes a new one in their place. So here each "
-                "client reads before it writes.");
+                "Concurrent writes are kept as siblings, so a write is lost only if disks lose it. After a partition, "
+                "a read can return several values. A write replaces the values that its client has read, so each "
+                "client "
+                "reads before it writes.");
         case SystemKind::Leaderless:
             return SystemWords::tr(
-                       "Nobody leads. A read shows the newest that %1 nodes have, and a write is answered once %2 "
-                       "nodes have it, so a side with fewer nodes answers nothing. It keeps the "
-                       "writes all the same. Two sides that are large enough both take writes, and afterwards one "
-                       "value wins: by the clocks, whatever the numbers are.")
-                .arg(rules.reads)
-                .arg(rules.writes);
+                       "There is no leader. A read needs %1 nodes and a write needs %2, so a side with fewer nodes "
+                       "cannot answer that kind of request. An unacknowledged write can still take effect.")
+                       .arg(rules.reads)
+                       .arg(rules.writes) +
+                   u' ' +
+                   (rules.keepsSiblings ? SystemWords::tr("Concurrent writes are kept as siblings.")
+                                        : SystemWords::tr("The write with the latest timestamp wins. With clock skew, "
+                                                          "that can be an earlier write."));
     }
     return {};
 }

@@ -75,13 +75,17 @@ nlohmann::json jsonOf(const compare::System& system, const compare::Plan& plan) 
         refusals.push_back({{"atUs", refusal.at.us}, {"command", refusal.command}, {"reason", refusal.reason.english}});
     return {{"system", compare::format(system.plan())},
             {"available", jsonOf(f.available.together)},
+            {"excludedRequests", f.available.together.excluded},
             {"servers", servers},
             {"consistency", std::string(toString(f.consistency))},
             {"notLinearizable", breach},
             {"oldReads", {{"count", f.oldReads.count}, {"oldestUs", f.oldReads.oldest.us}}},
             {"atRisk", f.atRisk},
             {"lost",
-             {{"toOtherSide", f.lost.toOtherSide}, {"toOwnSide", f.lost.toOwnSide}, {"toNothing", f.lost.toNothing}}},
+             {{"toOtherSide", f.lost.toOtherSide},
+              {"toEarlier", f.lost.toEarlier},
+              {"toOwnSide", f.lost.toOwnSide},
+              {"toNothing", f.lost.toNothing}}},
             {"writes", jsonOf(f.writes)},
             {"reads", jsonOf(f.reads)},
             {"distances", distances},
@@ -94,9 +98,20 @@ std::string millis(VirtualTime t) {
 }
 
 std::string answeredText(const compare::Share& share) {
-    if (share.due == 0) return "no request was due";
+    const std::string excluded = share.excluded == 0 ? ""
+                                                     : "; " + std::to_string(share.excluded) +
+                                                           " requests to crashed or frozen nodes are not counted";
+    if (share.due == 0) return "no request was due" + excluded;
     return std::to_string(share.percent()) + " % (" + std::to_string(share.answered) + " of " +
-           std::to_string(share.due) + " requests)";
+           std::to_string(share.due) + " requests)" + excluded;
+}
+
+std::string lostText(const compare::Lost& lost) {
+    const auto n = [](std::size_t v) { return std::to_string(v); };
+    const std::string causes = " (" + n(lost.toOtherSide) + " overwritten across a partition, " + n(lost.toEarlier) +
+                               " overwritten by an earlier write, " + n(lost.toNothing) + " not overwritten)";
+    return n(lost.withoutCrossed()) + (lost.withoutCrossed() > 0 ? causes : "") +
+           "; overwritten by concurrent writes: " + n(lost.toOwnSide);
 }
 
 std::string latencyText(const compare::Latency& latency) {
@@ -123,10 +138,8 @@ std::string describe(const compare::Comparison& comparison) {
         out += compare::format(system.plan()) + "\n  answered: " + answeredText(f.available.together) +
                "\n  consistency: " + std::string(toString(f.consistency)) + "\n  old reads: " + n(f.oldReads.count) +
                (f.oldReads.count > 0 ? ", the oldest by " + millis(f.oldReads.oldest) : "") +
-               "\n  writes at risk in the cut: " + n(f.atRisk) + "; lost: " + n(f.lost.toOtherSide) +
-               " to the other side, " + n(f.lost.toOwnSide) + " to the own" +
-               (f.lost.toNothing > 0 ? ", " + n(f.lost.toNothing) + " to no other write" : "") + "\n  a write takes " +
-               latencyText(f.writes) + "\n  a read takes " + latencyText(f.reads) + "\n";
+               "\n  writes at risk in the cut: " + n(f.atRisk) + "\n  lost writes: " + lostText(f.lost) +
+               "\n  a write takes " + latencyText(f.writes) + "\n  a read takes " + latencyText(f.reads) + "\n";
         out += distanceText(system);
         for (const auto& refusal : system.refusals())
             out += "  not done at " + toString(refusal.at) + ": " + refusal.command + " (" + refusal.reason.english +
@@ -186,6 +199,7 @@ std::string historyLines(const compare::System& system) {
         if (op.outcome == compare::Outcome::Open) continue;
         const bool isOk = op.outcome == compare::Outcome::Ok;
         add(op.ended, process, isOk ? "ok" : isKnown ? "fail" : "info", op, isOk ? op.value : written);
+        if (!op.beside.empty()) lines.back().second["siblings"] = op.beside;
     }
     std::ranges::stable_sort(lines, {}, [](const auto& line) { return line.first; });
     std::string out;

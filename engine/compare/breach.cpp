@@ -90,10 +90,11 @@ History firstOldRead(const History& history) {
     const Operation* missed = nullptr;
     for (const Operation& op : history) {
         if (op.key != read.key || op.outcome != Outcome::Ok) continue;
-        if (op.value == read.value && (!shown || op.ended < shown->ended)) shown = &op;
+        const bool hasValue = op.value == read.value || std::ranges::count(op.beside, read.value) > 0;
+        if (hasValue && (!shown || op.ended < shown->ended)) shown = &op;
         if (op.isWrite && op.ended == replacedAt) missed = &op;  // the last one to begin
     }
-    if (read.value == FirstValue) return {*missed, read};  // it was there before all operations
+    if (read.value.empty() || read.value == FirstValue) return {*missed, read};  // older than all operations
     return {*shown, *missed, read};
 }
 

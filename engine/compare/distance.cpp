@@ -21,7 +21,7 @@ void DistanceFold::take(const trace::Batch& batch) {
 /// The changes of one instant are one.
 void DistanceFold::note(VirtualTime at) {
     Distances out{at, {}};
-    for (const NodeId node : m_membership.voters.nodes()) {
+    for (const NodeId node : m_membership.all().nodes()) {
         std::vector<std::pair<VirtualTime, NodeId>> others;
         for (const NodeId other : m_membership.voters.nodes())
             if (other != node)

@@ -9,7 +9,6 @@
 #include <tuple>
 #include <vector>
 
-#include "engine/check/committed_order.h"
 #include "engine/check/store_ghost.h"
 #include "engine/trace/batch.h"
 
@@ -19,17 +18,28 @@ class Lineage {
 public:
     /// Place of a write in the order by which the system chooses between writes: time, counter, server.
     using Rank = std::tuple<std::int64_t, std::uint64_t, std::uint32_t>;
+    /// Index of a write in writes(). A zxid cannot serve, because a server that lost its disk reuses zxids.
+    using Id = std::size_t;
     struct Write {
+        Id id = 0;
+        Zxid zxid;
         std::string path;
         std::string value;
         NodeId node;  ///< server that took the write; none: the system has one order for all
         Rank rank;
-        std::vector<Zxid>
-            onTop;             ///< the writes that it replaced at that server: with siblings any number, else up to one
-        bool hasNext = false;  ///< another write was applied on top of it
-        Zxid lostTo;           ///< the first write that replaced it somewhere without being on top of it; 0: none
-        VirtualTime lostAt;    ///< time at which that happened
+        /// The writes that it replaced at that server: any number with siblings, otherwise at most one.
+        std::vector<Id> onTop;
+        bool hasNext = false;       ///< another write was applied on top of it
+        std::optional<Id> lostTo;   ///< the first write that replaced it somewhere without being on top of it
+        bool isRolledBack = false;  ///< ZAB: it was committed, but the current history no longer contains it
+        VirtualTime lostAt;         ///< time of the replacement or rollback
     };
+    struct Stored {
+        Id write;
+        VirtualTime at;
+    };
+    /// The successive versions of one register on one disk.
+    using Sequence = std::vector<Stored>;
 
     /// `keepsSiblings`: see StoreRules. Then no write is lost to a concurrent one.
     explicit Lineage(bool keepsSiblings = false) : m_keepsSiblings(keepsSiblings) {}
@@ -41,7 +51,9 @@ public:
 
     /// The write of that value; null: none is known, as for one that no server has on disk.
     const Write* find(const std::string& path, const std::string& value) const;
-    const Write* find(Zxid zxid) const;
+    const std::vector<Write>& writes() const { return m_writes; }
+    /// One sequence for each disk and register of a last-writer-wins store; empty for other systems.
+    const std::vector<Sequence>& sequences() const { return m_sequences; }
     /// The write of the register that has the highest rank among those on the disks of `nodes`; null: none.
     const Write* newestAt(const NodeSet& nodes, const std::string& path) const;
     /// Rank of the next write of the same register; nullopt: there is none.
@@ -50,17 +62,30 @@ public:
     bool stands(const Write& write) const;
 
 private:
-    void add(trace::TxnRef txn, NodeId node, const trace::Tables& tables);
-    void putOnTop(Zxid upper, Zxid lower);
-    bool isOnTopOf(Zxid upper, Zxid lower) const;
+    Id add(trace::TxnRef txn, NodeId node, const trace::Tables& tables);
+    void followHistory(trace::TxnRef end, bool canRollBack, VirtualTime at, const trace::Tables& tables);
+    void noteStored(const trace::VersionKept& kept, const trace::Record& r, const trace::Tables& tables);
+    std::optional<Id> idOf(const std::string& path, Zxid zxid) const;
+    void putOnTop(Id upper, std::optional<Id> lower);
+    bool isOnTopOf(Id upper, Id lower) const;
 
     bool m_keepsSiblings;
-    check::StoreGhost m_disks;      ///< AP store
-    check::CommittedOrder m_order;  ///< ZAB
-    std::map<std::string, Zxid> m_committed;
-    std::map<Zxid, Write> m_writes;
-    std::map<std::pair<std::string, std::string>, Zxid> m_byValue;  ///< path and value
-    std::map<std::string, std::set<Rank>> m_ranks;                  ///< of all writes, by path
+    std::vector<Write> m_writes;
+    std::map<std::uint32_t, Id> m_byTxn;                          ///< by TxnRef::index
+    std::map<std::pair<std::string, Zxid>, Id> m_byZxid;          ///< path and zxid; the last write that used them
+    std::map<std::pair<std::string, std::string>, Id> m_byValue;  ///< path and value
+    std::map<std::string, std::set<Rank>> m_ranks;                ///< of all writes, by path
+
+    // AP store
+    check::StoreGhost m_disks;
+    std::vector<Sequence> m_sequences;
+    std::map<NodeId, std::map<std::string, std::size_t>> m_openSequences;  ///< indices for the current disks, by path
+
+    // ZAB
+    std::vector<trace::TxnRef> m_history;   ///< the committed transactions, oldest first
+    std::set<std::uint32_t> m_inHistory;    ///< TxnRef::index of each transaction in m_history
+    std::map<std::string, Id> m_committed;  ///< the last write in m_history, by path
+    bool m_hasLostDisk = false;
 };
 
 /// The newest version of a register that one client has seen, in the order of its operations.

@@ -47,6 +47,35 @@ private:
     bool m_isExplained = true;
 };
 
+/// The acknowledged operation of each write, by Lineage::Id; null if the write was not acknowledged.
+std::vector<const Operation*> acknowledgedWrites(const History& history, const Lineage& lineage) {
+    std::vector<const Operation*> out(lineage.writes().size());
+    for (const Operation& op : history) {
+        if (!op.isWrite || op.outcome != Outcome::Ok) continue;
+        if (const Lineage::Write* write = lineage.find(pathOf(op.key), op.value)) out[write->id] = &op;
+    }
+    return out;
+}
+
+/// Finds the acknowledged writes after which some disk stored a write that had been acknowledged before they began.
+/// Returns that earlier write for each of them, with the first time at which this happened.
+std::map<const Operation*, Lineage::Stored> overwrittenByEarlier(const History& history, const Lineage& lineage) {
+    const std::vector<const Operation*> acknowledged = acknowledgedWrites(history, lineage);
+    std::map<const Operation*, Lineage::Stored> out;
+    for (const Lineage::Sequence& sequence : lineage.sequences()) {
+        const Lineage::Stored* earliest = nullptr;  // of the later versions, the one that was acknowledged first
+        for (auto stored = sequence.rbegin(); stored != sequence.rend(); ++stored) {
+            const Operation* op = acknowledged[stored->write];
+            if (!op) continue;
+            if (!earliest || op->ended < acknowledged[earliest->write]->ended) earliest = &*stored;
+            if (acknowledged[earliest->write]->ended >= op->asked) continue;
+            Lineage::Stored& first = out.try_emplace(op, *earliest).first->second;
+            if (earliest->at < first.at) first = *earliest;
+        }
+    }
+    return out;
+}
+
 }  // namespace
 
 Availability availabilityOf(const History& history, VirtualTime deadline, VirtualTime from, VirtualTime now) {
@@ -54,7 +83,11 @@ Availability availabilityOf(const History& history, VirtualTime deadline, Virtua
     for (const Operation& op : history) {
         if (op.asked < from || now - op.asked < deadline) continue;
         const bool inTime = op.outcome == Outcome::Ok && op.ended - op.asked <= deadline;
-        if (!inTime && op.stopped - op.asked < deadline) continue;
+        if (!inTime && op.stopped - op.asked < deadline) {
+            ++out.together.excluded;
+            out.stopped.insert(op.node);
+            continue;
+        }
         for (Share* share : {&out.together, &out.byServer[op.node]}) {
             ++share->due;
             if (inTime) ++share->answered;
@@ -84,9 +117,13 @@ std::vector<VirtualTime> agesOfReads(const History& history) {
     for (const Operation& op : history) {
         if (op.outcome != Outcome::Ok) continue;
         if (op.isWrite) writes[op.key].emplace_back(op.asked, op.ended);
-        const VirtualTime end = op.value == FirstValue ? BeforeAll : op.ended;
-        const auto [since, isNew] = known.try_emplace({op.key, op.value}, end);
-        if (!isNew) since->second = std::min(since->second, end);
+        const auto note = [&](const std::string& value) {
+            const VirtualTime end = value.empty() || value == FirstValue ? BeforeAll : op.ended;
+            VirtualTime& since = known.try_emplace({op.key, value}, end).first->second;
+            since = std::min(since, end);
+        };
+        note(op.value);
+        std::ranges::for_each(op.beside, note);
     }
     for (auto& [key, ends] : writes)
         for (std::size_t i = ends.size() - 1; i-- > 0;)
@@ -94,9 +131,12 @@ std::vector<VirtualTime> agesOfReads(const History& history) {
     std::vector<VirtualTime> out(history.size());
     for (std::size_t i = 0; i < history.size(); ++i) {
         const Operation& op = history[i];
-        if (op.isWrite || op.outcome != Outcome::Ok || op.value.empty()) continue;
+        if (op.isWrite || op.outcome != Outcome::Ok) continue;
+        VirtualTime newest = known.at({op.key, op.value});
+        for (const std::string& sibling : op.beside)
+            newest = std::max(newest, known.at({op.key, sibling}));
         const Ends& ends = writes[op.key];
-        const auto later = std::ranges::upper_bound(ends, known.at({op.key, op.value}), {}, &Ends::value_type::first);
+        const auto later = std::ranges::upper_bound(ends, newest, {}, &Ends::value_type::first);
         if (later != ends.end() && later->second < op.asked) out[i] = op.asked - later->second;
     }
     return out;
@@ -145,21 +185,26 @@ Consistency consistencyOf(const History& history, const Lineage& lineage) {
 
 Writes atRisk(const History& history, const Lineage& lineage, const std::vector<NodeSet>& sides) {
     if (sides.size() < 2 || lineage.keepsSiblings()) return {};
-    Writes answered;
+    const std::vector<const Operation*> acknowledged = acknowledgedWrites(history, lineage);
     std::set<std::uint32_t> keys;
-    for (const Operation& op : history) {
+    for (const Operation& op : history)
         keys.insert(op.key);
-        if (op.isWrite && op.outcome == Outcome::Ok) answered.emplace(op.key, op.value);
-    }
+    NodeSet all;
+    for (const NodeSet& side : sides)
+        all = all.unite(side);
     Writes out;
     for (const std::uint32_t key : keys) {
-        std::vector<const Lineage::Write*> newest;
-        for (const NodeSet& side : sides)
-            if (const Lineage::Write* write = lineage.newestAt(side, pathOf(key))) newest.push_back(write);
-        const auto last = std::ranges::max_element(newest, {}, &Lineage::Write::rank);
-        for (const Lineage::Write* write : newest)
-            if (write != *last && !write->hasNext && answered.contains({key, write->value}))
-                out.emplace(key, write->value);
+        const Lineage::Write* winner = lineage.newestAt(all, pathOf(key));
+        for (const NodeSet& side : sides) {
+            const Lineage::Write* newest = lineage.newestAt(side, pathOf(key));
+            if (!newest || newest == winner) continue;
+            if (!newest->hasNext && acknowledged[newest->id]) out.emplace(key, newest->value);
+            const Operation* won = acknowledged[winner->id];
+            if (!won) continue;
+            for (const Operation* op : acknowledged)
+                if (op && op->key == key && side.contains(op->node) && op->asked > won->ended)
+                    out.emplace(key, op->value);
+        }
     }
     return out;
 }
@@ -170,18 +215,26 @@ std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage
     for (const Operation& op : history)
         if (op.isWrite && (op.outcome == Outcome::Ok || op.outcome == Outcome::Open))
             confirmed.emplace(op.key, op.value);  // or may be so in a moment
+    const std::map<const Operation*, Lineage::Stored> overwritten = overwrittenByEarlier(history, lineage);
     for (const Operation& op : history) {
         if (!op.isWrite || op.outcome != Outcome::Ok) continue;
         const Lineage::Write* write = lineage.find(pathOf(op.key), op.value);
-        if (write && lineage.stands(*write)) continue;
-        const Lineage::Write* winner = write ? lineage.find(write->lostTo) : nullptr;
-        const bool wereApart = winner && std::ranges::any_of(cuts, [&](const Cut& cut) {
-                                   return cut.since <= write->lostAt && cut.until >= op.ended &&
-                                          sideOf(winner->node, cut.sides) != sideOf(write->node, cut.sides);
-                               });
-        const bool toUnconfirmed = winner && !confirmed.contains({op.key, winner->value});
-        out.push_back({op, winner ? winner->value : std::string(), winner ? write->lostAt : VirtualTime(), wereApart,
-                       toUnconfirmed});
+        const auto earlier = overwritten.find(&op);
+        const bool toEarlier = earlier != overwritten.end();
+        if (write && !toEarlier && lineage.stands(*write)) continue;
+        LostWrite& lost = out.emplace_back();
+        lost.write = op;
+        if (!write) continue;
+        lost.toEarlier = toEarlier;
+        lost.at = toEarlier ? earlier->second.at : write->lostAt;
+        if (!toEarlier && !write->lostTo) continue;
+        const Lineage::Write& winner = lineage.writes()[toEarlier ? earlier->second.write : *write->lostTo];
+        lost.to = winner.value;
+        lost.toOtherSide = std::ranges::any_of(cuts, [&](const Cut& cut) {
+            return cut.since <= lost.at && cut.until >= op.ended &&
+                   sideOf(winner.node, cut.sides) != sideOf(write->node, cut.sides);
+        });
+        lost.toUnconfirmed = !confirmed.contains({op.key, winner.value});
     }
     return out;
 }
@@ -189,7 +242,10 @@ std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage
 Lost lostIn(const History& history, const Lineage& lineage, const std::vector<Cut>& cuts) {
     Lost out;
     for (const LostWrite& lost : lostWrites(history, lineage, cuts))
-        ++(lost.toOtherSide ? out.toOtherSide : lost.to.empty() ? out.toNothing : out.toOwnSide);
+        ++(lost.toOtherSide   ? out.toOtherSide
+           : lost.toEarlier   ? out.toEarlier
+           : lost.isCrossed() ? out.toOwnSide
+                              : out.toNothing);
     return out;
 }
 

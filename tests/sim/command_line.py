@@ -112,6 +112,66 @@ class CommandLine(unittest.TestCase):
         path = self.scenario(b"system zab\nat 1s\n")
         self.assertEqual(self.refused("compare", path), path + ": a comparison has two to four lines that begin with system")
 
+    def compare(self, load, faults, store=""):
+        """Compares ZAB with a store on three nodes. Returns the plan's path and each system's figures and history."""
+        plan = self.scenario(("system zab\nsystem eventual %s\nload %s\n%s\nat 9s\n" % (store, load, faults)).encode())
+        out = os.path.join(self.folder, "history")
+        systems = json.loads(sim("compare", plan, "--json", "--history", out).stdout)["systems"]
+        for number, system in enumerate(systems, 1):
+            began, system["history"] = {}, []
+            with open("%s-%d" % (out, number), encoding="utf-8") as file:
+                for event in map(json.loads, file):
+                    if event["type"] == "invoke":
+                        began[event["process"]] = event["time"]
+                    elif event["type"] == "ok":
+                        system["history"].append(dict(event, began=began[event["process"]], node=event["client"][-1]))
+        return plan, systems
+
+    @staticmethod
+    def losses_in(history):
+        """Returns a lower and an upper bound for the writes that were overwritten by an earlier write. A read is older
+        than a write if all its values were acknowledged before the write began. An older read proves the loss if its
+        node had already acknowledged or returned the write. Without any older read, the history shows no loss."""
+        writes = {(op["key"], op["value"]): op for op in history if op["f"] == "write"}
+        reads = [op for op in history if op["f"] == "read"]
+        for read in reads:
+            values = [read["value"], *read.get("siblings", [])]
+            read["written"] = max(writes.get((read["key"], value), {"time": float("inf")})["time"] for value in values)
+        proven = possible = 0
+        for write in writes.values():
+            seen = {}
+            for op in history:
+                if (op["key"], op["value"]) == (write["key"], write["value"]):
+                    seen.setdefault(op["node"], op["time"])
+            older = [op for op in reads if op["key"] == write["key"] and op["written"] < write["began"] < op["time"]]
+            possible += bool(older)
+            proven += any(op["node"] in seen and seen[op["node"]] < op["began"] for op in older)
+        return proven, possible
+
+    def test_lost_writes_agree_with_the_history(self):
+        skew = "at 4s skew 1 5s\n"
+        for faults, store, loses in (
+                (skew + "delay all<->all 500ms", "", True),
+                (skew + "delay all->2 500ms", "r=1 w=2", True),
+                (skew + "cut 1->2,3\nat 6s heal all", "", True),
+                (skew + "hold 1->2,3\nat 5s freeze 1\nat 6s release all\nthaw 1", "", True),
+                (skew + "clog 1->all 3s\nat 5s drop all->all\nkill 1\nat 6s restart 1", "", True),
+                (skew + "delay all<->all 500ms\nat 5s kill 2\ndisk 2 wipe\nrestart 2", "", True),
+                (skew + "delay all<->all 500ms", "conflicts=siblings", False),
+                ("at 4s delay all<->all 500ms\nat 5s kill 1\nfreeze 2\nat 6s restart 1\nthaw 2", "", False)):
+            with self.subTest(faults=faults, store=store):
+                zab, figures = self.compare("rate=200/s reads=98% keys=2", faults, store)[1]
+                proven, possible = self.losses_in(figures["history"])
+                lost = sum(figures["lost"].values()) - figures["lost"]["toOwnSide"]
+                self.assertEqual((sum(zab["lost"].values()), self.losses_in(zab["history"])[0]), (0, 0))
+                self.assertEqual((proven > 0, lost > 0), (loses, loses))
+                self.assertTrue(proven <= lost <= possible, (proven, lost, possible))
+
+    def test_availability_names_excluded_requests(self):
+        plan, systems = self.compare("rate=10/s until=8s", "at 2s kill 1")
+        self.assertEqual([system["excludedRequests"] for system in systems], [50, 50])
+        self.assertIn("100 % (100 of 100 requests); 50 requests to crashed or frozen nodes", sim("compare", plan).stdout)
+
     def test_files_that_cannot_be_used(self):
         self.assertEqual(self.refused("run", "/nowhere.scenario"), "/nowhere.scenario: cannot be read")
         self.assertEqual(self.refused("run", self.folder), self.folder + ": a directory, not a scenario file")

@@ -433,11 +433,63 @@ private slots:
         QVERIFY(crossed > 1);
         const MeterLine line = meterLinesOf(moment->systems[1], *moment)[3];
         QVERIFY(line.value == u"0"_s && !line.isBad);
-        QCOMPARE(line.details, u"%1 gave way to one made at the same time"_s.arg(crossed));
+        QCOMPARE(line.details, u"overwritten by concurrent writes: %1"_s.arg(crossed));
         const Sentence sentence = sentenceOf(*moment, true);
         QVERIFY2(!sentence.why.contains(u"lost"_s), qPrintable(sentence.why));
         QVERIFY2(sentence.title.contains(u"nodes 1 and 2"_s), qPrintable(sentence.title));
         QVERIFY2(sentence.what.contains(u"at nodes 1 and 2; a write to the AP store"_s), qPrintable(sentence.what));
+    }
+
+    void writes_overwritten_by_earlier_ones_are_lost() {
+        KeptComparison kept;
+        FollowedRun run(kept.run().thread.plan());
+        run.execute({{{}, "skew 1 5s"}, {{}, "delay all<->all 500ms"}});
+        run.runFor(VirtualTime::ofMs(10'000));
+        const ComparedMomentPtr moment = run.moment();
+        const ComparedSystem& store = moment->systems[1];
+        QVERIFY(!store.lost.empty());
+        const MeterLine line = meterLinesOf(store, *moment)[3];
+        QVERIFY(line.isBad);
+        QCOMPARE(line.value, QString::number(store.lost.size()));
+        QVERIFY2(verdictOf(store).contains(u"has lost %1 confirmed write(s)."_s.arg(store.lost.size())),
+                 qPrintable(verdictOf(store)));
+        QVERIFY(lostWords(store.lost.front()).contains(u"overwritten by the earlier write"_s));
+    }
+
+    void stopped_nodes_are_not_said_to_answer() {
+        for (const std::string fault : {"kill", "freeze"}) {
+            KeptComparison kept;
+            FollowedRun run(kept.run().thread.plan());
+            run.execute({{{}, fault + " 1,2"}});
+            run.runFor(VirtualTime::ofMs(4000));
+            const ComparedMomentPtr some = run.moment();
+            for (const ComparedSystem& system : some->systems) {
+                QCOMPARE(meterLinesOf(system, *some).front().details, u"every running node answers"_s);
+                QVERIFY2(verdictOf(system).contains(u"answered at every running node"_s),
+                         qPrintable(verdictOf(system)));
+            }
+            QVERIFY(!sentenceOf(*some, true).what.contains(u"everywhere"_s));
+            run.execute({{{}, fault + " 3,4,5"}});
+            run.runFor(VirtualTime::ofMs(4000));
+            const ComparedMomentPtr all = run.moment();
+            QCOMPARE(meterLinesOf(all->systems[1], *all).front().details, u"no node is running"_s);
+            QVERIFY(sentenceOf(*all, true).what.contains(u"had no running node"_s));
+        }
+    }
+
+    void a_sparse_workload_claims_nothing_that_it_did_not_measure() {
+        KeptComparison kept;
+        compare::Plan plan = kept.run().thread.plan();
+        plan.load.rate = 1;
+        plan.load.reads = 0;
+        FollowedRun run(plan);
+        run.execute({{{}, "kill 1"}});
+        run.runFor(VirtualTime::ofMs(6000));
+        const ComparedMomentPtr moment = run.moment();
+        const ComparedSystem& store = moment->systems[1];
+        QVERIFY(meterLinesOf(store, *moment).back().details.endsWith(u"no read was answered"_s));
+        QCOMPARE(answerWords(store.answers.back(), 5), u"4 of 5 nodes answer"_s);
+        QCOMPARE(store.answers.size(), std::size_t{1});
     }
 
     void the_conclusion_follows_the_run_data() {

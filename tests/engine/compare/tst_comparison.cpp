@@ -24,6 +24,17 @@ Plan planOf(const char* name) {
     return *plan;
 }
 
+/// Runs ZAB and a store with the given settings on five nodes for 16 s. `script` has the faults.
+Comparison played(const QString& script, const QString& store = {}, const QString& load = "rate=10/s keys=2") {
+    const QString text =
+        "system zab replicas=5\nsystem eventual replicas=5 " + store + "\nload " + load + "\n" + script + "\nat 16s\n";
+    const auto plan = parsePlan(text.toStdString(), "f");
+    if (!plan) qFatal("%s", plan.error().message().c_str());
+    Comparison out(*plan);
+    out.runUntil(plan->end);
+    return out;
+}
+
 bool isMinority(NodeId node) {
     return node.value <= 2;
 }
@@ -124,6 +135,76 @@ private slots:
         QVERIFY(!seen.empty());
         QCOMPARE(system.atRisk(), seen.size());
         QCOMPARE(lostIn(system.history(), system.lineage(), system.cuts()).toOtherSide, seen.size());
+    }
+
+    void countsWritesThatZabLosesWithItsDisks_data() {
+        QTest::addColumn<QString>("script");
+        QTest::addColumn<int>("sinceMs");  // the acknowledged writes from then until 8 s are lost
+        QTest::newRow("all disks") << "at 8s kill all\ndisk all wipe\nrestart all" << 0;
+        QTest::newRow("one disk of a bare quorum")
+            << "at 5s kill 1,2\nat 8s kill 3,4,5\ndisk 3 wipe\nrestart 1,2,3" << 5000;
+        QTest::newRow("one disk of five") << "at 8s kill 5\ndisk 5 wipe\nrestart 5" << 8000;
+    }
+    void countsWritesThatZabLosesWithItsDisks() {
+        QFETCH(QString, script);
+        QFETCH(int, sinceMs);
+        const Comparison comparison = played(script, {}, "rate=4/s until=7500ms");
+        const System& system = comparison.systems()[0];
+        const auto expected = std::ranges::count_if(system.history(), [&](const Operation& op) {
+            return op.isWrite && op.outcome == Outcome::Ok && op.ended.ms() > sinceMs;
+        });
+        QCOMPARE(lostIn(system.history(), system.lineage(), system.cuts()).toNothing,
+                 static_cast<std::size_t>(expected));
+    }
+
+    void clockSkewPutsAllLaterWritesOfASideAtRisk() {
+        const Comparison comparison =
+            played("at 4s skew 1 20s\ncut 1<->2,3,4,5\nat 4250ms kill 1\nat 12s restart 1\nheal all", {},
+                   "rate=10/s keys=1 until=10s");
+        const System& system = comparison.systems()[1];
+        const Lost lost = lostIn(system.history(), system.lineage(), system.cuts());
+        QVERIFY(lost.toOtherSide > 50);
+        QCOMPARE(system.atRisk(), lost.toOtherSide);
+    }
+
+    void aReadThatFindsNoRegisterIsStale() {
+        const Comparison comparison = played("at 8s kill all\ndisk all wipe\nrestart all");
+        const History& history = comparison.systems()[1].history();
+        const std::vector<VirtualTime> ages = agesOfReads(history);
+        int empty = 0;
+        for (std::size_t i = 0; i < history.size(); ++i) {
+            if (history[i].isWrite || history[i].outcome != Outcome::Ok || !history[i].value.empty()) continue;
+            ++empty;
+            QVERIFY(ages[i] > VirtualTime{});
+        }
+        QVERIFY(empty > 0);
+    }
+
+    void aReadThatReturnsTheLastWriteAsASiblingIsFresh() {
+        const auto op = [](bool isWrite, const char* value, int ms, std::vector<std::string> beside = {}) {
+            return Operation{
+                NodeId{1},  isWrite, 0, value, std::move(beside), VirtualTime::ofMs(ms), VirtualTime::ofMs(ms + 1),
+                Outcome::Ok};
+        };
+        QCOMPARE(oldReadsIn({op(true, "1", 10), op(true, "2", 20), op(false, "1", 30, {"2"})}).count, 0U);
+        QCOMPARE(oldReadsIn({op(true, "1", 10), op(true, "2", 20), op(false, "1", 30)}).count, 1U);
+    }
+
+    /// GRAMMAR.md describes this case.
+    void overlappingQuorumsMissWritesUnderClockSkew() {
+        const auto staleReads = [](const QString& skew) {
+            const Comparison comparison = played("at 4s delay all->2 500ms\n" + skew, "r=3 w=3", "rate=10/s keys=20");
+            return oldReadsIn(comparison.systems()[1].history()).count;
+        };
+        QCOMPARE(staleReads({}), 0U);
+        QVERIFY(staleReads("skew 1 5s") > 0);
+    }
+
+    void anObserverHasADistance() {
+        const auto plan = parsePlan("system zab replicas=2 observers=1\nsystem eventual replicas=3\nat 4s\n", "f");
+        Comparison comparison(*plan);
+        comparison.runUntil(plan->end);
+        QCOMPARE(servedBy(comparison.systems()[0]).size(), 3U);
     }
 
     void verdictsNameWhatWasGivenUp() {
