@@ -74,21 +74,27 @@ PaxosFacts paxosFactsOf(const trace::Record& r, const Picture& before, NodeId& r
     const PaxosNodeView& node = paxos.node(r.node);
     PaxosFacts out;
     out.hasLostVotes = paxos.hasLostVotes();
+    out.hasLearned = node.learned.index != 0;
     const auto missing = [&](Ballot ballot, NodeSet BallotView::*role) {
         const auto known = paxos.ballots().find(ballot);
         NodeSet nodes = known == paxos.ballots().end() ? NodeSet() : known->second.*role;
         nodes.insert(r.node);
+        for (const NodeId each : nodes.nodes())
+            if (role == &BallotView::promised && paxos.node(each).isFaulty) nodes.erase(each);
         return paxos.missingTo(nodes);
     };
     if (const auto* promised = trace::as<trace::BallotPromised>(r)) {
         out.value = node.accepted;
         out.ballot = node.acceptedIn;
+        out.isFaulty = node.isFaulty;
         out.missing = missing(promised->ballot, &BallotView::promised);
     } else if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) {
         out.missing = missing(accepted->ballot, &BallotView::accepted);
-    } else if (trace::as<trace::ValueProposed>(r)) {
+    } else if (const auto* proposed = trace::as<trace::ValueProposed>(r)) {
         out.value = node.wants;
+        out.isReportedByQuorum = paxos.isReportedByQuorum(r.node, proposed->from);
     } else if (trace::as<trace::BallotAbandoned>(r)) {
+        out.value = node.wants;
         out.inVain = paxos.inVain() + 1;
     } else if (const auto* chosen = trace::as<trace::ValueChosen>(r)) {
         if (!paxos.chosen().empty()) out.earlier = paxos.chosen().back().value;

@@ -78,13 +78,16 @@ using Link = std::pair<NodeId, NodeId>;  ///< sender, receiver
 
 /// Facts of a PaxosStep, as they were at the event.
 struct PaxosFacts {
-    /// BallotPromised: value that the acceptor has accepted. ValueProposed: value that the proposer's client wants.
-    /// ValueChosen: another value, which Caption::about wants.
+    /// BallotPromised: value that the acceptor has accepted. ValueProposed, BallotAbandoned: value that the proposer's
+    /// client wants. ValueChosen: another value, which Caption::about wants.
     trace::TextRef value;
-    Ballot ballot;              ///< BallotPromised: ballot in which the acceptor has accepted `value`
-    trace::TextRef earlier;     ///< ValueChosen: a value that was chosen before; 0: none
-    int missing = 0;            ///< number of acceptors that must do the same before it is a quorum
-    int inVain = 0;             ///< BallotAbandoned: number of ballots in a row that were abandoned, with this one
+    Ballot ballot;           ///< BallotPromised: ballot in which the acceptor has accepted `value`
+    trace::TextRef earlier;  ///< ValueChosen: a value that was chosen before; 0: none
+    int missing = 0;         ///< number of acceptors that must do the same before it is a quorum
+    int inVain = 0;          ///< BallotAbandoned: number of ballots in a row that were abandoned, with this one
+    bool isFaulty = false;   ///< BallotPromised: the acceptor cannot read its vote, so the promise does not count
+    bool isReportedByQuorum = false;  ///< ValueProposed: a quorum of promises reported the same ballot
+    bool hasLearned = false;    ///< ValueProposed, BallotAbandoned: the proposer had already learned the chosen value
     bool hasLostVotes = false;  ///< a disk has lost what an acceptor had promised or accepted
 };
 

@@ -131,7 +131,7 @@ private:
     CaptionText slowed() const {
         if (!m_c.links.empty())
             return {tr("A link is slow"), tr("Messages on %1 come late.").arg(linkText()),
-                    isLeaderless() ? tr("Late is not lost: the data become the same, only later.")
+                    isLeaderless() ? tr("Replicas still converge, but reads can be stale for longer.")
                                    : tr("Late is not lost: agreement and order hold, only timeouts may run out.")};
         if (trace::as<trace::TimersHeld>(m_c.record))
             return {tr("Timers of node %1 wait").arg(node()), tr("They run out only when they are told to."),
@@ -150,7 +150,7 @@ private:
         return {title, tr("It stamps its writes with that time."),
                 m_index.shown().store().keepsSiblings
                     ? tr("Concurrent writes stay beside each other, whatever their stamps.")
-                    : tr("Of two concurrent writes, the one with the later stamp stays.")};
+                    : tr("The latest timestamp wins, so an earlier write can overwrite a later one.")};
     }
 
     /// The effect of the caption's node, which is slow, on others.

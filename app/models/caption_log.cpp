@@ -65,7 +65,7 @@ VirtualTime closeness(CaptionKind kind) {
 bool sameStep(const Caption& a, const Caption& b) {
     if (const auto* promised = trace::as<trace::BallotPromised>(a.record))
         return promised->ballot == b.event<trace::BallotPromised>().ballot && a.paxos.value == b.paxos.value &&
-               a.paxos.ballot == b.paxos.ballot;
+               a.paxos.ballot == b.paxos.ballot && a.paxos.isFaulty == b.paxos.isFaulty;
     if (const auto* accepted = trace::as<trace::ValueAccepted>(a.record))
         return accepted->ballot == b.event<trace::ValueAccepted>().ballot;
     if (const auto* learned = trace::as<trace::ValueLearned>(a.record))

@@ -45,11 +45,11 @@ public:
             case CaptionKind::MessageLost:
                 return CaptionText{tr("%n message(s) lost", nullptr, m_c.count),
                                    tr("%1 never arrives: %2.").arg(latin(toString(m_c.message)), linkText()),
-                                   tr("Paxos counts on no message: without an answer its sender tries again.")};
+                                   tr("Paxos tolerates message loss. Unanswered requests are sent again.")};
             case CaptionKind::MessageRepeated:
                 return CaptionText{tr("%n message(s) come twice", nullptr, m_c.count),
                                    tr("%1 comes twice: %2.").arg(latin(toString(m_c.message)), linkText()),
-                                   tr("The second copy gets the same answer, and changes nothing.")};
+                                   tr("Paxos tolerates duplicates. No acceptor is counted twice.")};
             default:
                 return {};
         }
@@ -124,9 +124,10 @@ private:
     }
 
     QString whatThePromiseTells(const QString& proposer) const {
+        if (m_c.paxos.isFaulty) return tr("A promise does not count if the acceptor cannot read its last vote.");
         if (m_c.paxos.value.index == 0)
-            return single() ? tr("It will accept nothing below, and has accepted nothing yet.")
-                            : tr("They will accept nothing below, and have accepted nothing yet.");
+            return single() ? tr("It will reject lower ballots, and reports no accepted value.")
+                            : tr("They will reject lower ballots, and report no accepted value.");
         if (m_rules.variant == ProtocolVariant::Notes)
             return tr("By the bug that is switched on, %1 is not told of %2.").arg(proposer, text(m_c.paxos.value));
         return (single() ? tr("It tells %1 that it has accepted %2 in ballot %3.")
@@ -146,15 +147,21 @@ private:
                         ? tr("The promises told it nothing, so it takes its own value.")
                         : tr("No promise told of another value, so it may take its own."),
                     tr("It asks the acceptors to accept %1 in ballot %2.").arg(value, spelt(e.ballot))};
-        const QString what = (isOneOfSeveral(e) ? tr("%1 has accepted it in ballot %2, and the highest ballot counts.")
-                                                : tr("%1 has accepted it in ballot %2, and said so in its promise."))
-                                 .arg(spokenName(e.reporter, m_tables), spelt(e.from));
+        const QString what =
+            m_c.paxos.isReportedByQuorum
+                ? tr("A quorum of acceptors reported accepting it in ballot %1.").arg(spelt(e.from))
+                : (isOneOfSeveral(e) ? tr("%1 has accepted it in ballot %2, and the highest ballot counts.")
+                                     : tr("%1 has accepted it in ballot %2, and said so in its promise."))
+                      .arg(spokenName(e.reporter, m_tables), spelt(e.from));
+        const bool knows = m_c.paxos.isReportedByQuorum || m_c.paxos.hasLearned;
         if (m_c.paxos.value.index == 0 || m_c.paxos.value == e.value)
             return {tr("%1 proposes %2 again").arg(node(), value), what,
-                    tr("It may be chosen already, so no later ballot may change it.")};
-        return {tr("%1 has to propose %2").arg(node(), value), what,
-                tr("It may be chosen already, and %1 cannot know: so it gives up %2, its own value.")
-                    .arg(node(), text(m_c.paxos.value))};
+                    knows ? tr("%1 knows that a value is already chosen.").arg(node())
+                          : tr("It may be chosen already, so no later ballot may change it.")};
+        const QString why = knows
+                                ? tr("%1 knows that a value is already chosen, so it gives up its own value, %2.")
+                                : tr("It may be chosen already, and %1 cannot know: so it gives up %2, its own value.");
+        return {tr("%1 has to propose %2").arg(node(), value), what, why.arg(node(), text(m_c.paxos.value))};
     }
 
     /// Whether the ballot has the promises of half of the acceptors alone, which a bug takes for a quorum.
@@ -177,7 +184,9 @@ private:
 
     CaptionText abandoned(const trace::BallotAbandoned& e) const {
         constexpr int Many = 3;
-        const QString why = m_c.paxos.inVain >= Many
+        const bool retries = m_c.paxos.value.index != 0 && !m_c.paxos.hasLearned;
+        const QString why = !retries ? tr("%1 has nothing left to propose, so it does not retry.").arg(node())
+                            : m_c.paxos.inVain >= Many
                                 ? tr("%n ballot(s) in a row chose nothing: the proposers overtake each other. That is "
                                      "safe, but may go on for ever.",
                                      nullptr, m_c.paxos.inVain)
@@ -261,6 +270,8 @@ private:
 
     QString whatACrashLeaves() const {
         if (m_rules.acceptors.contains(m_c.node)) {
+            if (m_index.shown().node(m_c.node).disk.has(trace::DiskState::Lying))
+                return tr("Its disk ignores fsync, so a power failure can lose promises and votes.");
             return m_rules.variant == ProtocolVariant::Forgetful
                        ? tr("By the bug that is switched on, it forgets what it has promised.")
                        : tr("Its disk keeps what it has promised and accepted.");
@@ -278,8 +289,10 @@ private:
                                    .arg(spelt(forgotten))
                              : tr("It holds to what its disk says of its promises and votes.");
         }
-        return m_rules.proposers.contains(m_c.node) ? tr("It has forgotten its value, but never uses a ballot twice.")
-                                                    : tr("It asks the acceptors what they have accepted.");
+        if (!m_rules.proposers.contains(m_c.node)) return tr("It asks the acceptors what they have accepted.");
+        return m_paxos.node(m_c.node).hasLostDisk
+                   ? tr("Its disk has lost data, so it may reuse a ballot. That is not safe.")
+                   : tr("It has forgotten its value, but never uses a ballot twice.");
     }
 
     /// The highest ballot that the acceptor has promised, if a bug that is switched on has made it forget that. Its

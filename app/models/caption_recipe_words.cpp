@@ -12,7 +12,13 @@ namespace {
 class RecipeCaptions {
     Q_DECLARE_TR_FUNCTIONS(RecipeCaptions)
 public:
-    static CaptionText say(const trace::LockBelieved& e, const QString& client) {
+    static CaptionText say(const trace::LockBelieved& e, const QString& client, bool hasExpired) {
+        if (hasExpired)
+            return {(e.recipe == command::Recipe::Election ? tr("%1 believes that it leads", "a client")
+                                                           : tr("%1 believes that it holds the lock", "a client"))
+                        .arg(client),
+                    tr("Its session expired while the response was in flight, so its znode is gone."),
+                    tr("Only a check of its fencing token, %1, can reject its writes.").arg(spelt(e.token))};
         if (e.recipe == command::Recipe::Election)
             return {tr("%1 leads", "a client").arg(client),
                     tr("Its znode has the lowest number. Its token is %1.").arg(spelt(e.token)),
@@ -36,8 +42,8 @@ public:
             default:
                 break;
         }
-        return {tr("%1 has a name of its own", "a client").arg(client), tr("It has got %1.").arg(what),
-                tr("The ensemble has numbered the znode, and gives no number twice below one parent.")};
+        return {tr("%1 received a name", "a client").arg(client), tr("It has got %1.").arg(what),
+                tr("Sequence numbers are unique unless the parent is deleted or committed writes are lost.")};
     }
 
     static CaptionText say(const trace::FileWritten& e, const QString& client) {
@@ -46,7 +52,7 @@ public:
         if (e.refused)
             return {tr("Refused by the fence"),
                     tr("%1 writes with token %2, but the file has seen %3.", "a client").arg(client, token, highest),
-                    tr("The lock had gone to another client, and nobody could tell %1.", "a client").arg(client)};
+                    tr("A token is rejected once the shared resource has seen a higher one.")};
         if (e.token == e.highest)
             return {tr("Written without the lock"),
                     tr("%1 writes with token %2, and the file has seen no newer one.", "a client").arg(client, token),
@@ -61,13 +67,12 @@ public:
             case trace::ClientState::Frozen:
                 return {tr("%1 is frozen", "a client").arg(client),
                         tr("Its process stands still, and its connection stays open."),
-                        isLeaderless
-                            ? tr("No server waits for it.")
-                            : tr("The ensemble hears nothing from it, and ends its session after the timeout.")};
+                        isLeaderless ? tr("No server waits for it.")
+                                     : tr("It sends no heartbeats, so its session expires if a leader is serving.")};
             case trace::ClientState::Dead:
                 return {tr("%1 has crashed", "a client").arg(client),
                         isLeaderless ? tr("What it has written stays.")
-                                     : tr("Its session lives on until the timeout, and so do its ephemeral znodes."),
+                                     : tr("Its ephemeral znodes remain until a leader expires its session."),
                         tr("The ensemble cannot tell a crash from a slow network.")};
             case trace::ClientState::Running:
                 break;
@@ -83,7 +88,7 @@ public:
                     tr("Nothing passes between it and %1.", "nodes").arg(spokenNames(cut, index.tables())),
                     index.shown().isLeaderless() ? tr("It can use each server that it still reaches.")
                     : isAlone ? tr("If that lasts longer than its timeout, the leader ends its session.")
-                              : tr("It keeps its session as long as it reaches some server within its timeout.")};
+                              : tr("To keep its session, it must reach a server that is in contact with the leader.")};
         }
         if (e.delay.us != 0)
             return {tr("%1 is far away", "a client").arg(client),
@@ -102,8 +107,14 @@ CaptionText recipeWordsOf(const Caption& caption, const TraceIndex& index, const
     const auto nameOf = [&](const auto& event) {
         return spelt(requests.presentName(tables.text(event.client), caption.record.seq));
     };
-    if (const auto* believed = trace::as<trace::LockBelieved>(caption.record))
-        return RecipeCaptions::say(*believed, nameOf(*believed));
+    if (const auto* believed = trace::as<trace::LockBelieved>(caption.record)) {
+        const auto& clients = index.shown().recipes().clients();
+        const auto client = clients.find(tables.text(believed->client));
+        // The picture can be ahead of the caption, so check that it still shows this attempt.
+        const bool hasExpired =
+            client != clients.end() && client->second.hasExpired && client->second.heldSince == caption.record.at;
+        return RecipeCaptions::say(*believed, nameOf(*believed), hasExpired);
+    }
     if (const auto* written = trace::as<trace::FileWritten>(caption.record))
         return RecipeCaptions::say(*written, nameOf(*written));
     if (const auto* learned = trace::as<trace::ClientLearned>(caption.record))

@@ -34,11 +34,16 @@ void PaxosPicture::fold(const trace::Record& r) {
                        node.ballot = e.ballot;
                        node.isBusy = true;
                        node.proposes = {};
+                       node.reports.clear();
                        m_ballots[e.ballot];
                        forgetOne();
                    },
                    [&](const trace::ValueProposed& e) {
                        node.proposes = e.value;
+                       if (isReportedByQuorum(r.node, e.from)) {
+                           node.inferred = e.value;
+                           m_wasLearned = true;
+                       }
                        const bool isForced = e.reporter && node.wants.index != 0 && node.wants != e.value;
                        if (isForced) m_forced = {r.node, e.reporter, e.value};
                        m_ballots[e.ballot].value = e.value;
@@ -52,6 +57,8 @@ void PaxosPicture::fold(const trace::Record& r) {
                        node.promised = e.ballot;
                        if (node.writes <= e.ballot) node.writes = {};
                        m_ballots[e.ballot].promised.insert(r.node);
+                       // The trace has no message for the promise that a node makes to itself.
+                       if (e.ballot == node.ballot && !node.isFaulty) node.reports[r.node] = node.acceptedIn;
                    },
                    [&](const trace::ValueAccepted& e) {
                        node.promised = std::max(node.promised, e.ballot);
@@ -80,11 +87,14 @@ void PaxosPicture::fold(const trace::Record& r) {
 }
 
 /// An acceptor refuses lower ballots as soon as it handles a message, and answers when its disk has the promise.
-void PaxosPicture::hear(NodeId id, const trace::MessageSent& message) {
+void PaxosPicture::hear(NodeId id, NodeId sender, const trace::MessageSent& message) {
     const auto found = m_nodes.find(id);
-    const bool asks = message.kind == MessageKind::Prepare || message.kind == MessageKind::Accept;
-    if (found == m_nodes.end() || !asks || !m_rules.acceptors.contains(id)) return;
+    if (found == m_nodes.end()) return;
     const Ballot ballot = message.ballot()->ballot;
+    if (message.kind == MessageKind::Promise && ballot == found->second.ballot && !message.ballot()->isFaulty)
+        found->second.reports[sender] = message.ballot()->other;
+    const bool asks = message.kind == MessageKind::Prepare || message.kind == MessageKind::Accept;
+    if (!asks || !m_rules.acceptors.contains(id)) return;
     if (ballot > found->second.bound()) found->second.writes = ballot;
 }
 
@@ -115,18 +125,21 @@ void PaxosPicture::endProcess(NodeId node) {
     const auto found = m_nodes.find(node);
     if (found == m_nodes.end()) return;
     found->second.learned = {};
+    found->second.inferred = {};
     found->second.writes = {};
 }
 
 void PaxosPicture::loseDisk(NodeId node) {
     const auto found = m_nodes.find(node);
-    if (found != m_nodes.end()) readVotes(found->second, node, {});
+    if (found == m_nodes.end()) return;
+    found->second.hasLostDisk = true;
+    readVotes(found->second, node, {});
 }
 
 NodeSet PaxosPicture::knowing(trace::TextRef value) const {
     NodeSet out;
     for (const auto& [id, node] : m_nodes)
-        if (node.learned == value) out.insert(id);
+        if (node.learned == value || node.inferred == value) out.insert(id);
     return out;
 }
 
@@ -154,6 +167,13 @@ void PaxosPicture::forgetOne() {
         gone = std::ranges::find_if(m_ballots, isOpen);
     }
     if (gone != m_ballots.end()) m_ballots.erase(gone);
+}
+
+bool PaxosPicture::isReportedByQuorum(NodeId proposer, Ballot ballot) const {
+    NodeSet reporters;
+    for (const auto& [acceptor, reported] : m_nodes.at(proposer).reports)
+        if (ballot && reported == ballot) reporters.insert(acceptor);
+    return m_rules.isQuorum(reporters);
 }
 
 bool PaxosPicture::canChoose(Ballot ballot) const {

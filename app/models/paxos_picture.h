@@ -17,12 +17,16 @@ struct PaxosNodeView {
     Ballot ballot;            ///< proposer: its last ballot
     bool isBusy = false;      ///< proposer: `ballot` is not over
     trace::TextRef proposes;  ///< proposer: value that goes out in `ballot`; 0: none yet
-    Ballot promised;          ///< acceptor: it accepts nothing below, and its disk says so
-    Ballot writes;            ///< acceptor: higher ballot whose promise its disk does not have yet; no ballot: none
-    trace::TextRef accepted;  ///< acceptor: value of the proposal that it accepted last; 0: none
-    Ballot acceptedIn;        ///< acceptor: ballot of that proposal
-    bool isFaulty = false;    ///< acceptor: it cannot read what it has accepted
-    trace::TextRef learned;   ///< value that the node knows to be chosen; 0: none
+    /// Proposer: for each acceptor whose promise for `ballot` has arrived, the ballot of the vote that it reported.
+    std::map<NodeId, Ballot> reports;
+    trace::TextRef inferred;   ///< proposer: value that a quorum of promises has shown to be chosen; 0: none
+    bool hasLostDisk = false;  ///< proposer: it may have forgotten which ballots it has used
+    Ballot promised;           ///< acceptor: it accepts nothing below, and its disk says so
+    Ballot writes;             ///< acceptor: higher ballot whose promise its disk does not have yet; no ballot: none
+    trace::TextRef accepted;   ///< acceptor: value of the proposal that it accepted last; 0: none
+    Ballot acceptedIn;         ///< acceptor: ballot of that proposal
+    bool isFaulty = false;     ///< acceptor: it cannot read what it has accepted
+    trace::TextRef learned;    ///< value that the node knows to be chosen; 0: none
     /// Acceptor: it refuses all ballots below this one.
     Ballot bound() const { return std::max(promised, writes); }
 };
@@ -65,8 +69,8 @@ public:
 
     /// Takes in the next record if it is an event of Paxos.
     void fold(const trace::Record& r);
-    /// The node has received this message.
-    void hear(NodeId node, const trace::MessageSent& message);
+    /// `node` has received this message from `sender`.
+    void hear(NodeId node, NodeId sender, const trace::MessageSent& message);
     /// A new process knows only what is on its disk.
     void beginProcess(NodeId node);
     void endProcess(NodeId node);
@@ -92,6 +96,8 @@ public:
     /// Whether a disk has lost what an acceptor had promised or accepted, which the protocol does not allow.
     bool hasLostVotes() const { return m_hasLostVotes; }
 
+    /// Whether a quorum of the promises that `proposer` has received report a vote in `ballot`.
+    bool isReportedByQuorum(NodeId proposer, Ballot ballot) const;
     /// Whether a quorum has accepted in the ballot, or still can.
     bool canChoose(Ballot ballot) const;
     /// Number of further acceptors that make a quorum of `nodes`; 0: they are one.

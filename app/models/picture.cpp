@@ -62,7 +62,7 @@ void Picture::hear(NodeView& node, const trace::MessageReceived& e) {
     if (it == m_flights.end()) return;
     if (const trace::SentVote* vote = it->second.message.vote())
         node.zab.heard[e.from] = {vote->voteFor, vote->zxid, vote->epoch, vote->round};
-    if (it->second.message.ballot()) m_paxos.hear(node.id, it->second.message);
+    if (it->second.message.ballot()) m_paxos.hear(node.id, e.from, it->second.message);
     if (e.kind == MessageKind::Ack) m_zab.hearAck(node.id, e.from, it->second.message.zxid());
 }
 

@@ -61,12 +61,12 @@ private:
 class ReadsTheNewest : public Check {
 public:
     ReadsTheNewest()
-        : Check("A-06", "Reads show the newest",
-                "A read shows the newest version that its server has on disk. So a client that stays with its server "
-                "sees "
-                "its own writes, and nothing older than it has seen.",
-                StoreGhost::kinds() |
-                    trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
+        : Check(
+              "A-06", "Reads show the newest",
+              "A read returns the version with the latest timestamp on its server's disk. For a client that stays with "
+              "its server, timestamps never decrease.",
+              StoreGhost::kinds() |
+                  trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
     std::unique_ptr<Check> clone() const override { return std::make_unique<ReadsTheNewest>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {

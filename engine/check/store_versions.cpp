@@ -67,7 +67,8 @@ private:
 class DeletedStaysDeleted : public Check {
 public:
     DeletedStaysDeleted()
-        : Check("A-04", "Deleted stays deleted", "A znode that was deleted comes back only by a later write.",
+        : Check("A-04", "Deleted stays deleted",
+                "A znode that was deleted reappears only through a write with a later timestamp.",
                 StoreGhost::kinds()) {}
     std::unique_ptr<Check> clone() const override { return std::make_unique<DeletedStaysDeleted>(*this); }
 

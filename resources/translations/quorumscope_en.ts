@@ -255,13 +255,6 @@
             <numerusform>%1 has lost %n confirmed writes to the other side</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n gave way to one made at the same time</source>
-        <translation>
-            <numerusform>%n gave way to one made at the same time</numerusform>
-            <numerusform>%n gave way to one made at the same time</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>ConfigScene</name>

@@ -1398,10 +1398,6 @@
         <translation>它从磁盘上的内容继续，并与其他节点比对。</translation>
     </message>
     <message>
-        <source>Late is not lost: the data become the same, only later.</source>
-        <translation>迟到不是丢失：数据仍会一致，只是晚一些。</translation>
-    </message>
-    <message>
         <source>Until then it sends nothing again, and compares its data with nobody.</source>
         <translation>在此之前，它不重发，也不与其他节点比对数据。</translation>
     </message>
@@ -1412,10 +1408,6 @@
     <message>
         <source>Concurrent writes stay beside each other, whatever their stamps.</source>
         <translation>并发写入无论时间戳如何都会并存。</translation>
-    </message>
-    <message>
-        <source>Of two concurrent writes, the one with the later stamp stays.</source>
-        <translation>两个并发写入中，时间戳较晚的留下。</translation>
     </message>
     <message>
         <source>Its own clients wait for it, and others where an answer needs it.</source>
@@ -1468,6 +1460,14 @@
     <message>
         <source>Clocks decided this. The program may not know. Open requests are unknown.</source>
         <translation>这是时钟决定的。程序可能并不知情，尚无应答的请求结果未知。</translation>
+    </message>
+    <message>
+        <source>Replicas still converge, but reads can be stale for longer.</source>
+        <translation>副本仍会收敛，但读到旧数据的时间可能更长。</translation>
+    </message>
+    <message>
+        <source>The latest timestamp wins, so an earlier write can overwrite a later one.</source>
+        <translation>时间戳最晚的写入胜出，所以较早的写入可能覆盖较晚的写入。</translation>
     </message>
 </context>
 <context>
@@ -2461,10 +2461,6 @@
         <translation>读到最新版本</translation>
     </message>
     <message>
-        <source>A read shows the newest version that its server has on disk. So a client that stays with its server sees its own writes, and nothing older than it has seen.</source>
-        <translation>读取返回该服务器磁盘上最新的版本。因此始终连接同一服务器的客户端能看到自己的写入，也不会看到比已见过的更旧的数据。</translation>
-    </message>
-    <message>
         <source>Every server answers</source>
         <translation>每台服务器都回答</translation>
     </message>
@@ -2483,10 +2479,6 @@
     <message>
         <source>Deleted stays deleted</source>
         <translation>删除后不再出现</translation>
-    </message>
-    <message>
-        <source>A znode that was deleted comes back only by a later write.</source>
-        <translation>已删除的 znode 只有通过更晚的写入才会重新出现。</translation>
     </message>
     <message>
         <source>Servers agree later</source>
@@ -2511,6 +2503,14 @@
     <message>
         <source>Where concurrent writes stand beside each other, a version goes only once a client that has read it has written one in its place.</source>
         <translation>并发写入并存时，一个版本只有在读过它的客户端写入新版本取代它之后才会消失。</translation>
+    </message>
+    <message>
+        <source>A read returns the version with the latest timestamp on its server&apos;s disk. For a client that stays with its server, timestamps never decrease.</source>
+        <translation>读取返回其服务器磁盘上时间戳最晚的版本。只要客户端不更换服务器，它读到的时间戳就不会变小。</translation>
+    </message>
+    <message>
+        <source>A znode that was deleted reappears only through a write with a later timestamp.</source>
+        <translation>已删除的 znode 只会因时间戳更晚的写入而重新出现。</translation>
     </message>
 </context>
 <context>
@@ -2955,10 +2955,6 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>把下面几行存为文件，用 %1 运行它。每个数字都会相同。</translation>
     </message>
     <message>
-        <source>Requests that were done within their deadline, of all in the whole run.</source>
-        <translation>整个运行的所有请求中，按时完成的那些。</translation>
-    </message>
-    <message>
         <source>Time from a request to its answer, in the whole run. Half of the writes took no longer than the first figure.</source>
         <translation>整个运行中从请求到应答的时间。一半的写入不超过第一个数字。</translation>
     </message>
@@ -3045,6 +3041,18 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
     <message>
         <source>In numbers</source>
         <translation>数据</translation>
+    </message>
+    <message>
+        <source>not counted while crashed or frozen: %1</source>
+        <translation>崩溃或冻结期间不计入：%1</translation>
+    </message>
+    <message>
+        <source>Lost writes here are those that were overwritten from the other side of the partition.</source>
+        <translation>这里丢失的写入是指被网络分区另一侧覆盖的写入。</translation>
+    </message>
+    <message>
+        <source>The share of all requests that succeeded within their deadline. Requests to crashed or frozen nodes are not counted.</source>
+        <translation>所有请求中在期限内成功的比例。发往已崩溃或已冻结节点的请求不计入。</translation>
     </message>
 </context>
 <context>
@@ -3489,10 +3497,6 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>这里每个客户端在读取前先发送 sync。它的节点会先追上领导者，所以读取更慢，没有领导者的一侧不应答读取。只有还不知道自己已被切断的领导者，才可能仍显示过去。</translation>
     </message>
     <message>
-        <source>Every node takes reads and writes without asking another one. That is the A of CAP, for available. Writes that did not know of each other stay beside each other: no write is lost, and after a cut clients find several values. One that has read them writes a new one in their place. So here each client reads before it writes.</source>
-        <translation>每个节点都不问别人就接受读写。这就是 CAP 中的 A，即可用。互不知情的写入会并存：不会丢失写入，切断之后客户端会看到多个值。读过它们的客户端写入一个新值来取代它们。所以这里每个客户端先读再写。</translation>
-    </message>
-    <message>
         <source>ZAB with sync</source>
         <translation>ZAB，先同步再读</translation>
     </message>
@@ -3588,10 +3592,6 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>%1 不是线性一致的：这几行没有哪种顺序与它们的时间相符</translation>
     </message>
     <message>
-        <source>Nobody leads. A read shows the newest that %1 nodes have, and a write is answered once %2 nodes have it, so a side with fewer nodes answers nothing. It keeps the writes all the same. Two sides that are large enough both take writes, and afterwards one value wins: by the clocks, whatever the numbers are.</source>
-        <translation>没有领导者。读取显示 %1 个节点中最新的，写入在 %2 个节点上都有之后才应答，所以节点更少的一侧什么都不应答，但仍然保留这些写入。两侧都足够大时，两侧都接受写入，之后只有一个值胜出：不管数字是多少，都由时钟决定。</translation>
-    </message>
-    <message>
         <source>%1 answered %2 % of the requests at %3, and %4 % elsewhere</source>
         <translation>%1在%3应答了 %2 % 的请求，在其他节点应答了 %4 %</translation>
     </message>
@@ -3602,12 +3602,6 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
     <message>
         <source>gone once the cut heals</source>
         <translation>切断恢复后就会消失</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n gave way to one made at the same time</source>
-        <translation>
-            <numerusform>%n 次写入被同时进行的写入取代</numerusform>
-        </translation>
     </message>
     <message>
         <source>availability for a while</source>
@@ -3674,14 +3668,6 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>%1 有请求未获应答</translation>
     </message>
     <message>
-        <source>no value went back; perhaps sequential</source>
-        <translation>没有值倒退；也许是顺序一致的</translation>
-    </message>
-    <message>
-        <source>Writes that were confirmed to a client, and are gone: another write took their place without knowing of them. Of all writes of a side, only the newest of each key can be lost to the other side: the ones before it were replaced by their own clients. At risk are those that will be lost when the cut heals. Writes that gave way to one made at the same time are counted apart: no client can tell them from writes that were replaced.</source>
-        <translation>已经向客户端确认、后来却没了的写入：另一个不知道它们的写入取代了它们。一侧的所有写入中，每个键只有最新的一个会输给另一侧：更早的已被自己这一侧的客户端覆盖。有风险的是切断恢复时会丢失的那些。被同时进行的写入取代的单独计数：任何客户端都无法把它们与被覆盖的写入区分开。</translation>
-    </message>
-    <message>
         <source>%1 lost, %2 at risk</source>
         <comment>numbers of writes</comment>
         <translation>丢失 %1，有风险 %2</translation>
@@ -3737,6 +3723,66 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
     <message>
         <source>CAP is no choice of two out of three. Cuts (P) happen, and during one no system can both answer every request at every node (availability, A) and act as one single copy (consistency, C). A system can also give up some of both. &quot;Fresh reads&quot; are a part of C: a system that gives up only these keeps one order of writes, but may show an old value.</source>
         <translation>CAP 不是三选二。切断（P）总会发生，而在切断期间，没有系统能既在每个节点应答每个请求（可用性，A），又表现得像只有一份副本（一致性，C）。系统也可能两者各放弃一部分。“读到最新值”是 C 的一部分：只放弃它的系统仍保持写入的唯一次序，但可能读到旧值。</translation>
+    </message>
+    <message>
+        <source>Requests to crashed or frozen nodes are not counted.</source>
+        <translation>发往已崩溃或已冻结节点的请求不计入。</translation>
+    </message>
+    <message>
+        <source>no node is running</source>
+        <translation>没有节点在运行</translation>
+    </message>
+    <message>
+        <source>every running node answers</source>
+        <translation>每个运行中的节点都应答</translation>
+    </message>
+    <message>
+        <source>monotonic reads; perhaps sequential</source>
+        <translation>单调读；也许顺序一致</translation>
+    </message>
+    <message>
+        <source>Acknowledged writes that are gone. A write is lost if it is overwritten from the other side of a partition, if it is overwritten by a write that was acknowledged before it began, or if disks lose it. A write is at risk if healing the partition now would lose it. Writes that are overwritten by a concurrent write without a partition are counted separately, because clients cannot tell that from an ordinary overwrite.</source>
+        <translation>已确认却消失了的写入。写入在以下情况下算作丢失：被网络分区另一侧的写入覆盖，被在它开始之前就已确认的写入覆盖，或者因磁盘丢失数据而消失。如果分区此刻恢复就会丢失，则该写入有风险。没有分区时被并发写入覆盖的写入单独计数，因为客户端无法把它与普通的覆盖区分开。</translation>
+    </message>
+    <message>
+        <source>overwritten by concurrent writes: %1</source>
+        <translation>被并发写入覆盖：%1</translation>
+    </message>
+    <message>
+        <source>p99 %1; no read was answered</source>
+        <translation>P99 %1；没有读取得到应答</translation>
+    </message>
+    <message>
+        <source>%1 had no running node</source>
+        <translation>%1 没有运行中的节点</translation>
+    </message>
+    <message>
+        <source>%1 answered %2 % of the requests at %3, and %4 % at the other running nodes</source>
+        <translation>%1 在%3 应答了 %2 % 的请求，在其他运行中的节点应答了 %4 %</translation>
+    </message>
+    <message>
+        <source>%1 answered at every running node</source>
+        <translation>%1 在每个运行中的节点都应答了</translation>
+    </message>
+    <message>
+        <source>key %1 = %2, acknowledged at node %3, was overwritten by the earlier write %4</source>
+        <translation>键 %1 = %2 已在节点 %3 确认，却被更早的写入 %4 覆盖</translation>
+    </message>
+    <message>
+        <source>Every node takes reads and writes without asking another one. That is the A of CAP, for available. Concurrent writes are kept as siblings, so a write is lost only if disks lose it. After a partition, a read can return several values. A write replaces the values that its client has read, so each client reads before it writes.</source>
+        <translation>每个节点不询问其他节点就处理读写。这就是 CAP 中的 A，即可用性。并发写入作为兄弟值保留，所以只有磁盘丢失数据时才会丢失写入。网络分区之后，一次读取可能返回多个值。写入会取代其客户端读到过的值，所以每个客户端先读后写。</translation>
+    </message>
+    <message>
+        <source>There is no leader. A read needs %1 nodes and a write needs %2, so a side with fewer nodes cannot answer that kind of request. An unacknowledged write can still take effect.</source>
+        <translation>没有 Leader。读取需要 %1 个节点，写入需要 %2 个，所以节点不足的一侧无法应答相应的请求。未确认的写入仍可能生效。</translation>
+    </message>
+    <message>
+        <source>Concurrent writes are kept as siblings.</source>
+        <translation>并发写入作为兄弟值保留。</translation>
+    </message>
+    <message>
+        <source>The write with the latest timestamp wins. With clock skew, that can be an earlier write.</source>
+        <translation>时间戳最晚的写入胜出。有时钟偏差时，胜出的可能是较早的写入。</translation>
     </message>
 </context>
 <context>
@@ -7911,10 +7957,6 @@ token (czxid) %4</source>
         <source>%1 never arrives: %2.</source>
         <translation>%1 永远不会到达：%2。</translation>
     </message>
-    <message>
-        <source>Paxos counts on no message: without an answer its sender tries again.</source>
-        <translation>Paxos 不依赖任何一条消息：得不到回答，发送者会再试。</translation>
-    </message>
     <message numerus="yes">
         <source>%n message(s) come twice</source>
         <translation>
@@ -7924,10 +7966,6 @@ token (czxid) %4</source>
     <message>
         <source>%1 comes twice: %2.</source>
         <translation>%1 到达两次：%2。</translation>
-    </message>
-    <message>
-        <source>The second copy gets the same answer, and changes nothing.</source>
-        <translation>第二份得到同样的回答，什么也不改变。</translation>
     </message>
     <message>
         <source>A bug is switched on, so this is not safe.</source>
@@ -7958,14 +7996,6 @@ token (czxid) %4</source>
         <translation>
             <numerusform>再有 %n 个承诺，%1 就可以提议一个值。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>It will accept nothing below, and has accepted nothing yet.</source>
-        <translation>它不再接受更小的编号，而且还没有接受过什么。</translation>
-    </message>
-    <message>
-        <source>They will accept nothing below, and have accepted nothing yet.</source>
-        <translation>它们不再接受更小的编号，而且还没有接受过什么。</translation>
     </message>
     <message>
         <source>By the bug that is switched on, %1 is not told of %2.</source>
@@ -8214,6 +8244,50 @@ token (czxid) %4</source>
     <message>
         <source>The other half may have accepted another value, and has not answered.</source>
         <translation>另一半可能已接受了别的值，而且没有回答。</translation>
+    </message>
+    <message>
+        <source>Paxos tolerates message loss. Unanswered requests are sent again.</source>
+        <translation>Paxos 容忍消息丢失。没有得到应答的请求会重发。</translation>
+    </message>
+    <message>
+        <source>Paxos tolerates duplicates. No acceptor is counted twice.</source>
+        <translation>Paxos 容忍重复消息。任何接受者都不会被计算两次。</translation>
+    </message>
+    <message>
+        <source>A promise does not count if the acceptor cannot read its last vote.</source>
+        <translation>如果接受者读不出自己上一次的投票，它的承诺就不算数。</translation>
+    </message>
+    <message>
+        <source>It will reject lower ballots, and reports no accepted value.</source>
+        <translation>它将拒绝更小的提案编号，并且没有报告已接受的值。</translation>
+    </message>
+    <message>
+        <source>They will reject lower ballots, and report no accepted value.</source>
+        <translation>它们将拒绝更小的提案编号，并且没有报告已接受的值。</translation>
+    </message>
+    <message>
+        <source>A quorum of acceptors reported accepting it in ballot %1.</source>
+        <translation>达到法定人数的接受者报告在提案编号 %1 中接受了它。</translation>
+    </message>
+    <message>
+        <source>%1 knows that a value is already chosen.</source>
+        <translation>%1 知道已经有值被选定。</translation>
+    </message>
+    <message>
+        <source>%1 knows that a value is already chosen, so it gives up its own value, %2.</source>
+        <translation>%1 知道已经有值被选定，所以放弃自己的值 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has nothing left to propose, so it does not retry.</source>
+        <translation>%1 已没有需要提议的值，所以不再重试。</translation>
+    </message>
+    <message>
+        <source>Its disk ignores fsync, so a power failure can lose promises and votes.</source>
+        <translation>它的磁盘忽略 fsync，所以断电可能丢失承诺和投票。</translation>
+    </message>
+    <message>
+        <source>Its disk has lost data, so it may reuse a ballot. That is not safe.</source>
+        <translation>它的磁盘丢失了数据，所以可能重复使用提案编号。这是不安全的。</translation>
     </message>
 </context>
 <context>
@@ -10572,17 +10646,8 @@ token (czxid) %4</source>
         <translation>监听只告诉它值变了，不说变成什么，所以它重新读取。</translation>
     </message>
     <message>
-        <source>%1 has a name of its own</source>
-        <comment>a client</comment>
-        <translation>%1 有了自己的名字</translation>
-    </message>
-    <message>
         <source>It has got %1.</source>
         <translation>它得到了 %1。</translation>
-    </message>
-    <message>
-        <source>The ensemble has numbered the znode, and gives no number twice below one parent.</source>
-        <translation>集群给这个 znode 编了号，同一个父节点下编号不会重复。</translation>
     </message>
     <message>
         <source>Refused by the fence</source>
@@ -10592,11 +10657,6 @@ token (czxid) %4</source>
         <source>%1 writes with token %2, but the file has seen %3.</source>
         <comment>a client</comment>
         <translation>%1 用令牌 %2 写入，但文件已见过 %3。</translation>
-    </message>
-    <message>
-        <source>The lock had gone to another client, and nobody could tell %1.</source>
-        <comment>a client</comment>
-        <translation>锁已经归了另一个客户端，而谁也无法告诉 %1。</translation>
     </message>
     <message>
         <source>Written without the lock</source>
@@ -10634,10 +10694,6 @@ token (czxid) %4</source>
         <translation>它的进程停住，连接仍然开着。</translation>
     </message>
     <message>
-        <source>The ensemble hears nothing from it, and ends its session after the timeout.</source>
-        <translation>集群听不到它的消息，超时后结束它的会话。</translation>
-    </message>
-    <message>
         <source>%1 has crashed</source>
         <comment>a client</comment>
         <translation>%1 已崩溃</translation>
@@ -10658,10 +10714,6 @@ token (czxid) %4</source>
     <message>
         <source>It does not know yet what has happened meanwhile.</source>
         <translation>它还不知道这期间发生了什么。</translation>
-    </message>
-    <message>
-        <source>Its session lives on until the timeout, and so do its ephemeral znodes.</source>
-        <translation>它的会话在超时之前仍然有效，临时节点也保留到那时。</translation>
     </message>
     <message>
         <source>Client %1</source>
@@ -10712,10 +10764,6 @@ token (czxid) %4</source>
         <translation>它仍能使用它连得上的每个服务器。</translation>
     </message>
     <message>
-        <source>It keeps its session as long as it reaches some server within its timeout.</source>
-        <translation>只要在超时之前连上某个服务器，它的会话就保留。</translation>
-    </message>
-    <message>
         <source>%1 is no longer cut off or delayed</source>
         <comment>a client</comment>
         <translation>%1 不再被切断或延迟</translation>
@@ -10731,6 +10779,49 @@ token (czxid) %4</source>
     <message>
         <source>There was none when it read.</source>
         <translation>它读取时还没有值。</translation>
+    </message>
+    <message>
+        <source>%1 believes that it leads</source>
+        <comment>a client</comment>
+        <translation>%1 以为自己是 Leader</translation>
+    </message>
+    <message>
+        <source>%1 believes that it holds the lock</source>
+        <comment>a client</comment>
+        <translation>%1 以为自己持有锁</translation>
+    </message>
+    <message>
+        <source>Its session expired while the response was in flight, so its znode is gone.</source>
+        <translation>响应还在途中时它的会话就已过期，所以它的 znode 已经不存在。</translation>
+    </message>
+    <message>
+        <source>Only a check of its fencing token, %1, can reject its writes.</source>
+        <translation>只有检查它的令牌 %1，才能拒绝它的写入。</translation>
+    </message>
+    <message>
+        <source>%1 received a name</source>
+        <comment>a client</comment>
+        <translation>%1 得到了一个名字</translation>
+    </message>
+    <message>
+        <source>Sequence numbers are unique unless the parent is deleted or committed writes are lost.</source>
+        <translation>除非父节点被删除或已提交的写入丢失，否则序号不会重复。</translation>
+    </message>
+    <message>
+        <source>A token is rejected once the shared resource has seen a higher one.</source>
+        <translation>共享资源一旦见过更大的令牌，就会拒绝较小的令牌。</translation>
+    </message>
+    <message>
+        <source>It sends no heartbeats, so its session expires if a leader is serving.</source>
+        <translation>它不再发送心跳，所以只要有 Leader 在服务，它的会话就会过期。</translation>
+    </message>
+    <message>
+        <source>Its ephemeral znodes remain until a leader expires its session.</source>
+        <translation>它的临时 znode 会保留到 Leader 让它的会话过期为止。</translation>
+    </message>
+    <message>
+        <source>To keep its session, it must reach a server that is in contact with the leader.</source>
+        <translation>要保住会话，它必须能连上一台与 Leader 保持联系的服务器。</translation>
     </message>
 </context>
 <context>

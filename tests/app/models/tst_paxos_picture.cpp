@@ -91,9 +91,57 @@ private slots:
         for (const char* sentence :
              {"Chosen: A1 and A2 accepted tea in ballot 1.1, and 2 of 3 are a quorum.",
               "They tell P2 that they have accepted tea in ballot 1.1.",
-              "P2 has to propose tea: A2 has accepted it in ballot 1.1, and said so in its promise. It may be chosen "
-              "already, and P2 cannot know: so it gives up coffee, its own value."})
+              "P2 has to propose tea: A quorum of acceptors reported accepting it in ballot 1.1. P2 knows that a value "
+              "is already chosen, so it gives up its own value, coffee."})
             QVERIFY2(captions.contains(QLatin1String(sentence)), qPrintable(captions));
+    }
+
+    void captionsFollowWhatTheNodeKnows_data() {
+        QTest::addColumn<QString>("settings");
+        QTest::addColumn<QString>("steps");
+        QTest::addColumn<QString>("said");
+        QTest::addColumn<QString>("notSaid");
+        const QString learned = u"propose P1 tea\nexpect learned tea on L1\nwait 1s\n"_s;
+        const QString onTwo = u"hold ACCEPT P1->A3\n"_s + learned;
+        const QString knows = u"knows that a value is already chosen"_s;
+        QTest::newRow("quorum of promises") << "" << learned + "propose P2 coffee" << knows << "cannot know";
+        QTest::newRow("one promise") << "" << onTwo + "cut P2<->A1\npropose P2 coffee"
+                                     << "A2 has accepted it in ballot 1.1, and said so in its promise. It may be "
+                                        "chosen already, and P2 cannot know: so it gives up coffee, its own value."
+                                     << knows;
+        QTest::newRow("learned before") << ""
+                                        << "cut P1<->A3\n" + learned +
+                                               "heal all\ndrop P1->A3\ncut P1<->A1\npropose P1 coffee"
+                                        << knows << "cannot know";
+        QTest::newRow("own promise")
+            << "replicas=3"
+            << "hold ACCEPTED all->all\nhold CHOSEN all->all\npropose 1 tea\nexpect chosen tea\nwait 50ms\nkill "
+               "1\nkill 2\nrestart 2\nkill 3\nrestart 3\nhold ASK all->all\npropose 2 coffee"
+            << knows << "cannot know";
+        QTest::newRow("corrupted vote") << "" << learned + "kill A1,A2\ndisk A1 rot\nrestart A1\npropose P2 coffee"
+                                        << "A promise does not count"
+                                        << "P2 may propose a value once";
+        QTest::newRow("wiped proposer") << "" << learned + "kill P1\ndisk P1 wipe\nrestart P1"
+                                        << "may reuse a ballot"
+                                        << "never uses a ballot twice";
+        QTest::newRow("lying disk") << ""
+                                    << "disk A1 lying\n" + learned + "poweroff A1"
+                                    << "ignores fsync"
+                                    << "Its disk keeps";
+        QTest::newRow("no retry") << ""
+                                  << learned + "propose P2 coffee\nwait 1s\npropose P2 milk\nwait 1s\npropose P1 water"
+                                  << "does not retry"
+                                  << "P1 tries again";
+    }
+    void captionsFollowWhatTheNodeKnows() {
+        QFETCH(QString, settings);
+        QFETCH(QString, steps);
+        QFETCH(QString, said);
+        QFETCH(QString, notSaid);
+        Played run(steps.toStdString() + "\nwait 500ms", "backoff=none " + settings.toStdString());
+        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
+        const QString captions = run.captions().join(u'\n');
+        QVERIFY2(captions.contains(said) && !captions.contains(notSaid), qPrintable(captions));
     }
 
     void thePromiseThatToldOfAValueIsTheCauseOfProposingIt() {

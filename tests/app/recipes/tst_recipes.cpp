@@ -6,6 +6,7 @@
 #include <QTest>
 #include <algorithm>
 
+#include "app/models/caption_words.h"
 #include "app/recipes/recipe_canvas.h"
 #include "app/recipes/recipe_page.h"
 #include "app/recipes/recipe_row.h"
@@ -89,6 +90,22 @@ private slots:
         QCOMPARE(Bench::words(b.after(2000)).first(), u"bob: holds the lock"_s);
         b.press("openInExplore");
         QCOMPARE(b.explored, 1);
+    }
+
+    void an_expired_client_is_not_said_to_hold_the_lock() {
+        Bench b;
+        b.pass(2000);
+        b.order("delay client bob 400ms");
+        b.order("release lock");
+        b.pass(1000);  // the response that makes bob the holder is now in flight
+        b.order("expire client bob");
+        QStringList titles;
+        for (int step = 0; step < 40; ++step) {
+            b.pass(10);
+            titles << wordsOf(b.run.index.captions().captions().back(), b.run.index, {}).title;
+        }
+        QVERIFY2(titles.contains(u"bob believes that it holds the lock"_s), qPrintable(titles.join(u'\n')));
+        QVERIFY(!titles.contains(u"bob holds the lock"_s));
     }
 
     /// A look at the recipes writes nothing into a run that the user works with.
