@@ -40,11 +40,11 @@ qs_app_room(debug ROOMS frame topology controls clients models facts widgets ENG
 qs_app_room(attach ROOMS ensemble znodes charts models widgets ENGINE base files tree command client)
 qs_app_room(setup ROOMS models widgets ensemble ENGINE base sim scenario)
 qs_app_room(start ROOMS widgets)
-qs_app_room(headless ROOMS ensemble models facts ENGINE base trace command client scenario check cli)
+qs_app_room(headless ROOMS ensemble models facts ENGINE base trace command client scenario check)
 qs_app_room(explore ROOMS frame topology controls models facts widgets ENGINE base trace tree command)
 qs_app_room(learn ROOMS frame topology controls models facts widgets ENGINE base trace command)
 qs_app_room(shell ROOMS frame explore learn recipes compare debug topology loggrid timeline znodes clients charts controls models facts widgets ensemble setup start attach headless
-            ENGINE base trace command sim client)
+            ENGINE base trace command sim client cli)
 
 qt_add_executable(quorumscope shell/main.cpp)
 target_link_libraries(quorumscope PRIVATE qs_app_shell)

@@ -358,7 +358,7 @@ QString writeReport(const QString& file, const ComparedMoment& moment) {
     });
 }
 
-QString playAndReport(const QString& comparison, const QString& report, const std::function<void()>& onPlayed) {
+QString playAndReport(const QString& comparison, const QString& report) {
     const auto text = files::readFile(comparison.toStdString(), scenario::LongestText, files::Pipes::Allow);
     const auto plan = text ? compare::parsePlan(*text, comparison.toStdString()) : text.error();
     if (!plan) return QString::fromStdString(plan.error().message());
@@ -368,7 +368,6 @@ QString playAndReport(const QString& comparison, const QString& report, const st
     if (run.isStopped())
         return u"%1: the run exceeds the limit of %2 trace records for a report"_s.arg(comparison,
                                                                                        QString::number(MaxRecords));
-    if (onPlayed) onPlayed();
     return writeReport(report, *run.moment());
 }
 

@@ -2,8 +2,6 @@
 // a browser and as PDF, in the language of the window.
 #pragma once
 
-#include <functional>
-
 #include "app/compare/compared_moment.h"
 
 namespace qs::app {
@@ -13,7 +11,6 @@ QString reportOf(const ComparedMoment& moment);
 /// Writes the report, as PDF if the name ends in ".pdf". Returns what went wrong; empty: nothing did.
 QString writeReport(const QString& file, const ComparedMoment& moment);
 /// Plays a comparison file to its end, and writes its report. Returns what went wrong; empty: nothing did.
-/// Calls `onPlayed`, if it is set, before writing.
-QString playAndReport(const QString& comparison, const QString& report, const std::function<void()>& onPlayed = {});
+QString playAndReport(const QString& comparison, const QString& report);
 
 }  // namespace qs::app

@@ -3,7 +3,6 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "app/facts/save_file.h"
 #include "app/headless/diagnostic.h"
 #include "app/headless/headless_run.h"
 
@@ -20,52 +19,45 @@ int refuse(const QString& why) {
 
 /// Reports that a signal stopped the scenario. Returns the exit status that a shell shows for that signal.
 int interrupted() {
-    std::fputs("quorumscope: interrupted before the scenario finished\n", stderr);
+    printError("interrupted before the scenario finished");
     return 128 + QuitSignals::received();
 }
 
 /// `report`: becomes how the scenario `play` has ended.
 int run(const World& world, const QString& traceFile, bool keep, const std::optional<scenario::Scenario>& play,
-        std::optional<scenario::Report>& report, cli::ResultFiles& results) {
+        std::optional<scenario::Report>& report) {
     std::unique_ptr<TraceFile> trace;
     if (!traceFile.isEmpty()) {
         trace = std::make_unique<TraceFile>(traceFile, settingOf(world));
-        if (!trace->problem().isEmpty()) {
-            results.markProduced(traceFile.toStdString());
-            return refuse(trace->problem());
-        }
+        if (!trace->problem().isEmpty()) return refuse(trace->problem());
     }
     HeadlessRun run(world, std::move(trace), keep, play);
     run.start();
     const int status = QCoreApplication::exec();
     run.stop();
     report = run.report();
-    if (status != CannotWrite || run.traceFailed()) results.markProduced(traceFile.toStdString());
     return status == 0 && (run.traceFailed() || run.streamFailed()) ? CannotWrite : status;
 }
 
 }  // namespace
 
-int runHeadless(const World& world, const QString& traceFile, bool keep, cli::ResultFiles& results) {
+int runHeadless(const World& world, const QString& traceFile, bool keep) {
     std::optional<scenario::Report> none;
-    return run(world, traceFile, keep, std::nullopt, none, results);
+    return run(world, traceFile, keep, std::nullopt, none);
 }
 
-int playHeadless(const std::vector<HeadlessPlay>& futures, const QString& traceFile, const QString& junit,
-                 cli::ResultFiles& results) {
+int playHeadless(const std::vector<HeadlessPlay>& futures, const QString& traceFile, JunitFile& junit) {
     std::vector<scenario::Played> played;
     int worst = 0;
     for (const HeadlessPlay& future : futures) {
         std::optional<scenario::Report> report;
-        const int status = run(future.world, traceFile, false, future.scenario, report, results);
+        const int status = run(future.world, traceFile, false, future.scenario, report);
         if (QuitSignals::received() != 0 && (!report || &future != &futures.back())) return interrupted();
         if (!report) return status;
         worst = std::max(worst, status);
         played.push_back({future.scenario, *report});
     }
-    results.markProduced(junit.toStdString());
-    if (junit.isEmpty()) return worst;
-    const QString problem = saveFile(junit, scenario::inJunit(played));
+    const QString problem = junit.save(scenario::inJunit(played));
     return problem.isEmpty() ? worst : refuse(problem);
 }
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "app/ensemble/world.h"
-#include "engine/cli/result_files.h"
+#include "app/headless/junit_file.h"
 #include "engine/scenario/scenario.h"
 
 namespace qs::app {
@@ -18,18 +18,17 @@ namespace qs::app {
 /// a port is busy, the data directory cannot be used, the trace file or a standard stream fails, or windows cannot
 /// connect (one line on standard error says which). Requires: a QCoreApplication whose event loop does not run;
 /// standard input and output belong to this run.
-int runHeadless(const World& world, const QString& traceFile, bool keep, cli::ResultFiles& results);
+int runHeadless(const World& world, const QString& traceFile, bool keep);
 
 /// One future of a scenario (scenario::futures), and the world that plays it.
 struct HeadlessPlay {
     World world;
     scenario::Scenario scenario;  ///< a Lab has it in its options, too
 };
-/// Plays the futures one after the other, and writes a report as JUnit XML to the file `junit`; empty: none. Returns
+/// Plays the futures one after the other, and writes a report to `junit`. Returns
 /// the worst exit status of `quorumscope-sim run`: 1 when a step failed, 3 when a check found a violation; or that of
 /// runHeadless(). If SIGINT or SIGTERM interrupts the scenario, returns 128 plus the signal number and writes no
 /// report. Requires: as runHeadless(); a trace is of one future alone.
-int playHeadless(const std::vector<HeadlessPlay>& futures, const QString& traceFile, const QString& junit,
-                 cli::ResultFiles& results);
+int playHeadless(const std::vector<HeadlessPlay>& futures, const QString& traceFile, JunitFile& junit);
 
 }  // namespace qs::app

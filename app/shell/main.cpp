@@ -22,14 +22,12 @@
 #include "app/shell/settings_file.h"
 #include "app/widgets/theme.h"
 #include "engine/base/overload.h"
-#include "engine/cli/result_files.h"
 #include "engine/cli/standard_streams.h"
 
 namespace {
 
 using namespace qs::app;
 using namespace Qt::StringLiterals;
-using qs::cli::ResultFiles;
 
 constexpr const char* Program = "quorumscope";
 constexpr int ExitBadArguments = 2;
@@ -69,7 +67,7 @@ int refuse(const std::string& why) {
 }
 
 /// Plays each future of a scenario without a window, in a Lab or with server processes.
-int play(Options options, quint16 port, ResultFiles& results) {
+int play(Options options, quint16 port, JunitFile& junit) {
     const auto futures = readFutures(options.scenario);
     if (!futures) return refuse(futures.error().message());
     const qs::scenario::Scenario& first = futures->front();
@@ -91,13 +89,13 @@ int play(Options options, quint16 port, ResultFiles& results) {
         lab.scenario = future;
         plays.push_back({*local ? World(**local) : World(lab), future});
     }
-    return playHeadless(plays, options.traceFile, options.junit, results);
+    return playHeadless(plays, options.traceFile, junit);
 }
 
-int headless(int argc, char** argv, const Options& options, ResultFiles& results) {
+int headless(int argc, char** argv, const Options& options, JunitFile& junit) {
     const QCoreApplication application(argc, argv);
     const quint16 port = options.clientPort.value_or(LabEnsembleOptions{}.clientPort);
-    if (!options.scenario.isEmpty()) return play(options, port, results);
+    if (!options.scenario.isEmpty()) return play(options, port, junit);
     const auto local = localOptions(options, port);
     if (!local) return refuse(local.error().message());
     World world = headlessLab(options, port);
@@ -111,15 +109,14 @@ int headless(int argc, char** argv, const Options& options, ResultFiles& results
         servers.keepRunning = alreadyKept;  // true: take over the running servers; false: run them from this process
         world = servers;
     }
-    return runHeadless(world, options.traceFile, options.keepRunning, results);
+    return runHeadless(world, options.traceFile, options.keepRunning);
 }
 
 /// Plays a comparison, and writes its report.
-int report(const Options& options, ResultFiles& results) {
+int report(const Options& options) {
     const LanguageChoice language(options.language);
     applyTheme(lightTheme());
-    const QString problem =
-        playAndReport(options.comparison, options.report, [&] { results.markProduced(options.report.toStdString()); });
+    const QString problem = playAndReport(options.comparison, options.report);
     if (problem.isEmpty()) return 0;
     printError(problem.toStdString());
     return ExitBadArguments;
@@ -135,18 +132,14 @@ bool hasFontFor(const QString& language) {
 }
 
 /// Renders a report, a worksheet or a screenshot. Needs no display.
-int render(int argc, char** argv, const Options& options, ResultFiles& results) {
+int render(int argc, char** argv, const Options& options) {
     qputenv("QT_QPA_PLATFORM", "offscreen");
     const QApplication application(argc, argv);
     if (!hasFontFor(options.language))
         return refuse(
             "no font is installed for this language; on Debian, install fonts-dejavu-core and fonts-noto-cjk");
-    if (!options.report.isEmpty()) return report(options, results);
-    const bool isWorksheet = !options.worksheet.isEmpty();
-    const int status = isWorksheet ? printWorksheet(options) : renderScreenshot(options);
-    if (status != ExitBadArguments)
-        results.markProduced((isWorksheet ? options.worksheet : options.screenshot).toStdString());
-    return status;
+    if (!options.report.isEmpty()) return report(options);
+    return options.worksheet.isEmpty() ? renderScreenshot(options) : printWorksheet(options);
 }
 
 /// True if no display is configured. Qt would abort then, so the caller prints an error message instead of starting Qt.
@@ -165,23 +158,12 @@ int window(int argc, char** argv, const Options& options) {
     return options.connect.isEmpty() ? runWindow(options) : runAttached(options);
 }
 
-int run(int argc, char** argv, const Options& options, ResultFiles& results) {
+int run(int argc, char** argv, const Options& options, JunitFile& junit) {
     std::signal(SIGPIPE, SIG_IGN);  // A closed pipe is a write error. It must not kill the window or the servers.
-    if (!options.report.isEmpty()) return render(argc, argv, options, results);
-    if (options.headless) return headless(argc, argv, options, results);
-    if (!options.worksheet.isEmpty() || !options.screenshot.isEmpty()) return render(argc, argv, options, results);
+    if (!options.report.isEmpty()) return render(argc, argv, options);
+    if (options.headless) return headless(argc, argv, options, junit);
+    if (!options.worksheet.isEmpty() || !options.screenshot.isEmpty()) return render(argc, argv, options);
     return window(argc, argv, options);
-}
-
-/// Sets aside the results of earlier runs, and then calls `work` with the ResultFiles.
-template <class Work>
-int withResultFiles(const QStringList& arguments, Work work) {
-    std::vector<std::string> paths;
-    for (const QString& path : resultPaths(arguments))
-        paths.push_back(path.toStdString());
-    ResultFiles results(Program);
-    if (const auto error = results.setAside(paths)) return refuse(error->message());
-    return work(results);
 }
 
 }  // namespace
@@ -196,25 +178,21 @@ int main(int argc, char** argv) {
         arguments.append(QString::fromLocal8Bit(argv[i]));
         maskSecret(argv[i]);
     }
-    const int status = std::visit(
-        qs::overload{
-            [&](const Options& options) {
-                return withResultFiles(arguments,
-                                       [&](ResultFiles& results) { return run(argc, argv, options, results); });
-            },
-            [&](HelpAsked) {
-                const QCoreApplication application(argc, argv);
-                std::fputs(qPrintable(helpText()), stdout);
-                return 0;
-            },
-            [](VersionAsked) {
-                std::puts("quorumscope " QS_VERSION);
-                return 0;
-            },
-            [&](const BadArguments& bad) {
-                return withResultFiles(arguments, [&](ResultFiles&) { return refuse(bad.line.toStdString()); });
-            },
-        },
-        parseArguments(arguments));
+    JunitFile junit(junitPath(arguments));
+    if (const QString problem = junit.renameEarlierReport(); !problem.isEmpty()) return refuse(problem.toStdString());
+    const int status = std::visit(qs::overload{
+                                      [&](const Options& options) { return run(argc, argv, options, junit); },
+                                      [&](HelpAsked) {
+                                          const QCoreApplication application(argc, argv);
+                                          std::fputs(qPrintable(helpText()), stdout);
+                                          return 0;
+                                      },
+                                      [](VersionAsked) {
+                                          std::puts("quorumscope " QS_VERSION);
+                                          return 0;
+                                      },
+                                      [](const BadArguments& bad) { return refuse(bad.line.toStdString()); },
+                                  },
+                                  parseArguments(arguments));
     return qs::cli::finishStandardOutput(Program, status);
 }

@@ -282,17 +282,11 @@ ParsedArguments parseArguments(const QStringList& arguments) {
     return options;
 }
 
-QStringList resultPaths(const QStringList& arguments) {
+QString junitPath(const QStringList& arguments) {
     QCommandLineParser parser;
     addOptions(parser);
     parser.parse(arguments);  // Continues after an error.
-    QStringList names{u"junit"_s, u"report"_s, u"screenshot"_s, u"worksheet"_s};
-    // Without --headless, the user most likely tried to open the trace.
-    if (parser.isSet(u"headless"_s)) names << u"trace"_s;
-    QStringList paths;
-    for (const QString& name : names)
-        if (parser.isSet(name)) paths << parser.value(name);
-    return paths;
+    return parser.value(u"junit"_s);
 }
 
 QString helpText() {

@@ -53,8 +53,8 @@ using ParsedArguments = std::variant<Options, HelpAsked, VersionAsked, BadArgume
 
 /// `arguments` starts with the program name, as argv does.
 ParsedArguments parseArguments(const QStringList& arguments);
-/// Returns the result files that `arguments` name, even if the arguments are otherwise invalid.
-QStringList resultPaths(const QStringList& arguments);
+/// Returns the value of --junit, even if the arguments are otherwise invalid. Returns an empty string if there is none.
+QString junitPath(const QStringList& arguments);
 /// Requires: a QCoreApplication.
 QString helpText();
 

@@ -17,7 +17,6 @@
 #include "engine/campaign/report.h"
 #include "engine/campaign/swarm.h"
 #include "engine/campaign/trace_json.h"
-#include "engine/cli/result_files.h"
 #include "engine/cli/standard_streams.h"
 #include "engine/explorer/explore.h"
 #include "engine/files/output_file.h"
@@ -56,11 +55,6 @@ bool writeFile(const std::string& path, const std::string& bytes) {
     return !error;
 }
 
-bool writeResult(cli::ResultFiles& results, const std::string& path, const std::string& bytes) {
-    results.markProduced(path);
-    return writeFile(path, bytes);
-}
-
 // --- run -----------------------------------------------------------------------------------------------------------
 
 struct RunOptions {
@@ -79,7 +73,7 @@ Result<scenario::Scenario> readScenario(const std::string& file, const scenario:
     return scenario::parse(text->bytes(), file, settings);
 }
 
-bool writeTrace(const RunOptions& options, scenario::Runner& runner, cli::ResultFiles& results) {
+bool writeTrace(const RunOptions& options, scenario::Runner& runner) {
     const trace::Batch batch = runner.takeBatch();
     std::string stream;
     if (!options.trace.empty()) trace::StreamWriter(stream, runner.lab().setting()).write(batch);
@@ -90,12 +84,12 @@ bool writeTrace(const RunOptions& options, scenario::Runner& runner, cli::Result
         tables.append(batch.texts, batch.txns);
         json = campaign::toJsonLines(batch, tables);
     }
-    return writeResult(results, options.trace, stream) && writeResult(results, options.traceJson, json);
+    return writeFile(options.trace, stream) && writeFile(options.traceJson, json);
 }
 
 /// Plays one branch, writes the trace files that the options name, appends to `transcript` and prints the result.
 /// Returns the exit code.
-int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& transcript, cli::ResultFiles& results) {
+int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& transcript) {
     using Keeps = scenario::Runner::Keeps;
     const bool keepsTrace = !options.trace.empty() || !options.traceJson.empty();
     scenario::Runner runner(s, options.transcript.empty() ? Keeps::Sayings : Keeps::Transcript);
@@ -109,7 +103,7 @@ int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& 
         runner.lab().takeClientOutput();
     }
     transcript += printableLines(runner.transcript());
-    if (!writeTrace(options, runner, results)) return BadInput;
+    if (!writeTrace(options, runner)) return BadInput;
     std::cout << scenario::inWords(s, runner.report());
     return runner.exitCode();
 }
@@ -134,7 +128,7 @@ Result<scenario::Scenario> readScenario(const std::string& file, const std::vect
     return readScenario(file, settings);
 }
 
-int run(const RunOptions& options, cli::ResultFiles& results) {
+int run(const RunOptions& options) {
     auto parsed = readScenario(options.file, options.settings);
     if (!parsed) return refuse(parsed.error().message());
     scenario::Scenario s = std::move(parsed).value();
@@ -152,11 +146,11 @@ int run(const RunOptions& options, cli::ResultFiles& results) {
     std::string transcript;
     for (const scenario::Scenario& future : futures) {
         if (futures.size() > 1) transcript += "=== " + printable(future.name.text) + "\n";
-        const int exitCode = runOne(options, future, transcript, results);
+        const int exitCode = runOne(options, future, transcript);
         if (exitCode == BadInput) return BadInput;
         worst = std::max(worst, exitCode);
     }
-    return writeResult(results, options.transcript, transcript) ? worst : BadInput;
+    return writeFile(options.transcript, transcript) ? worst : BadInput;
 }
 
 // --- trace, check --------------------------------------------------------------------------------------------------
@@ -325,19 +319,15 @@ struct CompareArguments {
     bool json = false;
 };
 
-std::string historyFile(const std::string& name, std::size_t system) {
-    return name + "-" + std::to_string(system);
-}
-
 /// Writes the history of each system to a file of its own: NAME-1, NAME-2 ...
-bool writeHistories(const std::string& name, const compare::Comparison& comparison, cli::ResultFiles& results) {
-    std::size_t number = 0;
+bool writeHistories(const std::string& name, const compare::Comparison& comparison) {
+    int number = 0;
     for (const compare::System& system : comparison.systems())
-        if (!writeResult(results, historyFile(name, ++number), campaign::historyLines(system))) return false;
+        if (!writeFile(name + "-" + std::to_string(++number), campaign::historyLines(system))) return false;
     return true;
 }
 
-int compareSystems(const CompareArguments& args, cli::ResultFiles& results) {
+int compareSystems(const CompareArguments& args) {
     const auto text = campaign::InputFile::open(args.file, "comparison", scenario::LongestText);
     if (!text) return refuse(text.error().message());
     const auto plan = compare::parsePlan(text->bytes(), args.file);
@@ -353,7 +343,7 @@ int compareSystems(const CompareArguments& args, cli::ResultFiles& results) {
         }
     } while (comparison.now() < plan->end);
     std::cout << (args.json ? campaign::toJson(comparison) + "\n" : campaign::describe(comparison));
-    if (!args.history.empty() && !writeHistories(args.history, comparison, results)) return BadInput;
+    if (!args.history.empty() && !writeHistories(args.history, comparison)) return BadInput;
     const auto isBroken = [](const compare::System& system) {
         return std::ranges::any_of(system.checks(), [](const auto& check) { return check.violations > 0; });
     };
@@ -416,18 +406,6 @@ int list(const std::string& what, const std::string& folder) {
         std::cout << "\n";
     }
     return 0;
-}
-
-/// Returns the result files that the command line names. Reads the raw values, which exist even after a parse error.
-std::vector<std::string> resultPaths(const CLI::App& runCommand, const CLI::App& compareCommand) {
-    std::vector<std::string> paths;
-    for (const char* option : {"--trace", "--trace-json", "--transcript"})
-        for (const std::string& path : runCommand.get_option(option)->results())
-            paths.push_back(path);
-    for (const std::string& name : compareCommand.get_option("--history")->results())
-        for (std::size_t system = 1; system <= compare::MostSystems; ++system)
-            paths.push_back(historyFile(name, system));
-    return paths;
 }
 
 int dispatch(int argc, char** argv) {
@@ -519,26 +497,22 @@ int dispatch(int argc, char** argv) {
     listCommand->add_option("WHAT", what, "what to list")->required()->check(CLI::IsMember(kinds));
     listCommand->add_option("--scenarios", folder, "folder of scenario files; those shipped");
 
-    std::optional<std::string> usageError;
     try {
         app.parse(argc, argv);
     } catch (const CLI::Success& success) {
         return app.exit(success);
     } catch (const CLI::ParseError& error) {
-        usageError = error.what();
+        return refuse(error.what());
     }
-    cli::ResultFiles results(Program);
-    if (const auto error = results.setAside(resultPaths(*runCommand, *compareCommand))) return refuse(error->message());
-    if (usageError) return refuse(*usageError);
     if (!activateMutant(mutant)) return refuse("--mutant: there is no mutant " + mutant);
-    if (*runCommand) return run(runOptions, results);
+    if (*runCommand) return run(runOptions);
     if (*traceCommand) return printTrace(recorded);
     if (*checkCommand) return judgeTrace(recorded);
     if (*replayCommand) return replayInputs(inputs);
     if (*swarmCommand) return swarm(swarmArguments, mutant);
     if (*operatorsCommand) return operators(operatorsArguments, mutant);
     if (*exploreCommand) return explore(exploreArguments);
-    if (*compareCommand) return compareSystems(compareArguments, results);
+    if (*compareCommand) return compareSystems(compareArguments);
     return list(what, folder);
 }
 

@@ -8,6 +8,7 @@ namespace qs::compare {
 
 namespace {
 
+constexpr std::size_t MostSystems = 4;
 /// Every system keeps each of its requests in memory until the comparison ends.
 constexpr std::int64_t MaxRequests = 200'000;
 

@@ -20,8 +20,6 @@
 
 namespace qs::compare {
 
-inline constexpr std::size_t MostSystems = 4;
-
 /// One of the systems: its servers, and how its clients read.
 struct SystemPlan {
     sim::LabConfig lab;

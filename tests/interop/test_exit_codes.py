@@ -116,8 +116,20 @@ class Results(Case):
                     self.out.write_text(EARLIER)
                     done = execute(command + more)
                     self.assertEqual(done.returncode, 2, done.stderr)
-                    self.assertIn("is from an earlier run", done.stderr)
-                    self.assert_set_aside()
+                    if "--junit" in command:
+                        self.assert_set_aside()
+                    else:
+                        self.assertEqual(self.out.read_text(), EARLIER)
+
+    def test_other_file_is_not_renamed(self):
+        self.assertEqual(execute(headless("--junit", self.passing)).returncode, 2)
+        self.assertTrue(self.passing.exists())
+
+    def test_failed_write_keeps_the_earlier_report(self):
+        self.out.write_text(EARLIER)
+        done = execute(headless(self.passing, "--junit", self.out), preexec_fn=limit_file_size(0))
+        self.assertEqual(done.returncode, 2, done.stderr)
+        self.assertEqual(self.out.read_text(), EARLIER)
 
     def test_finished_run_replaces_the_result(self):
         for command in self.commands(self.passing, LESSON, COMPARISON):
@@ -143,14 +155,6 @@ class Results(Case):
                     process.send_signal(number)
                     self.assertEqual(process.wait(DEADLINE), status)
                 self.assert_set_aside()
-
-    def test_simulator_is_killed(self):
-        pipe = self.folder / "pipe"
-        os.mkfifo(pipe)
-        self.out.write_text(EARLIER)
-        with subprocess.Popen([SIM, "run", pipe, "--transcript", self.out]) as process, open(pipe, "wb"):
-            process.kill()  # It has opened the scenario and is waiting for its content.
-        self.assert_set_aside()
 
     def test_standard_output_as_result_file(self):
         self.out.write_text(EARLIER)

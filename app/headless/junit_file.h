@@ -1,0 +1,29 @@
+// The file that --junit names. The report of an earlier run must never be mistaken for the result of this run.
+//
+// No cleanup code runs after SIGKILL, so an earlier report is renamed to NAME.quorumscope-old before the run starts. It
+// keeps that name if the run does not finish. A file that is not a JUnit report is never renamed.
+#pragma once
+
+#include <QString>
+#include <string>
+
+namespace qs::app {
+
+class JunitFile {
+public:
+    /// An empty `path` means that no report was requested. All methods then do nothing.
+    explicit JunitFile(QString path) : m_path(std::move(path)) {}
+
+    /// Renames an earlier report. Returns an error message, or an empty string on success.
+    [[nodiscard]] QString renameEarlierReport();
+    /// Saves the report and deletes the earlier one. If the save fails, the earlier report gets its name back. Returns
+    /// an error message, or an empty string on success.
+    [[nodiscard]] QString save(const std::string& xml);
+
+private:
+    QString m_path;
+    std::string
+        m_renamed;  ///< The original name of the renamed report, without symbolic links. Empty if there is none.
+};
+
+}  // namespace qs::app
