@@ -58,8 +58,8 @@ void SessionTable::askWords(std::size_t server) {
                 if (answer.isEmpty() || m_hasOwners) return end();
                 m_hasOwners = true;
                 askWord(placeOf(server), m_tls, "dump", MaxListingBytes, this,
-                        [this, server](const QByteArray& dump, const QString& problem) {
-                            noteProblem(server, problem);
+                        [this, server](const QByteArray& dump, const QString& dumpProblem) {
+                            noteProblem(server, dumpProblem);
                             if (dump.isEmpty() || isForbidden(dump)) {
                                 m_hasOwners = false;
                             } else {

@@ -7,15 +7,6 @@
 
 namespace qs::app {
 
-namespace {
-
-int refuse(int status, const QString& line) {
-    printError(line.toStdString());
-    return status;
-}
-
-}  // namespace
-
 int printWorksheet(const Options& options) {
     const LanguageChoice language(options.language);
     const auto scenario = readScenario(options.scenario, files::Pipes::Allow);
@@ -24,10 +15,14 @@ int printWorksheet(const Options& options) {
         return 2;
     }
     const Lesson lesson{options.scenario, scenario->name, lessonPages(*scenario)};
-    if (lesson.pages.empty())
-        return refuse(2, options.scenario + QStringLiteral(": it asks no questions, so it has no worksheet"));
+    if (lesson.pages.empty()) {
+        printError(options.scenario.toStdString() + ": it asks no questions, so it has no worksheet");
+        return 2;
+    }
     const QString problem = saveWorksheet(lesson, options.worksheet);
-    return problem.isEmpty() ? 0 : refuse(1, problem);
+    if (problem.isEmpty()) return 0;
+    printError(problem.toStdString());
+    return 1;
 }
 
 }  // namespace qs::app

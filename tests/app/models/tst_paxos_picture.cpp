@@ -104,34 +104,31 @@ private slots:
         const QString learned = u"propose P1 tea\nexpect learned tea on L1\nwait 1s\n"_s;
         const QString onTwo = u"hold ACCEPT P1->A3\n"_s + learned;
         const QString knows = u"knows that a value is already chosen"_s;
-        QTest::newRow("quorum of promises") << "" << learned + "propose P2 coffee" << knows << "cannot know";
-        QTest::newRow("one promise") << "" << onTwo + "cut P2<->A1\npropose P2 coffee"
-                                     << "A2 has accepted it in ballot 1.1, and said so in its promise. It may be "
-                                        "chosen already, and P2 cannot know: so it gives up coffee, its own value."
+        QTest::newRow("quorum of promises") << u""_s << learned + u"propose P2 coffee"_s << knows << u"cannot know"_s;
+        QTest::newRow("one promise") << u""_s << onTwo + u"cut P2<->A1\npropose P2 coffee"_s
+                                     << u"A2 has accepted it in ballot 1.1, and said so in its promise. It may be "
+                                        "chosen already, and P2 cannot know: so it gives up coffee, its own value."_s
                                      << knows;
-        QTest::newRow("learned before") << ""
-                                        << "cut P1<->A3\n" + learned +
-                                               "heal all\ndrop P1->A3\ncut P1<->A1\npropose P1 coffee"
-                                        << knows << "cannot know";
+        QTest::newRow("learned before") << u""_s
+                                        << u"cut P1<->A3\n"_s + learned +
+                                               u"heal all\ndrop P1->A3\ncut P1<->A1\npropose P1 coffee"_s
+                                        << knows << u"cannot know"_s;
         QTest::newRow("own promise")
-            << "replicas=3"
-            << "hold ACCEPTED all->all\nhold CHOSEN all->all\npropose 1 tea\nexpect chosen tea\nwait 50ms\nkill "
-               "1\nkill 2\nrestart 2\nkill 3\nrestart 3\nhold ASK all->all\npropose 2 coffee"
-            << knows << "cannot know";
-        QTest::newRow("corrupted vote") << "" << learned + "kill A1,A2\ndisk A1 rot\nrestart A1\npropose P2 coffee"
-                                        << "A promise does not count"
-                                        << "P2 may propose a value once";
-        QTest::newRow("wiped proposer") << "" << learned + "kill P1\ndisk P1 wipe\nrestart P1"
-                                        << "may reuse a ballot"
-                                        << "never uses a ballot twice";
-        QTest::newRow("lying disk") << ""
-                                    << "disk A1 lying\n" + learned + "poweroff A1"
-                                    << "ignores fsync"
-                                    << "Its disk keeps";
-        QTest::newRow("no retry") << ""
-                                  << learned + "propose P2 coffee\nwait 1s\npropose P2 milk\nwait 1s\npropose P1 water"
-                                  << "does not retry"
-                                  << "P1 tries again";
+            << u"replicas=3"_s
+            << u"hold ACCEPTED all->all\nhold CHOSEN all->all\npropose 1 tea\nexpect chosen tea\nwait 50ms\nkill "
+               "1\nkill 2\nrestart 2\nkill 3\nrestart 3\nhold ASK all->all\npropose 2 coffee"_s
+            << knows << u"cannot know"_s;
+        QTest::newRow("corrupted vote") << u""_s
+                                        << learned + u"kill A1,A2\ndisk A1 rot\nrestart A1\npropose P2 coffee"_s
+                                        << u"A promise does not count"_s << u"P2 may propose a value once"_s;
+        QTest::newRow("wiped proposer") << u""_s << learned + u"kill P1\ndisk P1 wipe\nrestart P1"_s
+                                        << u"may reuse a ballot"_s << u"never uses a ballot twice"_s;
+        QTest::newRow("lying disk") << u""_s << u"disk A1 lying\n"_s + learned + u"poweroff A1"_s << u"ignores fsync"_s
+                                    << u"Its disk keeps"_s;
+        QTest::newRow("no retry") << u""_s
+                                  << learned +
+                                         u"propose P2 coffee\nwait 1s\npropose P2 milk\nwait 1s\npropose P1 water"_s
+                                  << u"does not retry"_s << u"P1 tries again"_s;
     }
     void captionsFollowWhatTheNodeKnows() {
         QFETCH(QString, settings);
