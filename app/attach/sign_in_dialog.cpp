@@ -6,6 +6,7 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
+#include "app/facts/plain_text.h"
 #include "app/widgets/wrapped_label.h"
 
 namespace qs::app {
@@ -22,7 +23,7 @@ SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
     m_user->setMinimumWidth(Columns * fontMetrics().averageCharWidth());
     auto* words = new WrappedLabel(this);
     words->setWords(users.isEmpty() ? tr("For znodes whose ACL names a user.")
-                                    : tr("This session is signed in as %1.").arg(users.join(u", "_s)));
+                                    : tr("This session is signed in as %1.").arg(abbreviated(users.join(u", "_s))));
     auto* note = new WrappedLabel(this);
     note->setForegroundRole(QPalette::PlaceholderText);
     note->setWords(tr("ZooKeeper takes any password here. A wrong one opens nothing."));

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/facts/plain_text.h"
 #include "app/models/lock_picture.h"
 #include "app/models/text.h"
 #include "app/widgets/theme.h"
@@ -44,12 +45,12 @@ void LockLine::refresh() {
     });
     if (newest != tenures.rend()) {
         m_path = newest->path;
-        const QString who = holderOf(*newest, run.clients.requests);
+        const QString who = abbreviated(holderOf(*newest, run.clients.requests));
         const QString text = dataInWords(newest->written, who);
-        QString words = newest->until <= now ? tr("Nobody holds the lock %1.").arg(spelt(m_path))
-                        : text.isEmpty()     ? tr("%1 holds the lock %2.").arg(who, spelt(m_path))
+        QString words = newest->until <= now ? tr("Nobody holds the lock %1.").arg(abbreviated(spelt(m_path)))
+                        : text.isEmpty()     ? tr("%1 holds the lock %2.").arg(who, abbreviated(spelt(m_path)))
                                              : tr("%1 holds the lock %2. Its znode has the %3.", "data and their text")
-                                               .arg(who, spelt(m_path), text);
+                                               .arg(who, abbreviated(spelt(m_path)), text);
         if (isLost)
             words += u'\n' + tr("Before, %1 lost it. %2", "a client, the lock").arg(lost->who, lossInWords(*lost));
         m_words->setWords(words);

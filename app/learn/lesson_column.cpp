@@ -8,6 +8,7 @@
 #include <QToolButton>
 #include <algorithm>
 
+#include "app/facts/plain_text.h"
 #include "app/learn/choice_button.h"
 #include "app/learn/lesson_progress.h"
 #include "app/learn/step_bar.h"
@@ -67,7 +68,7 @@ void LessonColumn::makeHead(QVBoxLayout& column) {
     m_name->setAutoRaise(true);
     m_name->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_name->setIcon(lineIcon(Icon::Back));
-    m_name->setText(inWindowLanguage(m_lesson.lesson().name));
+    m_name->setText(buttonText(inWindowLanguage(m_lesson.lesson().name)));
     m_name->setFont(typeFont(Type::Table));
     m_name->setToolTip(tr("All lessons"));
     m_name->setFocusPolicy(Qt::TabFocus);

@@ -12,6 +12,7 @@
 #include <array>
 #include <cmath>
 
+#include "app/facts/plain_text.h"
 #include "app/loggrid/grid_words.h"
 #include "app/models/role_words.h"
 
@@ -305,7 +306,7 @@ void LogGrid::keyPressEvent(QKeyEvent* event) {
 
 void LogGrid::fillMenu(QMenu& menu, GridCell cell) {
     const GridWords words(m_ledger, m_index.records());
-    menu.addSection(words.title(txnAt(cell.column)));
+    menu.addSection(buttonText(words.title(txnAt(cell.column))));
     for (const GridWords::Line& line : words.story(shownSeq(), cell.row, txnAt(cell.column)))
         menu.addAction(tr("Show when: %1").arg(line.text), this, [this, seq = line.seq] { goTo(seq); });
     menu.addSeparator();

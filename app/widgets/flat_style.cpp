@@ -23,7 +23,8 @@ namespace {
 
 constexpr int MaxToolTipWidth = 520;
 constexpr int MaxToolTipLines = 24;
-constexpr qsizetype MaxMessageLength = 1200;
+constexpr qsizetype MaxToolTipLength = 1200;
+constexpr qsizetype MaxMessageLength = 720;
 constexpr int MaxMenuItemWidth = 720;
 constexpr int MaxComboBoxWidth = 440;
 constexpr qreal Radius = 6;
@@ -223,10 +224,12 @@ bool isToolTip(const QObject* object) {
 
 /// Wraps a tooltip at its maximum width. Qt wraps plain text only at the width of the screen.
 void wrapToolTip(QLabel& tip) {
-    if (tip.width() < tip.maximumWidth() && tip.text().count(u'\n') < MaxToolTipLines) return;
-    tip.setText(wrappable(tip.text(), MaxMessageLength));
+    if (!tip.wordWrap() && tip.width() < tip.maximumWidth() && tip.text().count(u'\n') < MaxToolTipLines) return;
+    tip.setText(wrappable(tip.text(), MaxToolTipLength));
     tip.setWordWrap(true);
-    tip.resize(tip.width(), tip.heightForWidth(tip.width()));
+    const int width =
+        std::min(tip.fontMetrics().size(0, tip.text()).width() + 4 * tip.margin() + 4, tip.maximumWidth());
+    tip.resize(width, tip.heightForWidth(width));
     tip.move(tip.x(), std::max(0, std::min(tip.y(), tip.screen()->geometry().bottom() - tip.height())));
 }
 

@@ -66,9 +66,9 @@ private:
     /// Sends one response that is valid for both srvr and cons.
     void respondToFourLetterWord(QTcpSocket& socket) const {
         if (!m_text.empty()) {
+            const std::string line = m_text.substr(0, m_text.find('\n'));
             send(socket, "Zookeeper version: " + m_text + "\nZxid: 0x1\nMode: " + m_text + "\nNode count: 1\n /" +
-                             m_text.substr(0, m_text.find(' ')) +
-                             ":1[1](queued=0,recved=1,sent=1,sid=0x1,lop=" + m_text + ",est=1,to=1)\n");
+                             line + ":1[1](queued=0,recved=1,sent=1,sid=0x1,lop=" + line + ",est=1,to=1)\n");
         }
         socket.close();
     }

@@ -177,6 +177,10 @@ private slots:
     void init() {
         QFETCH_GLOBAL(std::string, text);
         QFETCH_GLOBAL(std::string, name);
+        // The offscreen platform warns about every tooltip and menu.
+        qInstallMessageHandler([](QtMsgType, const QMessageLogContext&, const QString& message) {
+            if (!message.startsWith(u"This plugin")) std::fprintf(stderr, "%s\n", qPrintable(message));
+        });
         m_text = text;
         m_name = name;
         m_settings.emplace();
@@ -203,10 +207,10 @@ client CLIENT: addwatch -r PATH
 client CLIENT: create PATH
 wait 3s
 say NAME
-recipe config RECIPE value=VALUE
+recipe config RECIPE SETTING
 recipe lock LOCK
 wait 2s
-hold PROPOSAL all->all path=PATH
+hold PROPOSAL all->all
 client CLIENT: set PATH TEXT
 wait 1s
 )",
@@ -243,9 +247,10 @@ wait 1s
     void lesson() {
         using enum LessonPlace::Stage;
         for (const auto stage : {Asked, Task, Explained}) {
-            const auto scene =
-                openScenario("ask NAME\n  wrong NAME because NAME\n  right NAME\ntask NAME\n  kill 1\nexplain NAME\n",
-                             {{}, {}, {}, {}, WindowSize, {}, {1, stage}});
+            const auto scene = openScenario(
+                "ask NAME\n  wrong NAME because NAME\n  right NAME\ntask NAME\n  kill 1\nexpect role 1 down\nexplain "
+                "NAME\n",
+                {{}, {}, {}, {}, WindowSize, {}, {1, stage}});
             QVERIFY(scene);
             m_inspector->inspectPage(scene->window());
         }
@@ -294,7 +299,9 @@ wait 1s
         signIn(QString::fromStdString(m_name), u"password"_s);
         choose("/folder/" + m_text);
         QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), PatienceMs);
+        showSessions();
         QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachSessions", 0).size(), 1, PatienceMs);
+        part<QTabWidget>("attachPages")->setCurrentIndex(0);
         for (const char* action : {"attachCreate", "attachChangeAcl", "attachWho"})
             QVERIFY2(m_inspector->inspectPopups([&] { part<QAction>(action)->trigger(); }) > 0, action);
         for (QTabWidget* tabs : m_window->findChildren<QTabWidget*>()) {
@@ -316,6 +323,7 @@ private:
             {u"NAME"_s, command::quote(m_name)},
             {u"TEXT"_s, command::quote(m_text)},
             {u"VALUE"_s, command::quote(shortText)},
+            {u"SETTING"_s, command::quote("value=" + shortText)},
             {u"PATH"_s, command::quote("/0" + m_name)},
             {u"EPHEMERAL"_s, command::quote("/1" + m_name)},
             {u"RECIPE"_s, command::quote("/2" + m_name)},
