@@ -155,7 +155,7 @@ class CommandLine(unittest.TestCase):
                 (skew + "delay all->2 500ms", "r=1 w=2", True),
                 (skew + "cut 1->2,3\nat 6s heal all", "", True),
                 (skew + "hold 1->2,3\nat 5s freeze 1\nat 6s release all\nthaw 1", "", True),
-                (skew + "clog 1->all 3s\nat 5s drop all->all\nkill 1\nat 6s restart 1", "", True),
+                (skew + "clog 1->all 2s\nat 4100ms drop 1->all\nat 5s kill 3\nat 7s restart 3", "", True),
                 (skew + "delay all<->all 500ms\nat 5s kill 2\ndisk 2 wipe\nrestart 2", "", True),
                 (skew + "delay all<->all 500ms", "conflicts=siblings", False),
                 ("at 4s delay all<->all 500ms\nat 5s kill 1\nfreeze 2\nat 6s restart 1\nthaw 2", "", False)):

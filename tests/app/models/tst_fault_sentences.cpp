@@ -92,7 +92,7 @@ private slots:
         b.said("client a at 1");
         const CaptionText some = b.said("cut client a at 2");
         QCOMPARE(some.title, u"Client a is cut off in part"_s);
-        QVERIFY2(some.why.startsWith(u"It keeps its session"_s), qPrintable(some.why));
+        QVERIFY2(some.why.startsWith(u"To keep its session"_s), qPrintable(some.why));
         const CaptionText all = b.said("cut client a");
         QCOMPARE(all.title, u"Client a is cut off"_s);
         QVERIFY2(all.why.contains(u"ends its session"_s), qPrintable(all.why));

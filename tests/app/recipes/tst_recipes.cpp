@@ -94,15 +94,18 @@ private slots:
 
     void an_expired_client_is_not_said_to_hold_the_lock() {
         Bench b;
+        b.order("recipe lock /lock");
         b.pass(2000);
         b.order("delay client bob 400ms");
         b.order("release lock");
-        b.pass(1000);  // the response that makes bob the holder is now in flight
+        b.pass(1800);  // the response that makes bob the holder is now in flight
         b.order("expire client bob");
+        b.pass(1000);
         QStringList titles;
-        for (int step = 0; step < 40; ++step) {
-            b.pass(10);
-            titles << wordsOf(b.run.index.captions().captions().back(), b.run.index, {}).title;
+        TraceIndex& index = b.run.index;
+        for (const Caption& caption : index.captions().captions()) {
+            index.showRecord(caption.record.seq);
+            titles << wordsOf(caption, index, {}).title;
         }
         QVERIFY2(titles.contains(u"bob believes that it holds the lock"_s), qPrintable(titles.join(u'\n')));
         QVERIFY(!titles.contains(u"bob holds the lock"_s));

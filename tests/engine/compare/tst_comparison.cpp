@@ -159,7 +159,7 @@ private slots:
 
     void clockSkewPutsAllLaterWritesOfASideAtRisk() {
         const Comparison comparison =
-            played("at 4s skew 1 20s\ncut 1<->2,3,4,5\nat 4250ms kill 1\nat 12s restart 1\nheal all", {},
+            played("at 4s skew 1 20s\ncut 1<->2,3,4,5\nat 4150ms kill 1\nat 12s restart 1\nheal all", {},
                    "rate=10/s keys=1 until=10s");
         const System& system = comparison.systems()[1];
         const Lost lost = lostIn(system.history(), system.lineage(), system.cuts());
@@ -193,7 +193,8 @@ private slots:
     /// GRAMMAR.md describes this case.
     void overlappingQuorumsMissWritesUnderClockSkew() {
         const auto staleReads = [](const QString& skew) {
-            const Comparison comparison = played("at 4s delay all->2 500ms\n" + skew, "r=3 w=3", "rate=10/s keys=20");
+            const Comparison comparison =
+                played("at 4s delay all->2 500ms\n" + skew, "r=3 w=3", "rate=20/s reads=90% keys=4");
             return oldReadsIn(comparison.systems()[1].history()).count;
         };
         QCOMPARE(staleReads({}), 0U);
