@@ -198,7 +198,7 @@ class CommandLine(unittest.TestCase):
         for option in ("--trace", "--trace-json", "--transcript"):
             done = sim("run", FIRST_LIGHT, option, "/nowhere/out")
             self.assertEqual(done.returncode, 2)
-            self.assertEqual(done.stderr, "quorumscope-sim: /nowhere/out: cannot be written\n")
+            self.assertEqual(done.stderr, "quorumscope-sim: /nowhere/out: No such file or directory\n")
 
     def test_traces_that_cannot_be_used(self):
         out = os.path.join(self.folder, "trace")
