@@ -274,7 +274,7 @@ private slots:
         QCOMPARE(csv.readAll(), csvOf(f.index.activity(), f.index.live().now()));
         f.panel->saveCsv(folder.filePath(u"missing/run.csv"_s));
         QCOMPARE(said.size(), 3);
-        QVERIFY(said.last().first().toString().contains(u"could not be written"_s));
+        QVERIFY(said.last().first().toString().contains(u"Could not save"_s));
     }
 
     void every_chart_draws_in_both_themes() {
