@@ -121,6 +121,10 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
     };
     connect(m_view->horizontalHeader(), &QHeaderView::sectionResized, this, fitAgain);
     connect(&m_model, &QAbstractItemModel::modelReset, this, fitAgain);
+    connect(&m_model, &QAbstractItemModel::dataChanged, this, [this](const QModelIndex& from, const QModelIndex& to) {
+        for (int row = from.row(); row <= to.row(); ++row)
+            if (m_fitted.remove(row)) m_fit.start();
+    });
     connect(&m_model, &QAbstractItemModel::rowsInserted, &m_fit, qOverload<>(&QTimer::start));
     connect(m_view, &QTableView::activated, this, [this](const QModelIndex& row) {
         const quint64 seq = row.data(EventLogModel::SeqRole).toULongLong();

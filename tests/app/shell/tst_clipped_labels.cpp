@@ -16,10 +16,12 @@
 #include "app/compare/compare_page.h"
 #include "app/compare/compared_picture.h"
 #include "app/compare/meter_table.h"
+#include "app/controls/event_list.h"
 #include "app/frame/sentence_bar.h"
 #include "app/shell/presenter_mode.h"
 #include "app/widgets/type.h"
 #include "engine/base/phrases.h"
+#include "tests/support/batches.h"
 #include "tests/support/clipped_text.h"
 #include "tests/support/misplaced.h"
 #include "tests/support/said_text.h"
@@ -236,6 +238,32 @@ private slots:
         QVERIFY2(tree->viewport()->height() >= 6 * row, qPrintable(QString::number(tree->viewport()->height())));
     }
 
+    /// A repeated event adds "(and 1 more)" to a row that is already visible.
+    void eventRowGrowsWithItsText() {
+        RecordStore records;
+        EventLogModel model(records);
+        ViewState state;
+        EventList list(records, model, state);
+        list.show();
+        test::Batches batches;
+        const auto disconnectClient = [&](std::uint32_t connection) {
+            batches.add({}, 1, trace::ClientDisconnected{ConnectionId{connection}, {}, {}});
+            records.append(batches.take());
+            model.follow();
+            test::finishSlicedWork();
+        };
+        disconnectClient(1);
+        auto* table = list.findChild<QTableView*>(u"eventTable"_s);
+        const QString text = model.index(0, EventLogModel::What).data().toString();
+        table->horizontalHeader()->setStretchLastSection(false);
+        table->setColumnWidth(EventLogModel::What, table->fontMetrics().horizontalAdvance(text) + 20);
+        test::finishSlicedWork();
+        const int oneLine = table->rowHeight(0);
+        disconnectClient(2);
+        QCOMPARE(model.rowCount(), 1);
+        QVERIFY(table->rowHeight(0) > oneLine);
+    }
+
     void chineseIsChinese_data() {
         QTest::addColumn<QString>("scenario");
         QTest::newRow("promises hold") << u"sessions_and_ephemerals"_s;
@@ -246,6 +274,7 @@ private slots:
         const auto scene = at4s(u"zh_CN"_s, scenario);
         QCOMPARE(scene->run().index.findings().empty(), scenario == u"sessions_and_ephemerals"_s);
         scene->run().log.setShowAll(true);
+        test::finishSlicedWork();
         scene->live().setSpeed({0.05, say<Phrase::SlowForMessages>(), 10, 0.05});
         QVERIFY(scene->run().log.rowCount() > 200);
         QStringList english;
