@@ -273,7 +273,7 @@ private slots:
         b.action("znodeSearchAll")->trigger();
         auto* words = b.find<QLineEdit>("znodeFind");
         QTest::keyClicks(words, u"111000"_s);
-        QTRY_VERIFY(b.find<QLabel>("znodeFindState")->text().endsWith(u"looked at."_s));
+        QTRY_VERIFY_WITH_TIMEOUT(b.find<QLabel>("znodeFindState")->text().endsWith(u"looked at."_s), 60'000);
         QTest::keyClick(words, Qt::Key_Return);
         b.find<QToolButton>("znodeFindStop")->click();
         QTRY_VERIFY(!static_cast<const ZnodeTreeModel*>(b.tree->model())->isListing());

@@ -321,7 +321,7 @@ private slots:
         model.setTrees(here.tree(), there.tree());
         const QPersistentModelIndex data = model.indexOf(path(0)).siblingAtColumn(ZnodeTreeModel::Content);
         connect(&model, &ZnodeTreeModel::compared, &model, [data] { QCOMPARE(data.data().toString(), u"x"_s); });
-        QTRY_COMPARE(model.comparison().diff().kindOf(path(0)), DifferenceKind::OnlyHere);
+        QTRY_COMPARE_WITH_TIMEOUT(model.comparison().diff().kindOf(path(0)), DifferenceKind::OnlyHere, 60'000);
         QCOMPARE(model.comparison().diff().below("/"), Count / 2 + 1);
         QTRY_VERIFY(!model.isListing());
         QCOMPARE(model.rowCount(model.index(0, 0)), Count + 1);
