@@ -102,11 +102,12 @@ std::optional<Error> checkEntries(const QString& folder) {
     return error ? fileError(folder, QString::fromStdString(error.message())) : files::checkOwnedTree(directory);
 }
 
-/// Creates the directory and its missing parents with mode 0700.
-bool makePrivateDirectory(const QString& folder) {
-    if (QFileInfo(folder).isDir()) return true;
-    return makePrivateDirectory(QFileInfo(folder).absolutePath()) &&
-           (::mkdir(nativePath(folder).c_str(), S_IRWXU) == 0 || QFileInfo(folder).isDir());
+/// Creates the directory and its missing parents with mode 0700. Returns 0 on success, or the errno value.
+int makePrivateDirectory(const QString& folder) {
+    if (QFileInfo(folder).isDir()) return 0;
+    if (const int reason = makePrivateDirectory(QFileInfo(folder).absolutePath())) return reason;
+    const int reason = ::mkdir(nativePath(folder).c_str(), S_IRWXU) == 0 ? 0 : errno;
+    return QFileInfo(folder).isDir() ? 0 : reason;
 }
 
 }  // namespace
@@ -187,7 +188,8 @@ std::optional<Error> ServerFiles::checkFolder(const QString& folder) {
 std::optional<Error> ServerFiles::claimFolder(const QString& folder) {
     const QString whole = QDir(folder).absolutePath();
     if (auto error = checkFolder(whole)) return error;
-    if (!makePrivateDirectory(whole)) return fileError(whole, u"cannot be made"_s);
+    if (const int reason = makePrivateDirectory(whole))
+        return fileError(whole, u"cannot be created: "_s + QString::fromLocal8Bit(std::strerror(reason)));
     // Another user may have created a part of the path since the first check.
     if (auto error = checkFolder(whole)) return error;
     const QFileInfo info(whole);

@@ -82,7 +82,8 @@ Result<Read> read(const QString& path) {
     // Whoever controls these paths decides which files the server overwrites.
     const QString logDir =
         out.config.dataLogDir.empty() ? out.entry.data : QString::fromStdString(out.config.dataLogDir);
-    for (const QString& used : {QFileInfo(path).absolutePath(), path, out.entry.data, logDir})
+    for (const QString& used : {QFileInfo(path).absolutePath(), path, out.entry.data, logDir,
+                                out.entry.data + u"/version-2"_s, logDir + u"/version-2"_s})
         if (const auto unsafe = files::checkTrustedPath(nativePath(used))) return *unsafe;
     if (const auto unsafe = files::checkOwnedTree(nativePath(out.entry.log))) return *unsafe;
     std::optional<config::HostPort> client = out.config.client;

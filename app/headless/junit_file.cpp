@@ -7,6 +7,7 @@
 #include <cstring>
 
 #include "app/facts/save_file.h"
+#include "engine/files/trusted_path.h"
 
 namespace qs::app {
 
@@ -28,6 +29,8 @@ QString JunitFile::renameEarlierReport() {
     // A path below /dev/fd or /dev/std names a descriptor, which the caller may have opened for appending.
     const bool isDescriptor = m_path.startsWith(u"/dev/fd/") || m_path.startsWith(u"/dev/std");
     if (isDescriptor || !isJunitReport(m_path)) return {};
+    if (const auto unsafe = files::checkLinkOwners(nativePath(m_path)))
+        return QString::fromStdString(unsafe->message());
     const std::string file = nativePath(QFileInfo(m_path).canonicalFilePath());
     if (std::rename(file.c_str(), (file + EarlierReportSuffix).c_str()) != 0)
         return m_path + QStringLiteral(": cannot replace the earlier report: ") +

@@ -6,6 +6,7 @@
 #include "app/ensemble/lab_ensemble.h"
 #include "app/ensemble/own_lines.h"
 #include "app/ensemble/port_block.h"
+#include "app/facts/save_file.h"
 #include "engine/client/connect_string.h"
 #include "engine/sim/lab_bounds.h"
 
@@ -178,10 +179,20 @@ void readEnsemble(Reader& reader, Options& options) {
     }
 }
 
+/// Refuses an option that would overwrite the file `input`.
+void protectInput(Reader& reader, const QString& input) {
+    for (const QString& name : {u"trace"_s, u"junit"_s, u"report"_s, u"screenshot"_s, u"worksheet"_s}) {
+        std::error_code missing;
+        if (std::filesystem::equivalent(nativePath(input), nativePath(reader.parser.value(name)), missing))
+            reader.refuse(u"--%1 would overwrite the input file %2"_s.arg(name, input));
+    }
+}
+
 /// `--headless compare FILE --report OUT`: the only use of --report, and the only word before a file.
 void readComparison(Reader& reader, const QStringList& words, Options& options) {
     options.comparison = words.value(1);
     options.report = reader.parser.value(u"report"_s);
+    protectInput(reader, options.comparison);
     if (!options.headless || words.size() != 2 || words.first() != u"compare" || options.report.isEmpty())
         reader.refuse(u"a report is written by --headless compare FILE --report OUT.html"_s);
 }
@@ -201,6 +212,7 @@ void readScenario(Reader& reader, Options& options) {
             u"--replicas, --observers, --seed and --protocol do not go with a scenario: it names its own ensemble"_s);
     }
     options.junit = reader.parser.value(u"junit"_s);
+    protectInput(reader, options.scenario);
     if (reader.parser.isSet(u"junit"_s) && (!options.headless || options.scenario.isEmpty() || options.junit.isEmpty()))
         reader.refuse(u"a report as JUnit XML is written by --headless FILE --junit OUT.xml"_s);
     if (!options.scenario.isEmpty() && options.keepRunning)
@@ -286,7 +298,7 @@ QString junitPath(const QStringList& arguments) {
     QCommandLineParser parser;
     addOptions(parser);
     parser.parse(arguments);  // Continues after an error.
-    return parser.value(u"junit"_s);
+    return parser.isSet(u"help"_s) || parser.isSet(u"version"_s) ? QString() : parser.value(u"junit"_s);
 }
 
 QString helpText() {

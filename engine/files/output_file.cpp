@@ -9,6 +9,8 @@
 #include <random>
 #include <utility>
 
+#include "engine/files/trusted_path.h"
+
 namespace qs::files {
 
 namespace fs = std::filesystem;
@@ -29,42 +31,50 @@ std::optional<int> standardStreamOf(const struct stat& file) {
     return std::nullopt;
 }
 
-/// Follows symbolic links until the last component of the path is not a link. The result need not exist.
-Result<fs::path> linkTarget(fs::path path) {
-    constexpr int MaxLinks = 40;
-    for (int links = 0; links < MaxLinks; ++links) {
-        struct stat link {};
-        if (::lstat(path.c_str(), &link) != 0 || !S_ISLNK(link.st_mode)) return path;
-        if (link.st_uid != ::geteuid() && link.st_uid != 0)
-            return Error{path.string(), "refusing to follow a symbolic link that another user owns"};
-        std::error_code error;
-        const fs::path target = fs::read_symlink(path, error);
-        if (error) return Error{path.string(), error.message()};
-        path = path.parent_path() / target;
-    }
-    return Error{path.string(), std::strerror(ELOOP)};
+/// Follows symbolic links until the last component of the path is not a link. The result need not exist. Requires: the
+/// links form no loop.
+fs::path linkTarget(const fs::path& path) {
+    std::error_code notALink;
+    const fs::path target = fs::read_symlink(path, notALink);
+    return notALink ? path : linkTarget(path.parent_path() / target);
+}
+
+/// Returns true if another user could have created the file `entry` in advance, in a shared directory.
+bool mayBePlanted(const fs::path& path, const struct stat& entry) {
+    struct stat directory {};
+    return entry.st_uid != ::geteuid() && entry.st_uid != 0 &&
+           ::stat((path.parent_path() / ".").c_str(), &directory) == 0 && (directory.st_mode & S_IWOTH) != 0;
+}
+
+/// Gives the file `fd` the owner, group and permissions of `old` as far as possible, but never widens access.
+void copyAccess(int fd, const struct stat& old) {
+    const bool hasGroup = ::fchown(fd, old.st_uid, old.st_gid) == 0 || ::fchown(fd, ::geteuid(), old.st_gid) == 0;
+    ::fchmod(fd, old.st_mode & (hasGroup ? ACCESSPERMS : S_IRWXU | S_IRWXO));
 }
 
 }  // namespace
 
 Result<OutputFile> OutputFile::create(const fs::path& path, Access access) {
-    const Result<fs::path> target = linkTarget(path);
-    if (!target) return target.error();
+    if (const auto unsafe = checkLinkOwners(path)) return *unsafe;
+    const fs::path target = linkTarget(path);
     struct stat old {};
     const bool exists = ::stat(path.c_str(), &old) == 0;
-    if (const auto stream = exists ? standardStreamOf(old) : std::nullopt;
-        stream || (exists && !S_ISREG(old.st_mode))) {
+    const std::optional<int> stream = exists ? standardStreamOf(old) : std::nullopt;
+    if (exists && !stream && mayBePlanted(target, old))
+        return Error{path.string(), "refusing to write to a file that another user created in a shared directory"};
+    if (stream || (exists && !S_ISREG(old.st_mode))) {
         const int fd = stream ? ::fcntl(*stream, F_DUPFD_CLOEXEC, 0) : ::open(path.c_str(), O_WRONLY | O_CLOEXEC);
         if (fd < 0) return systemError(path);
         return OutputFile(fd, path, {});
     }
     if (exists && ::access(path.c_str(), W_OK) != 0) return systemError(path);
-    std::optional<mode_t> mode;
-    if (exists && old.st_uid == ::geteuid()) mode = old.st_mode & ACCESSPERMS;
-    if (access == Access::OwnerOnly) mode = S_IRUSR | S_IWUSR;
     std::random_device random;
     const std::string name = ".quorumscope-" + std::to_string(random()) + std::to_string(random());
-    return replace(*target, target->parent_path() / name, mode);
+    const bool startsPrivate = exists || access == Access::OwnerOnly;
+    Result<OutputFile> out = replace(target, target.parent_path() / name,
+                                     startsPrivate ? std::optional<mode_t>(S_IRUSR | S_IWUSR) : std::nullopt);
+    if (out && exists && access == Access::Default) copyAccess(out->m_fd, old);
+    return out;
 }
 
 Result<OutputFile> OutputFile::replace(const fs::path& path, const fs::path& temporary, std::optional<mode_t> mode) {

@@ -17,15 +17,16 @@ namespace qs::files {
 
 /// Who may read a file.
 enum class Access {
-    Default,    ///< An existing file keeps its permissions. A new file gets the permissions that the umask allows.
+    Default,    ///< An existing file keeps its owner and permissions. The umask applies to a new file.
     OwnerOnly,  ///< Mode 0600, for files that can contain secrets.
 };
 
 /// A file that is being written. Every error contains the path and the system's error message.
 class OutputFile {
 public:
-    /// Starts writing a file that the user named. Follows a symbolic link unless another user owns it. Fails if the
-    /// file is read-only. Devices, pipes and the process's standard output are written directly.
+    /// Starts writing a file that the user named. Fails if the file is read-only, if another user owns a symbolic link
+    /// in the path, or if another user created the file in a shared directory. Devices, pipes and the process's
+    /// standard output are written directly.
     static Result<OutputFile> create(const std::filesystem::path& path, Access access = Access::Default);
     /// Starts replacing `path` by way of the file `temporary`, which must not exist. Never follows a symbolic link. If
     /// `mode` is nullopt, the file gets the permissions that the umask allows.

@@ -6,6 +6,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstring>
@@ -46,21 +47,28 @@ bool isTrustedOwner(uid_t uid) {
     return uid == ::geteuid() || uid == 0 || (::stat("/", &root) == 0 && uid == root.st_uid);
 }
 
-std::optional<Error> checkComponents(const fs::path& path, bool mayBeShared) {
+/// What a component of a path must satisfy. A symbolic link must always have a trusted owner.
+enum class Rule { Any, PrivateOrSticky, Private };
+
+std::optional<Error> checkComponents(const fs::path& path, Rule rule) {
     if (path.has_relative_path()) {
-        if (auto error = checkComponents(path.parent_path(), true)) return error;
+        if (auto error = checkComponents(path.parent_path(), std::min(rule, Rule::PrivateOrSticky))) return error;
     }
     struct stat entry {};
     if (::lstat(path.c_str(), &entry) != 0) return std::nullopt;  // Whoever uses the path reports this error.
-    if (!isTrustedOwner(entry.st_uid)) return Error{path.string(), OwnedByAnotherUser};
     if (S_ISLNK(entry.st_mode)) {
-        if (::stat(path.c_str(), &entry) != 0) return Error{path.string(), std::strerror(errno)};  // Excludes loops.
+        if (!isTrustedOwner(entry.st_uid))
+            return Error{path.string(), "refusing to follow a symbolic link that another user owns"};
+        if (::stat(path.c_str(), &entry) != 0 && errno == ELOOP) return Error{path.string(), std::strerror(ELOOP)};
         std::error_code error;
         const fs::path target = fs::read_symlink(path, error);
         if (error) return Error{path.string(), error.message()};
-        return checkComponents(path.parent_path() / target, mayBeShared);
+        return checkComponents(path.parent_path() / target, rule);
     }
-    if (!isWritableByOthers(path, entry) || (mayBeShared && (entry.st_mode & S_ISVTX) != 0)) return std::nullopt;
+    if (rule == Rule::Any) return std::nullopt;
+    if (!isTrustedOwner(entry.st_uid)) return Error{path.string(), OwnedByAnotherUser};
+    const bool isProtected = rule == Rule::PrivateOrSticky && (entry.st_mode & S_ISVTX) != 0;
+    if (isProtected || !isWritableByOthers(path, entry)) return std::nullopt;
     return Error{path.string(), "other users can write to this path; choose a private directory, or run chmod go-w"};
 }
 
@@ -70,7 +78,11 @@ std::optional<Error> checkTrustedPath(const fs::path& path) {
     std::error_code error;
     const fs::path absolute = fs::absolute(path, error);
     if (error) return Error{path.string(), error.message()};
-    return checkComponents(absolute, false);
+    return checkComponents(absolute, Rule::Private);
+}
+
+std::optional<Error> checkLinkOwners(const fs::path& path) {
+    return checkComponents(path, Rule::Any);
 }
 
 std::optional<Error> checkOwnedTree(const fs::path& path) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/files/trusted_path.h"
 #include "engine/host/before_alone.h"
 #include "engine/host/ensemble_files.h"
 #include "engine/host/log.h"
@@ -52,6 +53,10 @@ node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, 
 }
 
 Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono::milliseconds patience) {
+    for (const std::string& directory : {config.dataDir, config.dataLogDir}) {
+        if (directory.empty()) continue;
+        if (const auto unsafe = files::checkLinkOwners(versionDirectory(directory))) return *unsafe;
+    }
     const std::string problem = BeforeAlone(config.dataDir, config.dataLogDir).finish();
     if (!problem.empty()) return Error{{}, problem};
     return DataDirectory::open(config.dataDir, config.dataLogDir, config.forceSync, config.preAllocBytes, patience);

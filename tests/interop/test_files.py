@@ -99,6 +99,30 @@ class Files(unittest.TestCase):
         self.assertGreater(self.run_program([REPLICA, config, "--inputs", log]).returncode, 0)
         self.assertEqual(log.read_text(), "old")
 
+    def test_output_never_replaces_the_input(self):
+        scenario = self.home / "short.scenario"
+        scenario.write_text("wait 10ms\n")
+        for command in [PROGRAM, "--headless", scenario, "--junit"], [SIMULATOR, "run", scenario, "--trace"]:
+            self.assertIn("would overwrite", self.run_program(command + [scenario]).stderr)
+        self.assertEqual(scenario.read_text(), "wait 10ms\n")
+
+    @unittest.skipUnless(os.geteuid() == 0, "only root can create a link that another user owns")
+    def test_server_refuses_a_link_of_another_user(self):
+        (self.home / "victim").mkdir()
+        (self.home / "version-2").symlink_to("victim")
+        os.lchown(self.home / "version-2", 12345, 12345)
+        config = self.home / "zoo.cfg"
+        config.write_text("dataDir=%s\nclientPort=%s\n" % (self.home, self.port))
+        self.assertIn("refusing to follow", self.run_program([REPLICA, config]).stderr)
+        self.assertEqual(contents(self.home / "victim"), {})
+
+    def test_report_limits_messages_in_flight(self):
+        comparison = self.home / "held.comparison"
+        comparison.write_text("system eventual replicas=9 entropy=1ms\nsystem zab\nload rate=1/s until=5s\n"
+                              "at 2s hold all<->all\nat 86400s\n")
+        result = self.run_program([PROGRAM, "--headless", "compare", comparison, "--report", self.home / "report.html"])
+        self.assertIn("messages in flight", result.stderr)
+
     def test_refuses_symbolic_links(self):
         victim = self.home / "victim"
         (victim / "directory").mkdir(parents=True)

@@ -182,7 +182,7 @@ private slots:
     void whatCannotBeWrittenIsNamed() {
         const auto files = ServerFiles::open(u"/proc/nowhere"_s, plan(3, 0));
         QVERIFY(!files.ok());
-        QCOMPARE(files.error().message(), std::string("/proc/nowhere: cannot be made"));
+        QCOMPARE(files.error().message(), std::string("/proc/nowhere: cannot be created: No such file or directory"));
     }
 };
 

@@ -77,6 +77,22 @@ private slots:
         if (::geteuid() != 0) return;  // Only root can create a link that another user owns.
         QCOMPARE(::lchown(link.c_str(), 12345, 12345), 0);
         QVERIFY(saveFile(link, "attack"));
+        fs::create_directory_symlink(".", m_directory / "directory");
+        QCOMPARE(::lchown((m_directory / "directory").c_str(), 12345, 12345), 0);
+        QVERIFY(saveFile(m_directory / "directory/file", "attack"));
+        QCOMPARE(contentOf(m_file), "new");
+    }
+
+    void keepsTheOwnerButRefusesPlantedFiles() {
+        if (::geteuid() != 0) QSKIP("Only root can give a file to another user.");
+        QCOMPARE(::chown(m_file.c_str(), 12345, 54321), 0);
+        fs::permissions(m_file, fs::perms(0640));
+        QVERIFY(!saveFile(m_file, "new"));
+        struct stat saved {};
+        QCOMPARE(::stat(m_file.c_str(), &saved), 0);
+        QVERIFY(saved.st_uid == 12345 && saved.st_gid == 54321 && modeOf(m_file) == 0640);
+        fs::permissions(m_directory, fs::perms(01777));
+        QVERIFY(saveFile(m_file, "secret"));
         QCOMPARE(contentOf(m_file), "new");
     }
 
