@@ -365,6 +365,7 @@ QString playAndReport(const QString& comparison, const QString& report) {
     constexpr std::uint64_t MaxRecords = 10'000'000;  // The report keeps the traces of all systems in memory.
     FollowedRun run(*plan, [](std::uint64_t records) { return records > MaxRecords; });
     run.runFor(plan->end);
+    if (const auto exceeded = run.exceededLimit()) return comparison + u": "_s + QString::fromStdString(*exceeded);
     if (run.isStopped())
         return u"%1: the run exceeds the limit of %2 trace records for a report"_s.arg(comparison,
                                                                                        QString::number(MaxRecords));

@@ -38,7 +38,7 @@ void FollowedRun::runUntil(VirtualTime until) {
     while (!m_isStopped) {
         m_comparison.runSlice(end);
         collectTraces();
-        m_isStopped = m_shouldStop && m_shouldStop(m_records);
+        m_isStopped = exceededLimit() || (m_shouldStop && m_shouldStop(m_records));
         if (m_comparison.now() >= end) return;
     }
 }

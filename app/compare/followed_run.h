@@ -19,8 +19,9 @@ public:
     /// Stands where the clients begin to ask.
     explicit FollowedRun(const compare::Plan& plan, ShouldStop shouldStop = {});
 
-    /// Whether the ShouldStop function has stopped the run. A stopped run does not advance any more.
+    /// Whether the ShouldStop function or a limit has stopped the run. A stopped run does not advance any more.
     bool isStopped() const { return m_isStopped; }
+    std::optional<std::string> exceededLimit() const { return m_comparison.exceededLimit(); }
     bool isOver() const { return m_comparison.now() >= m_comparison.plan().end; }
     void runFor(VirtualTime span) { runUntil(m_comparison.now() + span); }
     /// Runs up to that moment as if somebody had looked on, so that its past can be shown.

@@ -22,7 +22,6 @@
 #include "engine/files/output_file.h"
 #include "engine/replay/replay.h"
 #include "engine/scenario/runner.h"
-#include "engine/sim/lab_bounds.h"
 #include "engine/trace/stream_writer.h"
 
 namespace {
@@ -129,6 +128,11 @@ Result<scenario::Scenario> readScenario(const std::string& file, const std::vect
 }
 
 int run(const RunOptions& options) {
+    for (const std::string& output : {options.trace, options.traceJson, options.transcript}) {
+        std::error_code missing;
+        if (std::filesystem::equivalent(options.file, output, missing))
+            return refuse(output + ": the output would overwrite the scenario");
+    }
     auto parsed = readScenario(options.file, options.settings);
     if (!parsed) return refuse(parsed.error().message());
     scenario::Scenario s = std::move(parsed).value();
@@ -335,12 +339,9 @@ int compareSystems(const CompareArguments& args) {
     compare::Comparison comparison(*plan);
     do {
         comparison.runSlice(plan->end);
-        for (compare::System& system : comparison.systems()) {
+        for (compare::System& system : comparison.systems())
             system.takeBatch();  // Nothing reads the trace, and it would grow with the run.
-            if (system.lab().messagesInFlight() > sim::bounds::MaxMessagesInFlight)
-                return refuse(args.file + ": the run exceeds the limit of " +
-                              std::to_string(sim::bounds::MaxMessagesInFlight) + " messages in flight");
-        }
+        if (const auto exceeded = comparison.exceededLimit()) return refuse(args.file + ": " + *exceeded);
     } while (comparison.now() < plan->end);
     std::cout << (args.json ? campaign::toJson(comparison) + "\n" : campaign::describe(comparison));
     if (!args.history.empty() && !writeHistories(args.history, comparison)) return BadInput;
@@ -527,5 +528,7 @@ int main(int argc, char** argv) {
     } catch (const CheckFailed& failed) {
         std::cerr << Program << ": " << printableLines(failed.what()) << "\n";
         return Violation;
+    } catch (const std::bad_alloc&) {
+        return refuse("out of memory");
     }
 }

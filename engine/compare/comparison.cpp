@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "engine/sim/lab_bounds.h"
+
 namespace qs::compare {
 
 namespace {
@@ -285,6 +287,13 @@ void Comparison::add(const Order& order) {
 }
 
 /// Behind its begin, each command of the load begins an operation.
+std::optional<std::string> Comparison::exceededLimit() const {
+    constexpr auto Limit = sim::bounds::MaxMessagesInFlight;
+    if (std::ranges::none_of(m_systems, [](const System& system) { return system.lab().messagesInFlight() > Limit; }))
+        return std::nullopt;
+    return "the run exceeds the limit of " + std::to_string(Limit) + " messages in flight";
+}
+
 void Comparison::dropLater() {
     const auto isLater = [this](const Order& order) { return order.at > m_now && !order.begins; };
     std::erase_if(m_plan.script, isLater);

@@ -99,6 +99,8 @@ public:
     void runUntil(VirtualTime until);
     /// Like runUntil(), but advances by at most one second. Between slices, the caller can take the trace or cancel.
     void runSlice(VirtualTime until) { runUntil(std::min(until, m_now + VirtualTime::ofMs(1000))); }
+    /// Describes the memory limit that a system has exceeded, or returns nullopt. Check this between slices.
+    std::optional<std::string> exceededLimit() const;
     /// Adds a command for all systems to the plan, and gives it if it is due. Requires: order.at >= now().
     void add(const Order& order);
     /// Takes back the commands of the plan that are not due yet. Requires: the load has begun.

@@ -17,6 +17,8 @@ class Judge {
 public:
     /// Takes the records of the last event or command. An `on` looks for its event among them.
     void take(const std::vector<trace::Record>& records, const trace::Tables& tables);
+    void killed(const std::string& client) { m_observed.killed(client); }
+    const Observed& observed() const { return m_observed; }
     void take(std::vector<client::NamedAnswer> answers) { m_observed.take(std::move(answers)); }
     /// The scenario has told this client to ask something.
     void asked(const std::string& client) { m_observed.asked(client); }

@@ -128,10 +128,9 @@ void Runner::doTask() {
 
 /// Keeps what later steps need to know of a command that was carried out.
 void Runner::note(const command::Command& done) {
-    if (const auto* request = std::get_if<command::ClientRequest>(&done)) {
-        m_judge.asked(request->client);
-        ++m_pendingRequests;
-    }
+    if (const auto* request = std::get_if<command::ClientRequest>(&done)) m_judge.asked(request->client);
+    const auto* act = std::get_if<command::ClientAct>(&done);
+    if (act && act->what == command::ClientAct::What::Kill) m_judge.killed(act->client);
     // A saved run has no pages, and may have millions of commands.
     if (m_place.page > 0 || std::holds_alternative<command::ClientStart>(done)) m_deeds.add(done);
 }

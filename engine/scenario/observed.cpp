@@ -48,12 +48,29 @@ void Observed::take(const std::vector<trace::Record>& records, const trace::Tabl
 }
 
 void Observed::take(std::vector<client::NamedAnswer> answers) {
+    if (answers.empty()) return;
+    const auto count = [this](const client::NamedAnswer& answer) {
+        m_responseBytes += answer.data.size();
+        for (const std::string& child : answer.children)
+            m_responseBytes += sizeof child + child.size();
+    };
     for (client::NamedAnswer& a : answers) {
         auto& of = m_answers[a.client];
         --m_pending[a.client];
+        --m_totalPending;
         if (m_aside.erase({a.client, a.request}) > 0) continue;
-        of.push_back(std::move(a));
+        count(of.emplace_back(std::move(a)));
     }
+    if (!holdsTooMuchData()) return;
+    m_responseBytes = 0;  // Steps have removed responses since the last count.
+    for (const auto& [client, kept] : m_answers)
+        std::ranges::for_each(kept, count);
+}
+
+void Observed::killed(const std::string& client) {
+    int& abandoned = m_abandoned[client];
+    m_totalPending -= pending(client) - abandoned;
+    abandoned = pending(client);
 }
 
 int Observed::pending(const std::string& client) const {

@@ -21,7 +21,15 @@ public:
     void asked(const std::string& client) {
         ++m_pending[client];
         ++m_asked[client];
+        ++m_totalPending;
     }
+    /// Records that the client was killed, so its pending requests will never receive a response.
+    void killed(const std::string& client);
+    /// The number of requests of running clients that have no response yet.
+    std::int64_t totalPending() const { return m_totalPending; }
+    /// Returns true if the data in the responses that no step has examined exceeds MaxResponseBytes.
+    bool holdsTooMuchData() const { return m_responseBytes > MaxResponseBytes; }
+    static constexpr std::size_t MaxResponseBytes = std::size_t{256} << 20U;
     /// No step examines the answer to the last request of the client.
     void setAside(const std::string& client) { m_aside.emplace(client, m_asked[client]); }
 
@@ -69,7 +77,10 @@ private:
     std::map<std::uint64_t, Zxid> m_acks;       ///< by seq of the MessageSent record; until ack() forgets it
     std::vector<std::uint64_t> m_receivedAcks;  ///< their keys in m_acks
     std::map<std::string, std::deque<client::NamedAnswer>> m_answers;
+    std::size_t m_responseBytes = 0;  ///< An upper bound for the data in m_answers. Exact if it exceeds the limit.
     std::map<std::string, int> m_pending;
+    std::map<std::string, int> m_abandoned;  ///< The part of m_pending that was pending when the client was killed.
+    std::int64_t m_totalPending = 0;
     std::map<std::string, std::uint64_t> m_asked;  ///< number of all requests, by client
     std::set<std::pair<std::string, std::uint64_t>> m_aside;
     std::set<std::string> m_chosen;

@@ -36,7 +36,6 @@ void Runner::collect() {
     m_judge.take(batch.records, m_lab.tables());
     auto answers = m_lab.takeClientAnswers();
     m_answers.insert(m_answers.end(), answers.begin(), answers.end());
-    m_pendingRequests -= std::ssize(answers);
     m_judge.take(std::move(answers));
     if (m_keeps == Keeps::Transcript) m_transcript.add(batch, m_lab.tables());
     if (!batch.records.empty()) m_lastSeq = batch.records.back().seq;
@@ -63,7 +62,9 @@ std::optional<std::string> Runner::exceededLimit() const {
     if (m_lab.messagesInFlight() > sim::bounds::MaxMessagesInFlight)
         return message(sim::bounds::MaxMessagesInFlight, "messages in flight");
     constexpr std::int64_t MaxPendingRequests = 100'000;
-    if (m_pendingRequests > MaxPendingRequests) return message(MaxPendingRequests, "pending requests");
+    if (m_judge.observed().totalPending() > MaxPendingRequests) return message(MaxPendingRequests, "pending requests");
+    if (m_judge.observed().holdsTooMuchData())
+        return message(Observed::MaxResponseBytes >> 20U, "MiB in responses that no step has checked");
     return std::nullopt;
 }
 

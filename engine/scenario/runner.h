@@ -170,7 +170,6 @@ private:
     std::vector<ExecutedCommand> m_commands;
     std::vector<client::NamedAnswer> m_answers;
     std::uint64_t m_lastSeq = 0;
-    std::int64_t m_pendingRequests = 0;  ///< Requests of simulated clients that have no response yet.
     TraceLimit m_traceLimit;
     std::function<bool()> m_isCanceled;
     trace::Batch m_pending;

@@ -328,6 +328,25 @@ private slots:
         QCOMPARE(r.failure()->text.english, std::string("the run exceeds the limit of 100000 pending requests"));
     }
 
+    void requestsOfKilledClientsAreNotPending() {
+        std::string text;
+        for (char name = 'a'; name < 'm'; ++name)
+            text += std::string("client ") + name + " at 1\nrepeat 10000 client " + name + ": get /\nkill client " +
+                    name + "\n";
+        Runner r(read(text), Runner::Keeps::Sayings);
+        r.run();
+        QVERIFY(!r.failure());
+    }
+
+    void limitsUncheckedResponses() {
+        Runner r(read("expect leader\nclient x at 1\nclient x: create /x " + std::string(1'000'000, 'x') +
+                      "\nwait 1s\nrepeat 400 client x: get /x\nwait 20s\n"),
+                 Runner::Keeps::Sayings);
+        r.run();
+        QVERIFY(r.failure());
+        QVERIFY(r.failure()->message().ends_with("256 MiB in responses that no step has checked"));
+    }
+
     void cancelsInTheMiddleOfARepeat() {
         Runner r(read("client x at 1\nrepeat 10000 client x: get /\n"));
         int calls = 0;
