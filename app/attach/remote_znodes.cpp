@@ -17,6 +17,7 @@
 #include "app/attach/remote_finder.h"
 #include "app/attach/remote_tree.h"
 #include "app/attach/subtree_reader.h"
+#include "app/facts/plain_text.h"
 #include "app/models/window_client.h"
 #include "app/widgets/icons.h"
 #include "app/widgets/label.h"
@@ -233,7 +234,7 @@ void RemoteZnodes::stay(const QModelIndex& parent, int first, int last) {
         row = row.parent();
     if (!row.isValid() || row.row() < first || row.row() > last) return;
     m_view->setCurrentIndex({});
-    emit said(tr("%1 was deleted.").arg(spelt(m_path)));
+    emit said(tr("%1 was deleted.").arg(abbreviated(spelt(m_path))));
 }
 
 /// The path as the servers have it.
@@ -271,7 +272,6 @@ void RemoteZnodes::takeData(const client::Answer& answer) {
         m_znode->data = tree::Data(answer.data);
     }
     const tree::Znode* znode = m_znode ? &*m_znode : nullptr;
-    m_stat->setZnode(m_path, znode);
     // A search of one leaf would be of no use. A chosen hit leaves the top of its search as it is.
     if (znode && znode->childCount == 0 && m_path != "/" && m_view->currentIndex().isValid())
         m_finder->setTop(std::string(tree::parentPath(m_path)));
@@ -288,6 +288,10 @@ void RemoteZnodes::takeAcl(const client::Answer& answer) {
     const QString problem = problemOf(answer);
     m_withAcl = znodeWithAcl(answer);
     if (m_withAcl) m_editor->noteAcl(m_path, m_withAcl->acl);
+    // The response to getData came first, but it contains no ACL.
+    std::optional<tree::Znode> shown = m_znode;
+    if (shown) shown->acl = m_withAcl ? m_withAcl->acl : tree::AclList();
+    m_stat->setZnode(m_path, shown ? &*shown : nullptr);
     m_acl->setWords(problem.isEmpty() ? QString::fromStdString(answer.data).replace(u',', u'\n') : problem);
     refresh();
 }

@@ -127,6 +127,14 @@ std::optional<std::string> fromHexText(const QString& text) {
 
 namespace {
 
+/// `acl` is null if the server did not return it. A long ACL has one entry on each line.
+QString aclAsRichText(const tree::AclList& acl) {
+    if (!acl) return ZnodeWords::tr("unknown", "an ACL");
+    QString text = QString::fromStdString(tree::formatAcl(*acl));
+    if (text.size() > MaxNameLength) text = wrappable(text.replace(u',', u'\n'), MaxAclLength);
+    return text.toHtmlEscaped().replace(u'\n', u"<br>"_s);
+}
+
 /// Lifetime of a znode.
 QString lifeInWords(const tree::Znode& znode, const QString& owner) {
     switch (znode.kind) {
@@ -165,10 +173,7 @@ QList<StatLine> statInWords(const tree::Znode& znode, bool epochTimes, const QSt
     const QString unchanged = stat.numChildren == 0 ? ZnodeWords::tr("none", "children") : number(stat.numChildren);
     lines.append({ZnodeWords::tr("Children"), stat.cversion > 0 ? children : unchanged});
     lines.append(
-        {ZnodeWords::tr("ACL"),
-         ZnodeWords::tr("%1, version %2")
-             .arg(abbreviated(QString::fromStdString(tree::formatAcl(*znode.acl)), MaxAclLength).toHtmlEscaped(),
-                  number(stat.aversion))});
+        {ZnodeWords::tr("ACL"), ZnodeWords::tr("%1, version %2").arg(aclAsRichText(znode.acl), number(stat.aversion))});
     lines.append({ZnodeWords::tr("Lives"), lifeInWords(znode, owner)});
     return lines;
 }

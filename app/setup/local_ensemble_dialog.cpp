@@ -30,6 +30,12 @@ constexpr int FolderColumns = 44;
 constexpr int SlowMs = 300;  ///< if reading the folder takes longer, the dialog says so
 constexpr int LinesShown = 5;
 
+/// Returns the path in `field`. Expands a leading tilde, as a shell does.
+QString typedPath(const QLineEdit& field) {
+    const QString text = field.text().trimmed();
+    return text == u"~" || text.startsWith(u"~/") ? QDir::homePath() + text.mid(1) : text;
+}
+
 QSpinBox* number(QWidget& parent, const QString& name, int least, int most, int value) {
     auto* box = new QSpinBox(&parent);
     box->setObjectName(name);
@@ -140,7 +146,7 @@ void LocalEnsembleDialog::browse() {
 }
 
 void LocalEnsembleDialog::onFolder() {
-    m_look->look(m_folder->text().trimmed());
+    m_look->look(typedPath(*m_folder));
     m_slow.start(SlowMs);
     m_accepts = false;
 }
@@ -189,8 +195,7 @@ void LocalEnsembleDialog::accept() {
 
 /// Makes the folder before the dialog closes, because the present run ends then.
 void LocalEnsembleDialog::finish() {
-    const auto error =
-        m_facts.set || m_facts.kept ? std::nullopt : ServerFiles::claimFolder(m_folder->text().trimmed());
+    const auto error = m_facts.set || m_facts.kept ? std::nullopt : ServerFiles::claimFolder(typedPath(*m_folder));
     if (!error) return QDialog::accept();
     m_facts.problem = QString::fromStdString(error->message());
     refresh();
@@ -222,7 +227,7 @@ QString LocalEnsembleDialog::portProblem(const LocalEnsembleOptions& servers, co
 
 QString LocalEnsembleDialog::problem() const {
     if (!m_facts.problem.isEmpty() || m_facts.kept) return m_facts.problem;
-    const bool ends = !m_closing.folder.isEmpty() && QDir(m_closing.folder) == QDir(m_folder->text().trimmed());
+    const bool ends = !m_closing.folder.isEmpty() && QDir(m_closing.folder) == QDir(typedPath(*m_folder));
     if (m_facts.inUse && !ends) return tr("Another window runs the servers in this folder.");
     const QString ports = portProblem(chosen(), m_closing.ports);
     if (!ports.isEmpty() || m_facts.set) return ports;
@@ -273,7 +278,7 @@ LocalEnsembleOptions LocalEnsembleDialog::chosen() const {
         return out;
     }
     out.servers = OwnServers{m_voters->value(), m_observers->value(), static_cast<quint16>(m_port->value()),
-                             m_folder->text().trimmed(), m_lines->toPlainText().trimmed()};
+                             typedPath(*m_folder), m_lines->toPlainText().trimmed()};
     return out;
 }
 

@@ -37,7 +37,7 @@ StatView::StatView(QWidget* parent)
 void StatView::setZnode(const std::string& path, const tree::Znode* znode, const QString& owner) {
     const bool same = znode && m_znode && path == m_path && znode->mzxid == m_znode->mzxid &&
                       znode->pzxid == m_znode->pzxid && znode->aversion == m_znode->aversion &&
-                      znode->czxid == m_znode->czxid && owner == m_owner;
+                      znode->czxid == m_znode->czxid && znode->acl == m_znode->acl && owner == m_owner;
     if (same || (!znode && !m_znode)) return;
     m_path = path;
     m_owner = owner;

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "app/facts/plain_text.h"
 #include "app/models/znode_text.h"
 #include "app/znodes/aside.h"
 
@@ -22,7 +23,7 @@ WriteRun::WriteRun(WindowClient& client, QObject* parent)
 
 void WriteRun::start(const QString& title, std::vector<command::ClientRequest> requests) {
     if (running() || requests.empty()) return;
-    m_title = title;
+    m_title = abbreviated(title, MaxNameLength + 20);  // Leaves space for the verb.
     m_requests = std::move(requests);
     sendNext();
 }
@@ -47,7 +48,8 @@ bool WriteRun::awaits(const command::ClientRequest& request) const {
 
 void WriteRun::refused(const command::ClientRequest& request, const QString& why) {
     if (!awaits(request)) return;
-    const QString reason = request.path.empty() ? why : tr("at %1: %2").arg(QString::fromStdString(request.path), why);
+    const QString reason =
+        request.path.empty() ? why : tr("at %1: %2").arg(abbreviated(QString::fromStdString(request.path)), why);
     stop(false, tr("%1: refused at step %2 of %3, %4.")
                     .arg(m_title, QString::number(m_next), QString::number(m_requests.size()), reason));
 }

@@ -16047,6 +16047,11 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <source>the ACL has an unknown scheme or an invalid identity</source>
         <translation>ACL 含有未知的方案或无效的身份</translation>
     </message>
+    <message>
+        <source>unknown</source>
+        <comment>an ACL</comment>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ZnodeTreeModel</name>

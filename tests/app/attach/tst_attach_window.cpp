@@ -410,6 +410,7 @@ private slots:
         dialog->findChild<QPushButton*>(u"aclSave"_s)->click();
         auto* words = m_window->findChild<QLabel*>(u"attachAcl"_s);
         QTRY_COMPARE_WITH_TIMEOUT(words->text(), u"world:anyone:r"_s, PatienceMs);
+        QCOMPARE(part<QLabel>("stat4")->text(), u"world:anyone:r, version 1"_s);
     }
 
     void aLateCreationLeavesTheUserAtTheText() {

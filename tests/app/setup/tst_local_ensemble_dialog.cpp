@@ -48,6 +48,11 @@ private slots:
         QCOMPARE(chosen.ownLines, u"snapCount=50"_s);
     }
 
+    void expandsATilde() {
+        find<QLineEdit>(u"localFolder"_s)->setText(u"~/cluster"_s);
+        QCOMPARE(folderOf(m_dialog->chosen()), QDir::homePath() + u"/cluster"_s);
+    }
+
     void timesAsInProductionAreLinesThatTheUserSees() {
         auto* lines = find<QPlainTextEdit>(u"localLines"_s);
         auto* box = find<QCheckBox>(u"localProduction"_s);
