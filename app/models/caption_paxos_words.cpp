@@ -159,7 +159,8 @@ private:
                     knows ? tr("%1 knows that a value is already chosen.").arg(node())
                           : tr("It may be chosen already, so no later ballot may change it.")};
         const QString why = knows
-                                ? tr("%1 knows that a value is already chosen, so it gives up its own value, %2.")
+                                ? tr("%1 must adopt the value of the highest-numbered accepted ballot reported, not "
+                                     "%2. It also knows that a value is already chosen.")
                                 : tr("It may be chosen already, and %1 cannot know: so it gives up %2, its own value.");
         return {tr("%1 has to propose %2").arg(node(), value), what, why.arg(node(), text(m_c.paxos.value))};
     }

@@ -91,8 +91,9 @@ private slots:
         for (const char* sentence :
              {"Chosen: A1 and A2 accepted tea in ballot 1.1, and 2 of 3 are a quorum.",
               "They tell P2 that they have accepted tea in ballot 1.1.",
-              "P2 has to propose tea: A quorum of acceptors reported accepting it in ballot 1.1. P2 knows that a value "
-              "is already chosen, so it gives up its own value, coffee."})
+              "P2 has to propose tea: A quorum of acceptors reported accepting it in ballot 1.1. P2 must adopt the "
+              "value of the highest-numbered accepted ballot reported, not coffee. It also knows that a value is "
+              "already chosen."})
             QVERIFY2(captions.contains(QLatin1String(sentence)), qPrintable(captions));
     }
 
