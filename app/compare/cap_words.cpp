@@ -38,7 +38,13 @@ QString capMeaning() {
 }
 
 QString conclusionOn(const ComparedMoment& moment, std::size_t cut) {
-    const QString sentence = CapWords::tr("CAP, cut %1: %2.").arg(sizesOf(moment.cuts[cut]));
+    NodeSet stopped;
+    for (const ComparedSystem& system : moment.systems)
+        stopped = stopped.unite(system.meters.cuts.at(cut).stopped);
+    const QString sizes = sizesOf(moment.cuts[cut]);
+    const QString sentence =
+        stopped.empty() ? CapWords::tr("CAP, cut %1: %2.").arg(sizes)
+                        : CapWords::tr("CAP, cut %1 combined with the failure of %2: %3.").arg(sizes, atNodes(stopped));
     QStringList parts;
     for (const ComparedSystem& system : moment.systems) {
         const auto servers = static_cast<int>(system.scene.nodes.size());

@@ -90,9 +90,10 @@ std::vector<CompareBand::Bar> CompareBand::barsOf(int line, const Theme& theme) 
     const ComparedSystem& system = m_moment->systems[static_cast<std::size_t>(line) - 1];
     const auto servers = static_cast<int>(system.scene.nodes.size());
     for (const AnswerSpan& span : system.answers) {
-        const bool isGood = span.silent.empty() && span.readsOnly.empty();
-        const QColor colour = isGood ? theme.good : span.silent.empty() ? theme.looking : theme.bad;
-        const QColor fill = isGood ? theme.goodSoft : span.silent.empty() ? theme.lookingSoft : theme.badSoft;
+        const bool isBad = !span.silent.empty() || span.stopped.size() == servers;
+        const bool isGood = !isBad && span.readsOnly.empty();
+        const QColor colour = isGood ? theme.good : isBad ? theme.bad : theme.looking;
+        const QColor fill = isGood ? theme.goodSoft : isBad ? theme.badSoft : theme.lookingSoft;
         out.push_back({span.from, span.until, answerWords(span, servers), briefAnswerWords(span, servers), colour, fill,
                        !isGood});
     }

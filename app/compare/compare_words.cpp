@@ -24,6 +24,12 @@ QString secondsOf(VirtualTime span) {
     return CompareWords::tr("%1 s").arg(static_cast<double>(span.us) / 1e6, 0, 'f', 1);
 }
 
+/// Formats a positive duration in a unit that does not round it to zero.
+QString ageOf(VirtualTime span) {
+    if (span < VirtualTime::ofMs(1)) return CompareWords::tr("less than 1 ms");
+    return span < VirtualTime::ofMs(1000) ? millisOf(span) : secondsOf(span);
+}
+
 /// The servers that left requests without an answer.
 struct Gaps {
     NodeSet silent;   ///< neither a read nor a write was answered
@@ -159,7 +165,7 @@ MeterLine oldReadsLine(const ComparedMeters& meters) {
         "before the read began.");
     out.details = meters.oldReads.count == 0
                       ? CompareWords::tr("no read missed a confirmed write")
-                      : CompareWords::tr("since the start, the oldest by %1").arg(secondsOf(meters.oldReads.oldest));
+                      : CompareWords::tr("since the start, the oldest by %1").arg(ageOf(meters.oldReads.oldest));
     return out;
 }
 
@@ -281,6 +287,11 @@ QString risk(const ComparedSystem& system) {
         .arg(systemCalled(system.plan));
 }
 
+QString totalLoss(const ComparedSystem& system) {
+    const int count = static_cast<int>(system.meters.lost.withoutCrossed());
+    return CompareWords::tr("%1 has lost %n confirmed write(s)", nullptr, count).arg(systemCalled(system.plan));
+}
+
 QString loss(const ComparedSystem& system) {
     const compare::Lost& lost = system.meters.lost;
     const int count = static_cast<int>(lost.withoutCrossed());
@@ -288,10 +299,17 @@ QString loss(const ComparedSystem& system) {
     if (lost.toOtherSide == lost.withoutCrossed())
         return CompareWords::tr("%1 has lost %n confirmed write(s) to the other side", nullptr, count)
             .arg(systemCalled(system.plan));
-    const QString all =
-        CompareWords::tr("%1 has lost %n confirmed write(s)", nullptr, count).arg(systemCalled(system.plan));
+    const QString all = totalLoss(system);
     if (lost.toOtherSide == 0) return all;
     return CompareWords::tr("%1, %2 of them to the other side of a cut").arg(all).arg(lost.toOtherSide);
+}
+
+/// Like loss(), but separates the last partition, which the CAP conclusion describes, from the rest of the run.
+QString lossAfterHealing(const ComparedSystem& system) {
+    const std::size_t last = system.meters.cuts.back().lost;
+    if (last == system.meters.lost.withoutCrossed()) return loss(system);
+    return last == 0 ? CompareWords::tr("%1 in total, none due to the last partition").arg(totalLoss(system))
+                     : CompareWords::tr("%1 in total, %2 due to the last partition").arg(totalLoss(system)).arg(last);
 }
 
 /// Whether nothing is wrong but that links are longer.
@@ -405,21 +423,23 @@ std::vector<MeterLine> meterLinesOf(const ComparedSystem& system, const Compared
 }
 
 QString briefAnswerWords(const AnswerSpan& span, int servers) {
-    if (!span.silent.empty())
-        return CompareWords::tr("%1 of %2", "servers that answer").arg(servers - span.silent.size()).arg(servers);
-    if (span.readsOnly.size() == servers) return CompareWords::tr("reads only");
-    if (span.readsOnly.empty()) return {};
+    const int answering = servers - span.silent.size() - span.stopped.size();
+    if (!span.silent.empty() || span.readsOnly.empty())
+        return answering == servers ? QString()
+                                    : CompareWords::tr("%1 of %2", "servers that answer").arg(answering).arg(servers);
+    if (span.readsOnly.size() == answering) return CompareWords::tr("reads only");
     return CompareWords::tr("%1 of %2 write", "servers that take writes")
-        .arg(servers - span.readsOnly.size())
+        .arg(answering - span.readsOnly.size())
         .arg(servers);
 }
 
 QString answerWords(const AnswerSpan& span, int servers) {
-    if (span.silent.size() == servers) return CompareWords::tr("no node answers");
-    if (!span.silent.empty())
-        return CompareWords::tr("%1 of %2 nodes answer").arg(servers - span.silent.size()).arg(servers);
+    const int answering = servers - span.silent.size() - span.stopped.size();
+    if (span.stopped.size() == servers) return CompareWords::tr("no node is running");
+    if (answering == 0) return CompareWords::tr("no node answers");
+    if (!span.silent.empty()) return CompareWords::tr("%1 of %2 nodes answer").arg(answering).arg(servers);
     if (!span.readsOnly.empty()) return CompareWords::tr("reads only at %1").arg(atNodes(span.readsOnly));
-    return CompareWords::tr("all nodes answer");
+    return span.stopped.empty() ? CompareWords::tr("all nodes answer") : CompareWords::tr("every running node answers");
 }
 
 QString verdictOf(const ComparedSystem& system) {
@@ -508,7 +528,7 @@ Sentence sentenceOf(const ComparedMoment& moment, bool hasBegun, const QString& 
         return {CompareWords::tr("Healed."), CompareWords::tr("The sides exchange their writes."), what};
     if (moment.lastCut()) {
         const QString example = exampleOfLoss(moment);
-        return {CompareWords::tr("Healed."), together(moment, loss), example.isEmpty() ? what : example};
+        return {CompareWords::tr("Healed."), together(moment, lossAfterHealing), example.isEmpty() ? what : example};
     }
     return {CompareWords::tr("No fault."), what, price(moment)};
 }

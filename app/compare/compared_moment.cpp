@@ -1,5 +1,6 @@
 #include "app/compare/compared_moment.h"
 
+#include <QCoreApplication>
 #include <algorithm>
 #include <utility>
 
@@ -12,12 +13,26 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+class MomentWords {
+    Q_DECLARE_TR_FUNCTIONS(CompareWords)
+};
+
 constexpr VirtualTime Lately = VirtualTime::ofMs(2000);
 constexpr std::size_t AReadAndAWrite = 2;              ///< number of requests to a server that tell how it serves
 constexpr VirtualTime Slice = VirtualTime::ofMs(500);  ///< least length of an AnswerSpan
 
 bool isDone(const compare::Operation& op, VirtualTime deadline) {
     return op.outcome == compare::Outcome::Ok && op.ended - op.asked <= deadline;
+}
+
+/// Whether the request failed because its server was crashed or frozen. availabilityOf() excludes the same requests.
+bool isExcluded(const compare::Operation& op, VirtualTime deadline) {
+    return !isDone(op, deadline) && op.stopped - op.asked < deadline;
+}
+
+bool hasRunningNode(const Scene& scene, const NodeSet& side) {
+    return std::ranges::any_of(
+        scene.nodes, [&side](const NodeItem& node) { return side.contains(node.id) && node.alive && !node.frozen; });
 }
 
 /// Whether nobody can know at that moment if the operation will be done in time.
@@ -46,7 +61,7 @@ std::optional<QStringList> seenAt(const NodeSet& servers, std::uint32_t key, con
                 out << spelt(value);
             return out;
         }
-        if (!isPending(*op, deadline, now)) return QStringList();
+        if (!isPending(*op, deadline, now) && !isExcluded(*op, deadline)) return QStringList();
     }
     return std::nullopt;
 }
@@ -61,6 +76,11 @@ Scene stillSceneOf(const TraceIndex& index) {
     for (NodeItem& node : out.nodes) {
         node.clients.clear();
         node.details.clear();
+    }
+    for (IslandItem& island : out.islands) {
+        if (hasRunningNode(out, island.nodes)) continue;
+        island.title = MomentWords::tr("No node is running");
+        island.narrowTitle = MomentWords::tr("No node\nis running");
     }
     return out;
 }
@@ -181,13 +201,19 @@ std::vector<AnswerSpan> answersOf(const compare::History& history, const std::ve
         span.until = span.from + Slice;
         if (span.until > now) return out;
         // At a low request rate, a slice has no request for some servers. They keep their previous state.
-        if (!out.empty()) span.silent = out.back().silent;
+        const AnswerSpan previous = out.empty() ? AnswerSpan() : out.back();
+        NodeSet excluded;
+        NodeSet due;
         NodeSet askedToWrite;
         NodeSet wrote;
         NodeSet answered;
         for (; op != history.end() && op->asked < span.until; ++op) {
             if (isPending(*op, deadline, now)) return out;
-            span.silent.insert(op->node);
+            if (isExcluded(*op, deadline)) {
+                excluded.insert(op->node);
+                continue;
+            }
+            due.insert(op->node);
             if (op->isWrite) askedToWrite.insert(op->node);
             if (!isDone(*op, deadline) || waitedForHealing(*op)) continue;
             answered.insert(op->node);
@@ -201,10 +227,11 @@ std::vector<AnswerSpan> answersOf(const compare::History& history, const std::ve
             out.back().until = span.until;
             continue;
         }
-        span.silent = span.silent.without(answered);
+        span.stopped = previous.stopped.unite(excluded).without(due);
+        span.silent = previous.silent.unite(due).without(answered).without(span.stopped);
         span.readsOnly = askedToWrite.intersect(answered).without(wrote);
         const bool goesOn = !out.empty() && out.back().until == span.from && out.back().silent == span.silent &&
-                            out.back().readsOnly == span.readsOnly;
+                            out.back().readsOnly == span.readsOnly && out.back().stopped == span.stopped;
         if (goesOn) {
             out.back().until = span.until;
         } else {
@@ -250,6 +277,8 @@ ComparedSystem comparedSystemOf(const compare::System& system, const TraceIndex&
     // One register is read too seldom to tell in time that a side no longer answers.
     for (std::size_t i = 0; i < out.scene.islands.size(); ++i)
         if (out.scene.islands[i].state == IslandState::Refuses) out.values[i] = QStringList();
+    for (std::size_t i = 0; i < sides.size(); ++i)
+        if (!hasRunningNode(out.scene, sides[i])) out.values[i].reset();
     for (const auto& [id, node] : index.nodes())
         out.acts[id] = faultActsOf(node, index.shown());
     out.answers = answersOf(system.history(), system.cuts(), deadline, system.lab().now());

@@ -74,8 +74,9 @@ ComparedMeters metersOf(const compare::System& system, VirtualTime deadline);
 struct AnswerSpan {
     VirtualTime from;
     VirtualTime until;
-    NodeSet silent;     ///< servers that answered no request in time
+    NodeSet silent;     ///< running servers that answered no request in time
     NodeSet readsOnly;  ///< servers that answered reads, and no write
+    NodeSet stopped;    ///< servers that were crashed or frozen
     bool operator==(const AnswerSpan&) const = default;
 };
 /// The spans up to `now`, in the order of their times. They end before the first request whose answer is not due yet.
@@ -89,7 +90,7 @@ struct ComparedSystem {
     QString status;                     ///< sentence on the nodes that can write
     std::uint32_t key = ShownRegister;  ///< number of the register in the picture
     /// For each island, or for the whole ensemble, the answer to its last read of that register: the value or the
-    /// siblings, or nothing if there was no answer. nullopt: nobody has asked yet.
+    /// siblings, or nothing if there was no answer. nullopt: nobody has asked yet, or no node is running.
     std::vector<std::optional<QStringList>> values;
     std::map<NodeId, std::vector<FaultAct>> acts;  ///< what can be done to each node
     ComparedMeters meters;

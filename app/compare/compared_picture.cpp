@@ -102,7 +102,7 @@ bool ComparedPicture::event(QEvent* event) {
     const auto* help = static_cast<QHelpEvent*>(event);
     QString tip;
     for (std::size_t side = 0; side < m_values.size(); ++side)
-        if ((valueAt(side) - help->pos()).manhattanLength() < scaled(2 * ValueHeight))
+        if (m_values[side] && (valueAt(side) - help->pos()).manhattanLength() < scaled(2 * ValueHeight))
             tip = valueWords(side) + u"\n\n"_s +
                   tr("What the clients on this side read last, from one of the keys that they write. The writes "
                      "are numbered, so a greater number is a later write.");

@@ -3788,6 +3788,32 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <source>The write with the latest timestamp wins. With clock skew, that can be an earlier write.</source>
         <translation>时间戳最晚的写入胜出。有时钟偏差时，胜出的可能是较早的写入。</translation>
     </message>
+    <message>
+        <source>CAP, cut %1 combined with the failure of %2: %3.</source>
+        <translation>CAP，切成 %1，同时%2 发生故障：%3。</translation>
+    </message>
+    <message>
+        <source>less than 1 ms</source>
+        <translation>不到 1 毫秒</translation>
+    </message>
+    <message>
+        <source>%1 in total, none due to the last partition</source>
+        <translation>%1（累计），均与最近一次分区无关</translation>
+    </message>
+    <message>
+        <source>%1 in total, %2 due to the last partition</source>
+        <translation>%1（累计），其中 %2 个由最近一次分区造成</translation>
+    </message>
+    <message>
+        <source>No node is running</source>
+        <translation>没有节点在运行</translation>
+    </message>
+    <message>
+        <source>No node
+is running</source>
+        <translation>没有节点
+在运行</translation>
+    </message>
 </context>
 <context>
     <name>ComparedPicture</name>
@@ -8286,10 +8312,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>%1 知道已经有值被选定。</translation>
     </message>
     <message>
-        <source>%1 knows that a value is already chosen, so it gives up its own value, %2.</source>
-        <translation>%1 知道已经有值被选定，所以放弃自己的值 %2。</translation>
-    </message>
-    <message>
         <source>%1 has nothing left to propose, so it does not retry.</source>
         <translation>%1 已没有需要提议的值，所以不再重试。</translation>
     </message>
@@ -8300,6 +8322,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Its disk has lost data, so it may reuse a ballot. That is not safe.</source>
         <translation>它的磁盘丢失了数据，所以可能重复使用提案编号。这是不安全的。</translation>
+    </message>
+    <message>
+        <source>%1 must adopt the value of the highest-numbered accepted ballot reported, not %2. It also knows that a value is already chosen.</source>
+        <translation>%1 必须采用承诺所报告的、编号最高的已接受提案的值，而不是 %2。它也知道已经有值被选定。</translation>
     </message>
 </context>
 <context>

@@ -14,6 +14,7 @@
 
 #include "app/compare/cap_words.h"
 #include "app/compare/compare.h"
+#include "app/compare/compare_band.h"
 #include "app/compare/compare_page.h"
 #include "app/compare/compare_words.h"
 #include "app/compare/distance_plots.h"
@@ -21,6 +22,7 @@
 #include "app/compare/preset.h"
 #include "app/frame/sentence_bar.h"
 #include "app/models/text.h"
+#include "app/widgets/theme.h"
 
 namespace tst_compare {
 
@@ -486,6 +488,79 @@ private slots:
         }
     }
 
+    void stopped_nodes_are_distinguished_from_the_partition() {
+        for (const std::string fault : {"kill", "freeze"}) {
+            KeptComparison kept;
+            FollowedRun run(kept.run().thread.plan());
+            run.execute({{{}, fault + " 1,5"}});
+            run.runFor(VirtualTime::ofMs(3000));
+            run.execute({{{}, "cut 1,2<->3,4,5"}});
+            for (int ms = 0; ms < 8000; ms += 100) {
+                run.runFor(VirtualTime::ofMs(100));
+                const ComparedMomentPtr moment = run.moment();
+                for (const std::optional<QStringList>& side : moment->systems[1].values)
+                    QVERIFY(!side || !side->isEmpty());
+            }
+            const ComparedMomentPtr moment = run.moment();
+            QVERIFY2(
+                conclusionOf(*moment).startsWith(u"CAP, cut 3 | 2 combined with the failure of nodes 1 and 5: ZAB"_s),
+                qPrintable(conclusionOf(*moment)));
+            QCOMPARE(answerWords(moment->systems[0].answers.back(), 5), u"no node answers"_s);
+            QCOMPARE(answerWords(moment->systems[1].answers.back(), 5), u"every running node answers"_s);
+            CompareBand band;
+            band.resize(1000, 90);
+            band.showMoment(moment);
+            const QImage image = band.grab().toImage();
+            const Theme theme = themeOf(band.palette());
+            const int x = image.width() * 2 / 5;  // late in the partition
+            QCOMPARE(image.pixelColor(x, image.height() * 36 / 90).rgb(), theme.badSoft.rgb());
+            QCOMPARE(image.pixelColor(x, image.height() * 66 / 90).rgb(), theme.goodSoft.rgb());
+        }
+    }
+
+    void a_side_without_running_nodes_does_not_refuse() {
+        KeptComparison kept;
+        FollowedRun run(kept.run().thread.plan());
+        run.execute({{{}, "kill 1,2"}, {{}, "cut 1,2<->3,4,5"}});
+        run.runFor(VirtualTime::ofMs(4000));
+        const ComparedMomentPtr moment = run.moment();
+        for (const ComparedSystem& system : moment->systems) {
+            QCOMPARE(system.scene.islands.at(0).title, u"3 of 5: can write"_s);
+            QCOMPARE(system.scene.islands.at(1).title, u"No node is running"_s);
+            QVERIFY(!system.values.at(1));
+        }
+    }
+
+    void earlier_losses_are_not_attributed_to_the_last_partition() {
+        KeptComparison kept;
+        compare::Plan plan = kept.run().thread.plan();
+        plan.load.until = plan.load.from + VirtualTime::ofMs(15'000);  // no writes during the third partition
+        FollowedRun run(plan);
+        const auto cutAndHeal = [&run] {
+            run.execute({{{}, "cut 1,2<->3,4,5"}, {VirtualTime::ofMs(5000), "heal all"}});
+            run.runFor(VirtualTime::ofMs(8000));
+            return sentenceOf(*run.moment(), true).what;
+        };
+        QVERIFY(cutAndHeal().endsWith(u"to the other side."_s));
+        const QString second = cutAndHeal();
+        const std::size_t lost = run.moment()->systems[1].meters.cuts.back().lost;
+        QVERIFY2(second.endsWith(u"in total, %1 due to the last partition."_s.arg(lost)), qPrintable(second));
+        const QString third = cutAndHeal();
+        QVERIFY2(third.endsWith(u"in total, none due to the last partition."_s), qPrintable(third));
+    }
+
+    void the_age_of_a_stale_read_is_not_rounded_to_zero() {
+        const auto details = [](std::int64_t us) {
+            ComparedSystem system;
+            system.meters.whole.together.due = 1;
+            system.meters.oldReads = {1, VirtualTime{us}};
+            return meterLinesOf(system, ComparedMoment()).at(2).details.section(u" by "_s, 1);
+        };
+        QCOMPARE(details(300), u"less than 1 ms"_s);
+        QCOMPARE(details(12'000), u"12 ms"_s);
+        QCOMPARE(details(1'400'000), u"1.4 s"_s);
+    }
+
     void a_sparse_workload_claims_nothing_that_it_did_not_measure() {
         KeptComparison kept;
         compare::Plan plan = kept.run().thread.plan();
@@ -497,7 +572,8 @@ private slots:
         const ComparedMomentPtr moment = run.moment();
         const ComparedSystem& store = moment->systems[1];
         QVERIFY(meterLinesOf(store, *moment).back().details.endsWith(u"no read was answered"_s));
-        QCOMPARE(answerWords(store.answers.back(), 5), u"4 of 5 nodes answer"_s);
+        QCOMPARE(answerWords(store.answers.back(), 5), u"every running node answers"_s);
+        QCOMPARE(briefAnswerWords(store.answers.back(), 5), u"4 of 5"_s);
         QCOMPARE(store.answers.size(), std::size_t{1});
     }
 
