@@ -178,9 +178,9 @@ private:
                 ink.name(), ground.name(), words.toHtmlEscaped());
         };
         return u"<p>%1</p>\n"_s.arg(
-            entry(light.good, light.goodSoft, tr("Green: all nodes answer.")) +
+            entry(light.good, light.goodSoft, tr("Green: all running nodes answer.")) +
             entry(light.looking, light.lookingSoft, tr("Yellow: some answer reads, but no writes.")) +
-            entry(light.bad, light.badSoft, tr("Red: some answer nothing.")) +
+            entry(light.bad, light.badSoft, tr("Red: a running node does not answer, or no node is running.")) +
             tr("Time runs to the right, up to the blue line.").toHtmlEscaped());
     }
 

@@ -3027,16 +3027,16 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>每一行统计在该次切断期间发出且到期的请求。被切断的节点在察觉之前仍可能应答读取。</translation>
     </message>
     <message>
-        <source>Green: all nodes answer.</source>
-        <translation>绿色：所有节点都应答。</translation>
+        <source>Green: all running nodes answer.</source>
+        <translation>绿色：所有运行中的节点都应答。</translation>
     </message>
     <message>
         <source>Yellow: some answer reads, but no writes.</source>
         <translation>黄色：有节点只应答读取，不应答写入。</translation>
     </message>
     <message>
-        <source>Red: some answer nothing.</source>
-        <translation>红色：有节点完全不应答。</translation>
+        <source>Red: a running node does not answer, or no node is running.</source>
+        <translation>红色：有运行中的节点不应答，或没有节点在运行。</translation>
     </message>
     <message>
         <source>Time runs to the right, up to the blue line.</source>
