@@ -8,6 +8,7 @@ namespace {
 
 /// Records between two keyframes. A jump to the past folds fewer records than this, which takes some milliseconds.
 constexpr std::uint64_t KeyframeEvery = 4096;
+constexpr std::uint64_t RecordsPerCopiedMessage = 4;
 
 }  // namespace
 
@@ -27,7 +28,10 @@ void TraceIndex::take(const trace::Batch& batch) {
         m_activity.fold(r, m_live, tables());
         m_captions.fold(r, m_live, m_records);
         m_live.fold(r, tables(), m_histories);
-        if (r.seq % KeyframeEvery == 0) m_keyframes.push_back(m_live);
+        // A keyframe copies every message in flight. Spacing large keyframes out keeps memory linear in the records.
+        const std::uint64_t spacing =
+            std::max<std::uint64_t>(KeyframeEvery, RecordsPerCopiedMessage * m_live.flights().size());
+        if (r.seq - m_keyframes.back().seq() >= spacing) m_keyframes.push_back(m_live);
     }
     for (const trace::Saying& saying : batch.sayings)
         m_captions.say(saying);
@@ -38,7 +42,7 @@ void TraceIndex::take(const trace::Batch& batch) {
 }
 
 void TraceIndex::show(std::uint64_t seq, VirtualTime moment) {
-    const Picture& keyframe = m_keyframes.at(seq / KeyframeEvery);
+    const Picture& keyframe = *std::prev(std::ranges::upper_bound(m_keyframes, seq, {}, &Picture::seq));
     // m_past can go on to a later moment, but not back to an earlier one: advance() has removed proposals that the
     // earlier one needs.
     const bool goOn = m_past && m_past->seq() <= seq && m_past->now() <= moment && m_past->seq() >= keyframe.seq();

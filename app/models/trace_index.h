@@ -82,7 +82,7 @@ private:
     RecordStore m_records;
     mutable TreeHistories m_histories;  ///< a cache: asking it changes nothing that can be seen
     Picture m_live;
-    std::deque<Picture> m_keyframes;  ///< picture i is the one after record i * KeyframeEvery
+    std::deque<Picture> m_keyframes;  ///< Copies of earlier states, ordered by seq().
     std::optional<Picture> m_past;
     Activity m_activity;
     CaptionLog m_captions;
