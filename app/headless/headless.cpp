@@ -28,6 +28,12 @@ int run(const World& world, const QString& traceFile, bool keep, const std::opti
         std::optional<scenario::Report>& report) {
     std::unique_ptr<TraceFile> trace;
     if (!traceFile.isEmpty()) {
+        // A trace inside a new cluster directory would make that directory look like someone else's.
+        const auto* local = std::get_if<LocalEnsembleOptions>(&world);
+        if (const auto* own = local ? std::get_if<OwnServers>(&local->servers) : nullptr) {
+            if (const auto error = ServerFiles::claimFolder(own->folder))
+                return refuse(QString::fromStdString(error->message()));
+        }
         trace = std::make_unique<TraceFile>(traceFile, settingOf(world));
         if (!trace->problem().isEmpty()) return refuse(trace->problem());
     }
