@@ -16076,7 +16076,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>unknown</source>
         <comment>an ACL</comment>
-        <translation type="unfinished"></translation>
+        <translation>未知</translation>
     </message>
 </context>
 <context>

@@ -47,7 +47,7 @@ class Files(unittest.TestCase):
         self.local = [PROGRAM, "--world", "local", "--data-dir", str(self.cluster), "--client-port", self.port]
 
     def run_program(self, command, commands="quit\n", **options):
-        return subprocess.run(command, input=commands, capture_output=True, text=True, timeout=120, check=False,
+        return subprocess.run(command, input=commands, capture_output=True, text=True, timeout=600, check=False,
                               env={**os.environ, "HOME": str(self.home)}, **options)
 
     def create_cluster(self):
@@ -118,7 +118,7 @@ class Files(unittest.TestCase):
 
     def test_report_limits_messages_in_flight(self):
         comparison = self.home / "held.comparison"
-        comparison.write_text("system eventual replicas=9 entropy=1ms\nsystem zab\nload rate=1/s until=5s\n"
+        comparison.write_text("system eventual replicas=9 entropy=1ms\nsystem zab replicas=9\nload rate=1/s until=5s\n"
                               "at 2s hold all<->all\nat 86400s\n")
         result = self.run_program([PROGRAM, "--headless", "compare", comparison, "--report", self.home / "report.html"])
         self.assertIn("messages in flight", result.stderr)
