@@ -31,19 +31,29 @@ std::optional<int> standardStreamOf(const struct stat& file) {
     return std::nullopt;
 }
 
-/// Follows symbolic links until the last component of the path is not a link. The result need not exist. Requires: the
-/// links form no loop.
-fs::path linkTarget(const fs::path& path) {
-    std::error_code notALink;
-    const fs::path target = fs::read_symlink(path, notALink);
-    return notALink ? path : linkTarget(path.parent_path() / target);
+/// Follows symbolic links until the last component of the path is not a link. The result need not exist. Checks the
+/// owner of each link as it follows it, because another user may create a link at any time.
+Result<fs::path> linkTarget(fs::path path) {
+    constexpr int MaxLinks = 40;
+    for (int links = 0; links < MaxLinks; ++links) {
+        if (const auto unsafe = checkLinkOwners(path.parent_path())) return *unsafe;
+        struct stat link {};
+        if (::lstat(path.c_str(), &link) != 0 || !S_ISLNK(link.st_mode)) return path;
+        if (!isTrustedOwner(link.st_uid))
+            return Error{path.string(), "refusing to follow a symbolic link that another user owns"};
+        std::error_code error;
+        const fs::path target = fs::read_symlink(path, error);
+        if (error) return Error{path.string(), error.message()};
+        path = path.parent_path() / target;
+    }
+    return Error{path.string(), std::strerror(ELOOP)};
 }
 
 /// Returns true if another user could have created the file `entry` in advance, in a shared directory.
 bool mayBePlanted(const fs::path& path, const struct stat& entry) {
     struct stat directory {};
-    return entry.st_uid != ::geteuid() && entry.st_uid != 0 &&
-           ::stat((path.parent_path() / ".").c_str(), &directory) == 0 && (directory.st_mode & S_IWOTH) != 0;
+    return !isTrustedOwner(entry.st_uid) && ::stat((path.parent_path() / ".").c_str(), &directory) == 0 &&
+           (directory.st_mode & S_IWOTH) != 0;
 }
 
 /// Gives the file `fd` the owner, group and permissions of `old` as far as possible, but never widens access.
@@ -55,17 +65,24 @@ void copyAccess(int fd, const struct stat& old) {
 }  // namespace
 
 Result<OutputFile> OutputFile::create(const fs::path& path, Access access) {
-    if (const auto unsafe = checkLinkOwners(path)) return *unsafe;
-    const fs::path target = linkTarget(path);
+    const Result<fs::path> resolved = linkTarget(path);
+    if (!resolved) return resolved.error();
+    const fs::path& target = *resolved;
     struct stat old {};
     const bool exists = ::stat(path.c_str(), &old) == 0;
     const std::optional<int> stream = exists ? standardStreamOf(old) : std::nullopt;
     if (exists && !stream && mayBePlanted(target, old))
         return Error{path.string(), "refusing to write to a file that another user created in a shared directory"};
+    if (exists && !stream && access == Access::OwnerOnly && !isTrustedOwner(old.st_uid))
+        return Error{path.string(), "refusing to write secrets to a file that another user owns"};
     if (stream || (exists && !S_ISREG(old.st_mode))) {
         const int fd = stream ? ::fcntl(*stream, F_DUPFD_CLOEXEC, 0) : ::open(path.c_str(), O_WRONLY | O_CLOEXEC);
         if (fd < 0) return systemError(path);
-        return OutputFile(fd, path, {});
+        OutputFile direct(fd, path, {});
+        struct stat opened {};
+        if (::fstat(fd, &opened) != 0 || opened.st_dev != old.st_dev || opened.st_ino != old.st_ino)
+            return Error{path.string(), "the file was replaced while it was being opened"};
+        return direct;
     }
     if (exists && ::access(path.c_str(), W_OK) != 0) return systemError(path);
     std::random_device random;

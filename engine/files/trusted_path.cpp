@@ -41,12 +41,6 @@ bool isWritableByOthers(const fs::path& path, const struct stat& entry) {
     return ::lgetxattr(path.c_str(), "system.posix_acl_access", nullptr, 0) > 0 || !isPrivateGroup(entry.st_gid);
 }
 
-/// In a user namespace, root's files appear to belong to another user. The owner of / identifies that user.
-bool isTrustedOwner(uid_t uid) {
-    struct stat root {};
-    return uid == ::geteuid() || uid == 0 || (::stat("/", &root) == 0 && uid == root.st_uid);
-}
-
 /// What a component of a path must satisfy. A symbolic link must always have a trusted owner.
 enum class Rule { Any, PrivateOrSticky, Private };
 
@@ -73,6 +67,12 @@ std::optional<Error> checkComponents(const fs::path& path, Rule rule) {
 }
 
 }  // namespace
+
+/// In a user namespace, root's files appear to belong to another user. The owner of / identifies that user.
+bool isTrustedOwner(uid_t uid) {
+    struct stat root {};
+    return uid == ::geteuid() || uid == 0 || (::stat("/", &root) == 0 && uid == root.st_uid);
+}
 
 std::optional<Error> checkTrustedPath(const fs::path& path) {
     std::error_code error;

@@ -1,12 +1,17 @@
 // Checks that no other user can redirect a path or change what it contains. The rules follow OpenSSH's StrictModes.
 #pragma once
 
+#include <sys/types.h>
+
 #include <filesystem>
 #include <optional>
 
 #include "engine/base/result.h"
 
 namespace qs::files {
+
+/// Returns true if `uid` is this user or root.
+bool isTrustedOwner(uid_t uid);
 
 /// Checks `path`, every directory above it and every symbolic link on the way. Each must belong to this user or to
 /// root, and no other user may have write access to it. A directory above `path` may be shared if it has the sticky

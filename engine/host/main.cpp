@@ -143,6 +143,8 @@ std::optional<int> takeBackHistory(const config::ZooConfig& config) {
 /// Reads the configuration file and runs the server, again with another history if it asks for one. Returns its exit
 /// code.
 int serve(const std::string& file, const std::string& inputs) {
+    if (std::error_code missing; std::filesystem::equivalent(file, inputs, missing))
+        return refuse({inputs, "--inputs would overwrite the configuration"});
     auto past = host::Server::Past::Recent;
     while (true) {
         const auto text = readText(file);  // each time, because a reconfiguration changes the file

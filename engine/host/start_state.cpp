@@ -56,6 +56,9 @@ Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono
     for (const std::string& directory : {config.dataDir, config.dataLogDir}) {
         if (directory.empty()) continue;
         if (const auto unsafe = files::checkLinkOwners(versionDirectory(directory))) return *unsafe;
+        std::error_code missing;
+        for (const auto& entry : std::filesystem::directory_iterator(versionDirectory(directory), missing))
+            if (const auto unsafe = files::checkLinkOwners(entry.path())) return *unsafe;
     }
     const std::string problem = BeforeAlone(config.dataDir, config.dataLogDir).finish();
     if (!problem.empty()) return Error{{}, problem};

@@ -102,7 +102,8 @@ class Files(unittest.TestCase):
     def test_output_never_replaces_the_input(self):
         scenario = self.home / "short.scenario"
         scenario.write_text("wait 10ms\n")
-        for command in [PROGRAM, "--headless", scenario, "--junit"], [SIMULATOR, "run", scenario, "--trace"]:
+        for command in [PROGRAM, "--headless", scenario, "--junit"], [SIMULATOR, "run", scenario, "--trace"], \
+                [REPLICA, scenario, "--inputs"]:
             self.assertIn("would overwrite", self.run_program(command + [scenario]).stderr)
         self.assertEqual(scenario.read_text(), "wait 10ms\n")
 
@@ -115,6 +116,10 @@ class Files(unittest.TestCase):
         config.write_text("dataDir=%s\nclientPort=%s\n" % (self.home, self.port))
         self.assertIn("refusing to follow", self.run_program([REPLICA, config]).stderr)
         self.assertEqual(contents(self.home / "victim"), {})
+        os.lchown(self.home / "version-2", 0, 0)
+        (self.home / "victim" / "log.1").symlink_to(config)
+        os.lchown(self.home / "victim" / "log.1", 12345, 12345)
+        self.assertIn("refusing to follow", self.run_program([REPLICA, config]).stderr)
 
     def test_report_limits_messages_in_flight(self):
         comparison = self.home / "held.comparison"

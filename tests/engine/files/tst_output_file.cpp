@@ -91,6 +91,7 @@ private slots:
         struct stat saved {};
         QCOMPARE(::stat(m_file.c_str(), &saved), 0);
         QVERIFY(saved.st_uid == 12345 && saved.st_gid == 54321 && modeOf(m_file) == 0640);
+        QVERIFY(saveFile(m_file, "secret", Access::OwnerOnly));
         fs::permissions(m_directory, fs::perms(01777));
         QVERIFY(saveFile(m_file, "secret"));
         QCOMPARE(contentOf(m_file), "new");
