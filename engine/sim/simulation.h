@@ -68,6 +68,7 @@ struct ClientLink {
     std::vector<Planned> parked = {};        ///< what arrived at either end while the client was cut off, in order
     VirtualTime lastToNode = {};             ///< latest time at which something sent so far reaches the node
     VirtualTime lastToClient = {};           ///< latest time at which something sent so far reaches the client
+    std::size_t bytesInTransit = 0;          ///< response bytes that a simulated client has not read yet
     /// Time at which an outside client was told that the connection is over; never(): it was not.
     VirtualTime endedAt = VirtualTime::never();
     bool left = false;  ///< an outside client has closed its end; the node may not have heard of that yet

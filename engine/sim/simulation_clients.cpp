@@ -305,13 +305,26 @@ bool Simulation::isRequest(const std::string& bytes) {
     return static_cast<signed char>(number.front()) >= 0 && number != std::string_view("\0\0\0\0", NumberBytes);
 }
 
+/// Returns true if a response of `size` bytes must break its connection, because the simulated network already holds
+/// too much data. Small responses always pass, because the limit on pending requests bounds them.
+static bool exceedsTransitLimit(const std::map<ConnectionId, ClientLink>& links, std::size_t size) {
+    constexpr std::size_t SmallResponseBytes = 4096;
+    constexpr std::size_t MaxBytesInTransit = std::size_t{320} << 20U;
+    if (size <= SmallResponseBytes) return false;
+    for (const auto& [connection, link] : links)
+        size += link.bytesInTransit;
+    return size > MaxBytesInTransit;
+}
+
 /// Tells a client what the replica did with its connection (NodeReachesClient::What). A simulated client hears of it
 /// after ClientLatency, an outside client at once. An outside client is not told that the connection was opened.
 void Simulation::toClient(ConnectionId connection, NodeReachesClient::What what, const std::string& bytes) {
     ClientLink& link = links.at(connection);
     if (!link.simClient.empty()) {
         const bool isBytes = what == NodeReachesClient::What::Bytes;
+        if (exceedsTransitLimit(links, bytes.size())) link.bytesLeft = 0;
         const std::string through = isBytes ? passing(connection, bytes) : bytes;
+        link.bytesInTransit += through.size();
         NodeReachesClient arrival{connection, what, through, journal.cause()};
         const VirtualTime after = passage(link, link.latency, link.lastToClient);
         if (!isBytes) {
@@ -344,6 +357,7 @@ void Simulation::onNodeReachesClient(const NodeReachesClient& event) {
         c.backlog.emplace_back(event);
         return;
     }
+    link->second.bytesInTransit -= event.bytes.size();
     if (c.connection != event.connection) {  // the client has left this connection
         if (c.start.rude && !link->second.nodeOpen) links.erase(link);
         return;

@@ -5,6 +5,7 @@ usage: command_line.py SIM ROOT"""
 
 import json
 import os
+import resource
 import subprocess
 import sys
 import tempfile
@@ -193,6 +194,14 @@ class CommandLine(unittest.TestCase):
         out = os.path.join(self.folder, "trace")
         self.assertEqual(self.refused("run", path, "--trace", out), path + ": a trace is of one future; choose one with --branch")
         self.assertFalse(os.path.exists(out))
+
+    def test_burst_of_large_responses_is_bounded(self):
+        with tempfile.NamedTemporaryFile("w", suffix=".scenario") as file:
+            file.write("expect leader\nclient a at 1\nclient a: create /x %s\nwait 1s\n"
+                       "repeat 5000 client a: get /x\nwait 20s\n" % ("x" * 1_000_000))
+            file.flush()
+            self.assertIn("256 MiB in responses", sim("run", file.name).stdout)
+        self.assertLess(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss, 3 << 20)  # in KiB
 
     def test_output_that_cannot_be_written(self):
         for option in ("--trace", "--trace-json", "--transcript"):
