@@ -6,8 +6,6 @@ std::string_view toString(Protocol v) {
     switch (v) {
         case Protocol::Zab:
             return "zab";
-        case Protocol::Counter:
-            return "counter";
         case Protocol::Paxos:
             return "paxos";
         case Protocol::Eventual:
@@ -54,7 +52,7 @@ bool hasVariant(Protocol protocol, ProtocolVariant variant) {
 }
 
 std::optional<Protocol> parseProtocol(std::string_view text) {
-    for (const Protocol v : {Protocol::Zab, Protocol::Counter, Protocol::Paxos, Protocol::Eventual})
+    for (const Protocol v : {Protocol::Zab, Protocol::Paxos, Protocol::Eventual})
         if (toString(v) == text) return v;
     return std::nullopt;
 }

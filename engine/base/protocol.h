@@ -7,14 +7,14 @@
 
 namespace qs {
 
+/// Trace files store these numbers. The number 1 is retired.
 enum class Protocol : std::uint8_t {
-    Zab,
-    Counter,  ///< for tests alone (engine/machine/counter.h)
-    Paxos,
-    Eventual,  ///< the AP store: every server answers alone, and they agree later
+    Zab = 0,
+    Paxos = 2,
+    Eventual = 3,  ///< the AP store: every server answers alone, and they agree later
 };
 
-std::string_view toString(Protocol v);  ///< "zab", "counter", "paxos", "eventual"
+std::string_view toString(Protocol v);  ///< "zab", "paxos", "eventual"
 /// Inverse of toString(); nullopt for any other text.
 std::optional<Protocol> parseProtocol(std::string_view text);
 

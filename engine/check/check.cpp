@@ -133,8 +133,6 @@ std::vector<std::unique_ptr<Check>> checksFor(const trace::Setting& setting, con
         case Protocol::Zab:
             addZabChecks(setting, out);
             break;
-        case Protocol::Counter:
-            break;
         case Protocol::Paxos:
             addPaxosChecks(setting, out);
             return out;  // without clients of ZooKeeper

@@ -69,8 +69,6 @@ unsigned bitOf(Protocol protocol) {
             return Paxos;
         case Protocol::Eventual:
             return Store;
-        case Protocol::Counter:
-            return 0;
     }
     return 0;
 }

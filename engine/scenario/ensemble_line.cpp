@@ -253,8 +253,7 @@ std::string formatGroups(const Groups& groups) {
 void readEnsemble(LineReader& in, sim::LabConfig& config) {
     const Token word = in.next("zab, paxos or eventual");
     const std::optional<Protocol> protocol = parseProtocol(word.text);
-    if (!protocol || !sim::canRun(*protocol))
-        in.fail(word, "expected zab, paxos or eventual, found " + command::quote(word.text));
+    if (!protocol) in.fail(word, "expected zab, paxos or eventual, found " + command::quote(word.text));
     config.protocol = protocol.value_or(Protocol::Zab);
     EnsembleReader(in, config).readAll();
 }

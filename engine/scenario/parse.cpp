@@ -270,7 +270,7 @@ private:
                                                    {Protocol::Paxos, {check::checksOf(Protocol::Paxos), "P-01"}},
                                                    {Protocol::Eventual, {check::checksOf(Protocol::Eventual), "A-02"}}};
         const Protocol protocol = m_out.config.protocol;
-        const Known& known = all.at(protocol == Protocol::Counter ? Protocol::Zab : protocol);
+        const Known& known = all.at(protocol);
         const Token t = in.next("the id of a check such as Z-01");
         if (t.text == "agreement") return known.agreement;
         if (t.text == "linearizable" && protocol == Protocol::Zab) return "S-01";

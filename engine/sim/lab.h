@@ -99,9 +99,6 @@ struct Activity {
     bool any() const { return kind != Kind::None; }
 };
 
-/// Whether this program can run the protocol.
-bool canRun(Protocol protocol);
-
 class Lab {
 public:
     explicit Lab(const LabConfig& config);

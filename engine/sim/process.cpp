@@ -140,27 +140,11 @@ Held StoreProcess::held() const {
     return {m_store.versions().digestWithoutDeletions(eventual::Stamp::last()), {}};
 }
 
-#ifdef QS_COUNTER
-// --- Counter -------------------------------------------------------------------------------------------------------
-
-Send Effects::packed(const machine::Send<machine::Counter::Message>& send) {
-    Message message{};
-    message.said.channel = trace::Channel::Datagram;
-    message.said.kind = trace::MessageKind::Ack;
-    message.said.content = trace::SentPacket{Zxid{send.message}, {}, 0, {}};
-    message.content = send.message;
-    return {send.to, send.connection, send.afterPersist, std::move(message)};
-}
-#endif
-
 // --- All protocols -------------------------------------------------------------------------------------------------
 
 namespace {
 
 AnyProcess made(const LabConfig& config, NodeId self, VirtualTime wallAhead, const Durable& durable, VirtualTime now) {
-#ifdef QS_COUNTER
-    if (config.protocol == Protocol::Counter) return CounterProcess(self);
-#endif
     if (config.protocol == Protocol::Paxos) return PaxosProcess(config, self, std::get<paxos::Durable>(durable), now);
     if (config.protocol == Protocol::Eventual)
         return StoreProcess(config, self, wallAhead, std::get<eventual::Durable>(durable), now);
@@ -172,13 +156,6 @@ AnyProcess made(const LabConfig& config, NodeId self, VirtualTime wallAhead, con
 
 Process::Process(const LabConfig& config, NodeId self, VirtualTime wallAhead, const Durable& durable, VirtualTime now)
     : m_process(made(config, self, wallAhead, durable, now)) {}
-
-bool canRun(Protocol protocol) {
-#ifdef QS_COUNTER
-    if (protocol == Protocol::Counter) return true;
-#endif
-    return protocol != Protocol::Counter;
-}
 
 // --- Facts about the protocol --------------------------------------------------------------------------------------
 

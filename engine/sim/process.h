@@ -6,11 +6,8 @@
 #include <vector>
 
 #include "engine/base/overload.h"
-#include "engine/machine/step.h"
-#ifdef QS_COUNTER
-#include "engine/machine/counter.h"
-#endif
 #include "engine/eventual/store.h"
+#include "engine/machine/step.h"
 #include "engine/node/replica.h"
 #include "engine/paxos/node.h"
 #include "engine/sim/lab.h"
@@ -20,13 +17,8 @@ namespace qs::sim {
 
 /// Content: a message as its protocol has it. Durable: the state with which a process starts, as the storage of its
 /// protocol has read it (storage.h).
-#ifdef QS_COUNTER
-using Content = std::variant<zab::PeerMessage, paxos::Message, eventual::Message, machine::Counter::Message>;
-using Durable = std::variant<zab::DurableState, paxos::Durable, eventual::Durable, std::monostate>;
-#else
 using Content = std::variant<zab::PeerMessage, paxos::Message, eventual::Message>;
 using Durable = std::variant<zab::DurableState, paxos::Durable, eventual::Durable>;
-#endif
 
 /// A message between replicas. The network and the trace read only what it says.
 struct Message {
@@ -65,18 +57,11 @@ public:
             std::visit(overload{[&](paxos::Send& e) { send(e); }, pass}, effect);
         for (eventual::Effect& effect : m_ofStore)
             std::visit(overload{[&](eventual::Send& e) { send(e); }, pass}, effect);
-#ifdef QS_COUNTER
-        for (machine::Counter::Effect& effect : m_ofCounter)
-            std::visit(overload{[&](machine::Send<machine::Counter::Message>& e) { send(e); }, pass}, effect);
-#endif
     }
     void clear() {
         m_ofReplica.clear();
         m_ofPaxos.clear();
         m_ofStore.clear();
-#ifdef QS_COUNTER
-        m_ofCounter.clear();
-#endif
     }
 
 private:
@@ -89,11 +74,6 @@ private:
     node::Effects m_ofReplica;
     paxos::Effects m_ofPaxos;
     eventual::Effects m_ofStore;
-#ifdef QS_COUNTER
-    friend class CounterProcess;
-    static Send packed(const machine::Send<machine::Counter::Message>& send);
-    machine::Counter::Effects m_ofCounter;
-#endif
 };
 
 /// State of a process, as commands, expectations and the command `status` ask for it.
@@ -215,38 +195,7 @@ private:
     eventual::Store m_store;
 };
 
-#ifdef QS_COUNTER
-/// Runs machine::Counter, for tests. The zxid of a message is the number that it says.
-class CounterProcess {
-public:
-    explicit CounterProcess(NodeId self) : m_counter(self) {}
-
-    void start(Effects& out) { m_counter.start(out.m_ofCounter); }
-    void step(machine::Received<Message>&& e, VirtualTime, Effects& out) {
-        const auto number = std::get<machine::Counter::Message>(e.message.content);
-        m_counter.step(machine::Received<machine::Counter::Message>{e.from, 0, number}, out.m_ofCounter);
-    }
-    void step(machine::TimerFired e, VirtualTime, Effects& out) { m_counter.step(e, out.m_ofCounter); }
-    /// Other inputs have no effect.
-    template <class Other>
-    void step(Other&&, VirtualTime, Effects&) {}
-    void setClock(const LabConfig&, VirtualTime) {}
-
-    Status status() const { return {trace::Role::Following, {}, Zxid{m_counter.reached()}, serving()}; }
-    std::string describe(bool) const { return std::to_string(m_counter.reached()); }
-    bool serving() const { return m_counter.reached() == machine::Counter::End; }
-    bool listens() const { return false; }
-    const tree::Tree* tree() const { return nullptr; }
-    Held held() const { return {}; }
-    std::string describe(const AskSurroundings&, std::uint64_t) const { return {}; }
-
-private:
-    machine::Counter m_counter;
-};
-using AnyProcess = std::variant<ReplicaProcess, PaxosProcess, StoreProcess, CounterProcess>;
-#else
 using AnyProcess = std::variant<ReplicaProcess, PaxosProcess, StoreProcess>;
-#endif
 
 /// The process of one node, whatever its protocol. A copy is a checkpoint.
 class Process {

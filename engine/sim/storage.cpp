@@ -294,9 +294,6 @@ std::uint64_t StoreStorage::tidy(NodeId node, const Process&, std::size_t snapCo
 namespace {
 
 AnyStorage storageOf(Protocol protocol) {
-#ifdef QS_COUNTER
-    if (protocol == Protocol::Counter) return NoStorage();
-#endif
     if (protocol == Protocol::Paxos) return PaxosStorage();
     if (protocol == Protocol::Eventual) return StoreStorage();
     QS_CHECK(protocol == Protocol::Zab);

@@ -154,31 +154,7 @@ private:
     eventual::Durable m_known;  ///< state on disk as the trace tells it
 };
 
-#ifdef QS_COUNTER
-/// For machine::Counter, which keeps nothing.
-class NoStorage {
-public:
-    using Persist = machine::Persist<std::monostate>;
-
-    static Result<storage::Steps> read(const storage::Files&, const tree::Tree&) { return storage::Steps(); }
-    static std::string problemOf(const storage::Files&) { return {}; }
-    static Durable open(NodeId, bool, Journal&) { return std::monostate(); }
-    static void openAgain() {}
-    static bool isOpen() { return false; }
-    static void close() {}
-    static void order(NodeId, const Persist&, Journal&) {}
-    static trace::TxnRef ordered() { return {}; }
-    static std::uint64_t lastOrdered() { return 0; }
-    static std::optional<std::uint64_t> waitingSince() { return std::nullopt; }
-    static bool opensSessionsOnly() { return false; }
-    static storage::Steps write(const Journal&) { return {}; }
-    static std::uint64_t finish(NodeId, std::uint64_t, Journal&) { return 0; }
-    static std::uint64_t tidy(NodeId, const Process&, std::size_t, Journal&, std::deque<storage::Step>&) { return 0; }
-};
-using AnyStorage = std::variant<ReplicaStorage, PaxosStorage, StoreStorage, NoStorage>;
-#else
 using AnyStorage = std::variant<ReplicaStorage, PaxosStorage, StoreStorage>;
-#endif
 
 /// The storage of one node, whatever its protocol.
 class Storage {

@@ -12,15 +12,6 @@ endfunction()
 
 set(sim $<TARGET_FILE:quorumscope-sim>)
 
-# The Lab with a second protocol, machine::Counter, which no other program contains. The linker takes the Lab from the
-# first library that has it, so this one stands before those that need qs_sim.
-file(GLOB sim_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/engine/sim/*.cpp)
-add_library(qs_sim_counter STATIC ${sim_sources})
-target_compile_definitions(qs_sim_counter PRIVATE QS_COUNTER=1)
-set_target_properties(qs_sim_counter PROPERTIES AUTOMOC OFF)
-target_link_libraries(qs_sim_counter PUBLIC $<TARGET_PROPERTY:qs_sim,INTERFACE_LINK_LIBRARIES>)
-qs_test_program(tst_counter tst_counter.cpp LIBRARIES qs_sim_counter qs_scenario qs_app_models)
-qs_add_test(tst_counter sim tst_counter)
 qs_test_program(tst_scrubbing tst_scrubbing.cpp LIBRARIES qs_app_ensemble qs_app_models)
 qs_add_test(tst_scrubbing sim tst_scrubbing)
 qs_sim_test(swarm_of_5 sim 300 ${sim} swarm --seeds 1..15 --replicas 5)
