@@ -22,7 +22,7 @@ function(qs_app_room name)
   endforeach()
 endfunction()
 
-qs_app_room(facts ENGINE base files trace QT Core)
+qs_app_room(facts ENGINE base files trace QT Gui)
 qs_app_room(widgets ROOMS facts QT Widgets)
 qs_app_room(frame ROOMS widgets)
 qs_app_room(models ROOMS facts widgets ENGINE base trace tree codec command check paxos recipe QT Widgets)

@@ -6,6 +6,9 @@
 
 namespace qs::app {
 
+/// Ends a piece of a long line inside LongLineEdit. The code point is unassigned, and fonts draw nothing for it.
+inline constexpr QChar LinePieceMark{0xfff8};
+
 /// The length at which a name or path is shortened in a title, button or menu.
 inline constexpr qsizetype MaxNameLength = 60;
 

@@ -9,8 +9,8 @@
 #include "app/facts/challenge.h"
 #include "app/facts/clients.h"
 #include "app/facts/pace.h"
+#include "app/facts/theme_colors.h"
 #include "app/facts/usage.h"
-#include "app/widgets/theme.h"
 #include "engine/base/text.h"
 #include "engine/base/virtual_time.h"
 

@@ -1,6 +1,7 @@
 #include "app/models/present_sink.h"
 
-#include <QApplication>
+#include <QGuiApplication>
+#include <QStyleHints>
 #include <algorithm>
 
 namespace qs::app {
@@ -41,7 +42,8 @@ bool PresentSink::repeats(std::span<const command::Command> commands) {
     const auto named = std::ranges::find_if(commands, selectsByRole);
     if (named == commands.end()) return false;
     // Buttons act when they are released, which may be later than the double click by the time they are held.
-    const bool soon = m_sinceLast.isValid() && !m_sinceLast.hasExpired(2 * QApplication::doubleClickInterval());
+    const int doubleClickMs = QGuiApplication::styleHints()->mouseDoubleClickInterval();
+    const bool soon = m_sinceLast.isValid() && !m_sinceLast.hasExpired(2 * doubleClickMs);
     const bool again = soon && m_last == *named;
     m_last = *named;
     m_sinceLast.start();

@@ -7,7 +7,6 @@
 #include <array>
 
 #include "app/facts/plain_text.h"
-#include "app/widgets/long_line_edit.h"
 #include "engine/tree/acl_text.h"
 
 namespace qs::app {
@@ -54,7 +53,7 @@ QString instantText(std::int64_t ms, bool asEpoch) {
 
 bool isPlainText(std::string_view bytes) {
     using namespace std::string_view_literals;
-    static_assert(LongLineEdit::Mark == QChar(0xfff8));
+    static_assert(LinePieceMark == QChar(0xfff8));
     // The editor returns these characters as line feeds or spaces, or not at all, so they would not survive an edit.
     constexpr std::array Lost{"\u00a0"sv, "\u2028"sv, "\u2029"sv, "\ufdd0"sv, "\ufdd1"sv, "\ufff8"sv};
     for (std::size_t at = 0; at < bytes.size(); ++at) {

@@ -9,12 +9,14 @@
 #include <QTextBlock>
 #include <vector>
 
+#include "app/facts/plain_text.h"
+
 namespace qs::app {
 
 class LongLineEdit : public QPlainTextEdit {
     Q_OBJECT
 public:
-    static constexpr QChar Mark{0xfff8};       ///< Unicode has no such character, and fonts draw nothing for it
+    static constexpr QChar Mark = LinePieceMark;
     static constexpr qsizetype Piece = 1'000;  ///< length of a piece when it is made; typing makes it longer
     static constexpr qsizetype Long = 20'000;  ///< characters above which a text is long
 
