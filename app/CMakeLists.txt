@@ -1,66 +1,89 @@
-# The desktop program. Each directory of app/ is a static library; shell/main.cpp is the program itself.
+# The desktop application. README.md in this directory describes the modules.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Network Charts LinguistTools)
 qt_standard_project_setup()
+add_compile_definitions(QT_NO_CAST_FROM_ASCII QT_NO_FOREACH)
 
-# qs_app_room(NAME [ROOMS APP...] [ENGINE DIRECTORY...] [QT COMPONENT...]) adds the library qs_app_NAME from the files
-# of app/NAME. The library links those of the directories app/APP and engine/DIRECTORY, and the components of Qt.
-function(qs_app_room name)
-  cmake_parse_arguments(arg "" "" "ROOMS;ENGINE;QT" ${ARGN})
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.h)
-  list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
-  add_library(qs_app_${name} STATIC ${sources})
-  target_link_libraries(qs_app_${name} PUBLIC qs_options)
-  target_compile_definitions(qs_app_${name} PUBLIC QT_NO_CAST_FROM_ASCII QT_NO_FOREACH)
-  foreach(room ${arg_ROOMS})
-    target_link_libraries(qs_app_${name} PUBLIC qs_app_${room})
-  endforeach()
-  foreach(room ${arg_ENGINE})
-    target_link_libraries(qs_app_${name} PUBLIC qs_${room})
-  endforeach()
-  foreach(component ${arg_QT})
-    target_link_libraries(qs_app_${name} PUBLIC Qt6::${component})
-  endforeach()
-endfunction()
+qs_module(common USES engine/base engine/base/io engine/trace/record LINKS Qt6::Gui)
 
-qs_app_room(facts ENGINE base files trace QT Gui)
-qs_app_room(widgets ROOMS facts QT Widgets)
-qs_app_room(frame ROOMS widgets)
-qs_app_room(models ROOMS facts widgets ENGINE base trace tree codec command check paxos recipe QT Widgets)
-qs_app_room(ensemble ROOMS facts ENGINE base files trace tree command codec client recipe sim check scenario config control QT Core Network)
-qs_app_room(topology ROOMS models facts widgets ENGINE base trace tree command)
-qs_app_room(loggrid ROOMS models facts widgets ENGINE base trace tree command)
-qs_app_room(timeline ROOMS models facts widgets ENGINE base trace tree command)
-qs_app_room(znodes ROOMS models facts widgets ENGINE base files trace tree command)
-qs_app_room(clients ROOMS models facts widgets ENGINE base trace tree command)
-qs_app_room(charts ROOMS models facts widgets ENGINE base trace tree command QT Charts)
-qs_app_room(controls ROOMS models facts widgets ENGINE base trace tree command explorer)
-qs_app_room(recipes ROOMS frame models facts widgets ENGINE base trace tree command)
-qs_app_room(compare ROOMS frame topology controls charts models facts widgets ENGINE base files trace command scenario compare)
-qs_app_room(debug ROOMS frame topology controls clients models facts widgets ENGINE base trace tree command)
-qs_app_room(attach ROOMS ensemble znodes charts models widgets ENGINE base files tree command client)
-qs_app_room(setup ROOMS models widgets ensemble ENGINE base sim scenario)
-qs_app_room(start ROOMS widgets)
-qs_app_room(headless ROOMS ensemble models facts ENGINE base trace command client scenario check)
-qs_app_room(explore ROOMS frame topology controls models facts widgets ENGINE base trace tree command)
-qs_app_room(learn ROOMS frame topology controls models facts widgets ENGINE base trace command)
-qs_app_room(shell ROOMS frame explore learn recipes compare debug topology loggrid timeline znodes clients charts controls models facts widgets ensemble setup start attach headless
-            ENGINE base trace command sim client cli)
+qs_module(ui/style USES common LINKS Qt6::Widgets)
+qs_module(ui/widgets USES common ui/style)
+qs_module(ui/frame USES ui/style ui/widgets)
+
+qs_module(backend/api USES engine/base engine/trace/* engine/simulation/simulator engine/simulation/scenario common)
+qs_module(backend/net USES engine/base engine/trace/* engine/client/session LINKS Qt6::Network)
+qs_module(backend/simulator USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
+          engine/simulation/simulator engine/simulation/scenario common backend/api backend/net)
+qs_module(backend/local USES engine/base engine/base/io engine/zookeeper/config engine/trace/* engine/invariants
+          engine/client/session engine/client/recipes engine/server/control common backend/api backend/net)
+qs_module(backend/daemon USES engine/base engine/base/io engine/trace/stream common backend/api backend/local)
+qs_module(backend/remote USES engine/base engine/base/io engine/client/session backend/net)
+qs_module(backend USES engine/base backend/simulator backend/local backend/daemon)
+
+qs_module(model/store USES engine/base engine/zookeeper/tree engine/trace/* engine/invariants common)
+qs_module(model/state USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/record
+          engine/protocols/paxos model/store)
+qs_module(model/history USES engine/base engine/zookeeper/codec engine/trace/* model/store model/state)
+qs_module(model/clients USES engine/base engine/zookeeper/tree engine/trace/* engine/client/recipes model/store
+          model/state model/history)
+qs_module(model/recipes USES engine/zookeeper/tree engine/trace/record engine/client/recipes model/store model/state
+          model/clients)
+qs_module(model/text USES engine/base engine/zookeeper/tree engine/trace/record model/store model/state model/history
+          model/clients)
+qs_module(model/run USES engine/base engine/trace/* common model/store model/state model/history model/clients
+          model/text)
+
+qs_module(views/common USES engine/trace/* ui/style model/*)
+qs_module(views/topology USES engine/base engine/trace/command common ui/* model/* views/common)
+qs_module(views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common ui/widgets model/*)
+qs_module(views/znodes/actions USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command common
+          ui/widgets model/* views/znodes/editor)
+qs_module(views/znodes/browser USES engine/base engine/zookeeper/tree common ui/* model/* views/znodes/editor
+          views/znodes/actions)
+qs_module(views/clients USES common ui/widgets model/* views/common)
+qs_module(views/messages USES engine/trace/command ui/* model/*)
+qs_module(views/faults USES engine/base engine/trace/* ui/* model/* views/messages)
+qs_module(views/playback USES engine/base engine/trace/command common ui/* model/* views/common)
+qs_module(views/history/charts USES engine/base common ui/* model/* LINKS Qt6::Charts)
+qs_module(views/history/events USES engine/base engine/trace/command ui/* model/*)
+qs_module(views/history/timeline USES engine/base engine/trace/command ui/* model/* views/common)
+qs_module(views/history/txn_log USES engine/base engine/trace/record common ui/* model/* views/common)
+qs_module(views/invariants USES engine/trace/record ui/* model/*)
+
+qs_module(cli USES engine/base engine/base/io engine/trace/* engine/simulation/scenario common backend/api backend/net
+          backend/local backend/daemon backend model/*)
+
+qs_module(workspaces/start USES engine/base engine/simulation/simulator engine/simulation/scenario ui/* backend/api
+          backend/net backend/local backend/daemon model/store)
+qs_module(workspaces/learn USES engine/trace/* common ui/* model/* views/topology views/playback)
+qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_check common ui/* model/* views/topology
+          views/faults views/playback)
+qs_module(workspaces/compare USES engine/base engine/base/io engine/simulation/scenario engine/simulation/compare common
+          ui/* model/* views/topology views/faults views/history/charts)
+qs_module(workspaces/recipes USES engine/trace/command ui/* model/*)
+qs_module(workspaces/debug USES engine/base engine/trace/command common ui/* model/* views/common views/topology
+          views/clients views/faults)
+qs_module(workspaces/remote USES engine/base engine/zookeeper/tree engine/trace/command engine/client/session common
+          ui/* backend/net backend/remote model/* views/znodes/editor views/znodes/actions views/znodes/browser
+          views/history/charts)
+
+qs_module(shell USES engine/base engine/base/io engine/trace/command engine/client/session engine/simulation/simulator
+          common ui/* backend backend/* model/* views/* cli workspaces/*)
 
 qt_add_executable(quorumscope shell/main.cpp)
-target_link_libraries(quorumscope PRIVATE qs_app_shell)
+target_link_libraries(quorumscope PRIVATE app_shell)
 qt_add_resources(quorumscope resources PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
                  FILES ${CMAKE_SOURCE_DIR}/resources/quorumscope.svg)
 
 file(GLOB guide CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/guide/*/*.md)
-qt_add_resources(qs_app_shell guide PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${guide})
+qt_add_resources(app_shell guide PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${guide})
 
 file(GLOB code CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/code/*)
-qt_add_resources(qs_app_recipes code PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${code})
+qt_add_resources(app_workspaces_recipes code PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${code})
 
 file(GLOB comparisons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/comparisons/*)
-qt_add_resources(qs_app_compare comparisons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${comparisons})
+qt_add_resources(app_workspaces_compare comparisons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${comparisons})
 
 # Translations: tests/tidy/translations.py --update brings the .ts files up to date with the sources.
 file(GLOB translations CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/translations/*.ts)
-qt_add_lrelease(qs_app_shell TS_FILES ${translations} QM_FILES_OUTPUT_VARIABLE compiled)
-qt_add_resources(qs_app_shell translations PREFIX /translations BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${compiled})
+qt_add_lrelease(app_shell TS_FILES ${translations} QM_FILES_OUTPUT_VARIABLE compiled)
+qt_add_resources(app_shell translations PREFIX /translations BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${compiled})

@@ -1,104 +1,87 @@
-# Each directory of engine/ is a static library. Its twin, compiled with QS_MUTANTS, is only for
-# quorumscope-sim-mutants: no other program contains the deliberate bugs.
+# The engine: protocols, server and simulator, without Qt. README.md in this directory describes the modules.
+find_package(CLI11 REQUIRED)
+find_package(nlohmann_json REQUIRED)
+find_package(Threads REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(libdeflate REQUIRED IMPORTED_TARGET libdeflate)
 pkg_check_modules(nettle REQUIRED IMPORTED_TARGET nettle)
 
-# qs_room(NAME [SAME] OTHER...) adds the library qs_NAME and its twin qs_NAME_mutants from the .cpp files of
-# engine/NAME, and links the libraries of the OTHER directories. SAME: neither the directory nor its includes use
-# QS_MUTANTS, so one set of objects serves both libraries (checked by tests/tidy/twins.py). ONLY REGEX: the .cpp files
-# below engine/ with these names instead; BUT REGEX: without these.
-function(qs_room name)
-  cmake_parse_arguments(PARSE_ARGV 1 room "SAME" "ONLY;BUT" "")
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.cpp)
-  if(room_ONLY)
-    file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*/*.cpp)
-    list(FILTER sources INCLUDE REGEX "/${room_ONLY}\\.cpp$")
-  endif()
-  list(FILTER sources EXCLUDE REGEX "/(main|${room_BUT})\\.cpp$")
-  if(room_SAME)
-    add_library(qs_${name}_objects OBJECT ${sources})
-    target_link_libraries(qs_${name}_objects PRIVATE qs_options)
-    set(sources $<TARGET_OBJECTS:qs_${name}_objects>)
-  endif()
-  foreach(suffix "" "_mutants")
-    add_library(qs_${name}${suffix} STATIC ${sources})
-    target_link_libraries(qs_${name}${suffix} PUBLIC qs_options)
-    foreach(other ${room_UNPARSED_ARGUMENTS})
-      target_link_libraries(qs_${name}${suffix} PUBLIC qs_${other}${suffix})
-    endforeach()
-  endforeach()
-  target_compile_definitions(qs_${name}_mutants PRIVATE QS_MUTANTS=1)
-  set_target_properties(qs_${name}_mutants PROPERTIES EXCLUDE_FROM_ALL ON)
-endfunction()
-
-qs_room(base)
-qs_room(files SAME base)
-qs_room(tree base)
-target_link_libraries(qs_tree PUBLIC PkgConfig::libdeflate PkgConfig::nettle)
-target_link_libraries(qs_tree_mutants PUBLIC PkgConfig::libdeflate PkgConfig::nettle)
-qs_room(command SAME base tree)
-qs_room(trace SAME base tree command codec)
-qs_room(codec base tree)
-qs_room(config SAME base)
-foreach(suffix "" "_mutants")  # engine/machine has headers only
-  add_library(qs_machine${suffix} INTERFACE)
-  target_link_libraries(qs_machine${suffix} INTERFACE qs_base${suffix} qs_trace${suffix})
-endforeach()
-qs_room(zab base trace tree config machine)
-qs_room(paxos base trace machine)
-qs_room(eventual base trace tree codec machine)
-qs_room(storage base trace tree codec zab)
-qs_room(node base trace tree codec zab config)
-qs_room(wire base trace tree codec zab node)
-qs_room(replay base trace tree codec zab node wire)
-qs_room(client SAME base trace tree command codec)
-qs_room(recipe SAME base trace tree command client)
-qs_room(sim base trace tree command codec machine storage zab paxos eventual node client recipe)
-qs_room(check SAME base trace tree)
-qs_room(scenario SAME base trace tree command sim check client)
-qs_room(compare SAME base trace tree command client sim check scenario)
-qs_room(control SAME base trace tree)
-qs_room(cli SAME base)
-# The files and the votes of a server, without its sockets and its allocator: simulated servers use them, too.
-set(names "before_alone|data_directory|election_links|ensemble_files|growing_file|inventory|linked_copy|log|other_writers|start_state|whole_file")
-set(server_files "host/(${names})")
-qs_room(server_files ONLY "${server_files}" base files trace tree codec zab storage node config control wire)
-qs_room(host BUT "${server_files}" base trace tree codec zab storage node config control wire replay server_files)
-qs_room(explorer base trace tree storage zab paxos scenario)
-qs_room(campaign base trace tree command codec sim check scenario compare storage zab explorer replay config node wire server_files)
-
-find_package(CLI11 REQUIRED)
-find_package(nlohmann_json REQUIRED)
-foreach(suffix "" "_mutants")
-  string(REPLACE "_" "-" dashed "${suffix}")
-  add_executable(quorumscope-sim${dashed} campaign/main.cpp)
-  target_link_libraries(quorumscope-sim${dashed} PRIVATE qs_campaign${suffix} qs_cli${suffix} CLI11::CLI11)
-  target_link_libraries(qs_explorer${suffix} PUBLIC nlohmann_json::nlohmann_json)
-endforeach()
-target_compile_definitions(quorumscope-sim-mutants PRIVATE QS_MUTANTS=1)
-
-find_package(Threads REQUIRED)
 find_path(QS_ASIO asio.hpp REQUIRED)
-# ASIO_DISABLE_STD_ALIGNED_ALLOC: Asio would use aligned_alloc only in files that include certain headers before Asio's
-# own. All files must allocate in the same way.
-target_compile_definitions(qs_host PUBLIC ASIO_STANDALONE ASIO_NO_DEPRECATED ASIO_DISABLE_STD_ALIGNED_ALLOC)
+add_library(qs_asio INTERFACE)
+target_include_directories(qs_asio SYSTEM INTERFACE ${QS_ASIO})
+target_link_libraries(qs_asio INTERFACE Threads::Threads)
+# Without ASIO_DISABLE_STD_ALIGNED_ALLOC, the allocator that Asio uses depends on the order of includes in each file.
+target_compile_definitions(qs_asio INTERFACE ASIO_STANDALONE ASIO_NO_DEPRECATED ASIO_DISABLE_STD_ALIGNED_ALLOC)
 if(QS_SANITIZE STREQUAL "thread")
-  # The thread sanitizer does not support fences. Asio's locks order all accesses between our
-  # threads anyway.
-  target_compile_definitions(qs_host PUBLIC ASIO_DISABLE_FENCED_BLOCK)
+  # ThreadSanitizer does not support fences. Asio's locks already order all accesses between our threads.
+  target_compile_definitions(qs_asio INTERFACE ASIO_DISABLE_FENCED_BLOCK)
 endif()
-target_include_directories(qs_host SYSTEM PUBLIC ${QS_ASIO})
-target_link_libraries(qs_host PUBLIC Threads::Threads)
+
+# A znode tree consists of many small allocations. mimalloc stores no header per allocation, which saves about 5 % of
+# the server's memory. Sanitizers bring their own allocator.
+add_library(qs_allocator INTERFACE)
 if(NOT QS_SANITIZE)
-  # A tree consists of many small allocations. mimalloc stores no header before each of them, which saves a twentieth of
-  # the memory.
   find_package(mimalloc REQUIRED)
-  target_link_libraries(qs_host PUBLIC mimalloc)
-  target_compile_definitions(qs_host PRIVATE QS_MIMALLOC=1)
+  target_link_libraries(qs_allocator INTERFACE mimalloc)
+  target_compile_definitions(qs_allocator INTERFACE QS_MIMALLOC=1)
 endif()
-add_executable(quorumscope-replica host/main.cpp)
-target_link_libraries(quorumscope-replica PRIVATE qs_host qs_cli CLI11::CLI11)
+
+qs_module(base)
+qs_module(base/io USES base)
+
+qs_module(zookeeper/tree USES base LINKS PkgConfig::libdeflate PkgConfig::nettle)
+qs_module(zookeeper/codec USES base zookeeper/tree)
+qs_module(zookeeper/config USES base)
+
+qs_module(trace/command USES base zookeeper/tree)
+qs_module(trace/record USES base zookeeper/tree trace/command)
+qs_module(trace/stream USES base zookeeper/codec trace/record)
+qs_module(trace/text USES base zookeeper/tree trace/record)
+
+qs_module(invariants USES base zookeeper/tree trace/record)
+
+qs_module(client/session USES base zookeeper/tree zookeeper/codec trace/command trace/record)
+qs_module(client/recipes USES base zookeeper/tree trace/command trace/record client/session)
+
+qs_module(protocols/common USES base trace/record)
+qs_module(protocols/zab USES base zookeeper/tree zookeeper/config trace/record protocols/common)
+qs_module(protocols/paxos USES base trace/record trace/stream protocols/common)
+qs_module(protocols/eventual USES base zookeeper/tree zookeeper/codec trace/record trace/stream protocols/common)
+
+qs_module(server/replica USES base zookeeper/tree zookeeper/codec zookeeper/config trace/record protocols/zab)
+qs_module(server/storage USES base zookeeper/tree zookeeper/codec protocols/zab)
+qs_module(server/wire USES base zookeeper/tree zookeeper/codec protocols/zab server/replica)
+qs_module(server/files USES base base/io zookeeper/config protocols/zab server/replica server/storage)
+qs_module(server/control USES base zookeeper/tree trace/record trace/stream)
+qs_module(server/net USES base zookeeper/codec zookeeper/config protocols/zab server/replica server/wire server/files
+          server/control LINKS qs_asio)
+qs_module(server/replay USES base zookeeper/tree zookeeper/codec server/replica server/wire)
+qs_module(server/process USES base base/io zookeeper/codec zookeeper/config trace/record trace/stream protocols/common
+          protocols/zab server/replica server/storage server/files server/control server/net server/replay LINKS
+          qs_allocator)
+
+qs_module(simulation/simulator USES base zookeeper/codec trace/command trace/record client/session client/recipes
+          protocols/common protocols/zab protocols/paxos protocols/eventual server/replica server/storage)
+qs_module(simulation/scenario USES base zookeeper/tree trace/command trace/record trace/stream trace/text invariants
+          simulation/simulator)
+qs_module(simulation/compare USES base trace/record invariants simulation/simulator simulation/scenario)
+qs_module(simulation/model_check USES base zookeeper/tree trace/record protocols/zab protocols/paxos server/storage
+          simulation/scenario LINKS nlohmann_json::nlohmann_json)
+qs_module(simulation/fuzz USES base zookeeper/tree zookeeper/codec trace/record trace/stream invariants
+          simulation/simulator simulation/scenario)
+qs_module(simulation/operator_fuzz USES base zookeeper/codec zookeeper/config protocols/common server/replica
+          server/storage server/wire server/files server/net simulation/fuzz)
+qs_module(simulation/cli USES base base/io trace/record trace/stream trace/text invariants server/replay
+          simulation/scenario simulation/compare simulation/model_check simulation/fuzz simulation/operator_fuzz LINKS nlohmann_json::nlohmann_json)
+
+add_executable(quorumscope-sim simulation/cli/main.cpp)
+target_link_libraries(quorumscope-sim PRIVATE engine_simulation_cli CLI11::CLI11)
+if(QS_MUTANTS)
+  set_target_properties(quorumscope-sim PROPERTIES OUTPUT_NAME quorumscope-sim-mutants)
+endif()
+
+add_executable(quorumscope-replica server/process/main.cpp)
+target_link_libraries(quorumscope-replica PRIVATE engine_server_process CLI11::CLI11)
 if(NOT QS_SANITIZE)
   # The server uses only a small part of the C++ library, so it links that part statically.
   target_link_options(quorumscope-replica PRIVATE -static-libstdc++ -static-libgcc)

@@ -1,7 +1,7 @@
 // Gives a view the theme, now and after each change of it.
 #pragma once
 
-#include "app/models/live_facts.h"
+#include "app/model/run/live_facts.h"
 
 namespace qs::app {
 

@@ -4,8 +4,8 @@
 #include <QProgressDialog>
 #include <utility>
 
-#include "app/ensemble/handoff.h"
-#include "app/facts/plain_text.h"
+#include "app/backend/api/handoff.h"
+#include "app/common/plain_text.h"
 
 namespace qs::app {
 
@@ -29,7 +29,7 @@ FileReading::FileReading(const QString& file, QWidget& window, Done done) : m_do
     connect(&m_look, &QTimer::timeout, this, [this] { m_dialog->setValue(m_percent); });
     m_look.start(LookMs);
     m_thread.reset(QThread::create([this, file] {
-        m_scenario = readScenario(file, files::Pipes::Refuse, [this](int percent) {
+        m_scenario = readScenario(file, io::Pipes::Refuse, [this](int percent) {
             m_percent = percent;
             return m_goesOn.load();
         });

@@ -11,7 +11,7 @@
 #include <memory>
 #include <optional>
 
-#include "app/ensemble/scenario_file.h"
+#include "app/backend/simulator/scenario_file.h"
 
 class QProgressDialog;
 class QWidget;

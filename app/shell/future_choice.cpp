@@ -6,9 +6,9 @@
 #include <QVBoxLayout>
 #include <utility>
 
-#include "app/models/text.h"
-#include "app/widgets/page_button.h"
-#include "app/widgets/wrapped_label.h"
+#include "app/model/store/text.h"
+#include "app/ui/widgets/page_button.h"
+#include "app/ui/widgets/wrapped_label.h"
 
 namespace qs::app {
 

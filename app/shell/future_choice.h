@@ -3,7 +3,7 @@
 
 #include <functional>
 
-#include "app/ensemble/scenario_file.h"
+#include "app/backend/simulator/scenario_file.h"
 
 class QWidget;
 

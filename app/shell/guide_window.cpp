@@ -10,7 +10,7 @@
 #include <QTextTable>
 #include <QVBoxLayout>
 
-#include "app/widgets/screen_room.h"
+#include "app/ui/widgets/screen_room.h"
 
 namespace qs::app {
 

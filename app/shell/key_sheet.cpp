@@ -7,9 +7,9 @@
 #include <QRegularExpression>
 #include <QVBoxLayout>
 
-#include "app/widgets/label.h"
-#include "app/widgets/screen_room.h"
-#include "app/widgets/steady_scroll_area.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/screen_room.h"
+#include "app/ui/widgets/steady_scroll_area.h"
 
 namespace qs::app {
 

@@ -6,17 +6,17 @@
 
 #include "engine/base/phrases.h"
 
-#include "app/controls/transport.h"
-#include "app/ensemble/listen_address.h"
-#include "app/ensemble/local_limits.h"
-#include "app/ensemble/scenario_file.h"
-#include "app/frame/panel_column.h"
-#include "app/frame/window_frame.h"
-#include "app/models/text.h"
+#include "app/backend/local/local_limits.h"
+#include "app/backend/net/listen_address.h"
+#include "app/backend/simulator/scenario_file.h"
+#include "app/model/store/text.h"
 #include "app/shell/main_window.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/program_window.h"
 #include "app/shell/run_files.h"
+#include "app/ui/frame/panel_column.h"
+#include "app/ui/frame/window_frame.h"
+#include "app/views/playback/transport.h"
 
 namespace qs::app {
 

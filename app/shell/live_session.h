@@ -10,15 +10,15 @@
 #include <memory>
 #include <optional>
 
-#include "app/ensemble/ensemble_handle.h"
-#include "app/ensemble/world.h"
-#include "app/models/command_sink.h"
-#include "app/models/live_facts.h"
-#include "app/models/run.h"
-#include "app/setup/profiles.h"
+#include "app/backend/api/ensemble_handle.h"
+#include "app/backend/world.h"
+#include "app/model/run/live_facts.h"
+#include "app/model/run/run.h"
+#include "app/model/store/command_sink.h"
 #include "app/shell/canvas_clock.h"
 #include "app/shell/opening.h"
 #include "app/shell/window_facts.h"
+#include "app/workspaces/start/profiles.h"
 
 namespace qs::app {
 

@@ -6,10 +6,9 @@
 #include <QTimer>
 #include <memory>
 
-#include "app/attach/attach_window.h"
-#include "app/ensemble/port_block.h"
-#include "app/ensemble/scenario_file.h"
-#include "app/headless/diagnostic.h"
+#include "app/backend/net/port_block.h"
+#include "app/backend/simulator/scenario_file.h"
+#include "app/cli/diagnostic.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/live_session.h"
 #include "app/shell/local_options.h"
@@ -18,6 +17,7 @@
 #include "app/shell/preferences.h"
 #include "app/shell/program_window.h"
 #include "app/shell/theme_choice.h"
+#include "app/workspaces/remote/attach_window.h"
 
 namespace qs::app {
 

@@ -1,6 +1,6 @@
 #include "app/shell/local_options.h"
 
-#include "app/ensemble/own_lines.h"
+#include "app/backend/local/own_lines.h"
 
 namespace qs::app {
 

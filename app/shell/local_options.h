@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "app/ensemble/local_ensemble.h"
+#include "app/backend/local/local_ensemble.h"
 #include "app/shell/options.h"
 
 namespace qs::app {

@@ -7,12 +7,11 @@
 #include <cstdio>
 #include <cstring>
 
-#include "app/compare/compare_report.h"
-#include "app/ensemble/kept_socket.h"
-#include "app/ensemble/scenario_file.h"
-#include "app/headless/diagnostic.h"
-#include "app/headless/headless.h"
-#include "app/headless/server_play.h"
+#include "app/backend/daemon/kept_socket.h"
+#include "app/backend/simulator/scenario_file.h"
+#include "app/cli/diagnostic.h"
+#include "app/cli/headless.h"
+#include "app/cli/server_play.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/live_window.h"
 #include "app/shell/local_options.h"
@@ -20,9 +19,10 @@
 #include "app/shell/print_worksheet.h"
 #include "app/shell/screenshot.h"
 #include "app/shell/settings_file.h"
-#include "app/widgets/theme.h"
+#include "app/ui/style/theme.h"
+#include "app/workspaces/compare/compare_report.h"
+#include "engine/base/io/standard_streams.h"
 #include "engine/base/overload.h"
-#include "engine/cli/standard_streams.h"
 
 namespace {
 
@@ -169,7 +169,7 @@ int run(int argc, char** argv, const Options& options, JunitFile& junit) {
 }  // namespace
 
 int main(int argc, char** argv) {
-    qs::cli::prepareStandardStreams();
+    qs::io::prepareStandardStreams();
     escapeQtMessages();
     nameTheApplication();
     useJsonSettings();
@@ -194,5 +194,5 @@ int main(int argc, char** argv) {
                                       [](const BadArguments& bad) { return refuse(bad.line.toStdString()); },
                                   },
                                   parseArguments(arguments));
-    return qs::cli::finishStandardOutput(Program, status);
+    return qs::io::finishStandardOutput(Program, status);
 }

@@ -6,13 +6,13 @@
 #include <QMainWindow>
 #include <QPointer>
 
-#include "app/models/context.h"
-#include "app/models/present_sink.h"
+#include "app/model/run/context.h"
+#include "app/model/run/present_sink.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/preferences.h"
 #include "app/shell/theme_choice.h"
 #include "app/shell/window_facts.h"
-#include "engine/command/command.h"
+#include "engine/trace/command/command.h"
 
 class QActionGroup;
 

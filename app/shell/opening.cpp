@@ -1,6 +1,6 @@
 #include "app/shell/opening.h"
 
-#include "app/ensemble/kept_socket.h"
+#include "app/backend/daemon/kept_socket.h"
 
 namespace qs::app {
 

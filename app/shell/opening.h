@@ -3,11 +3,11 @@
 
 #include <variant>
 
-#include "app/ensemble/local_ensemble.h"
-#include "app/ensemble/scenario_file.h"
-#include "app/ensemble/world.h"
-#include "app/facts/challenge.h"
-#include "app/setup/new_ensemble.h"
+#include "app/backend/local/local_ensemble.h"
+#include "app/backend/simulator/scenario_file.h"
+#include "app/backend/world.h"
+#include "app/common/challenge.h"
+#include "app/workspaces/start/new_ensemble.h"
 
 namespace qs::app {
 

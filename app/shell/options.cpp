@@ -3,12 +3,12 @@
 #include <QCommandLineParser>
 #include <QRegularExpression>
 
-#include "app/ensemble/lab_ensemble.h"
-#include "app/ensemble/own_lines.h"
-#include "app/ensemble/port_block.h"
-#include "app/facts/save_file.h"
-#include "engine/client/connect_string.h"
-#include "engine/sim/lab_bounds.h"
+#include "app/backend/local/own_lines.h"
+#include "app/backend/net/port_block.h"
+#include "app/backend/simulator/lab_ensemble.h"
+#include "app/common/save_file.h"
+#include "engine/client/session/connect_string.h"
+#include "engine/simulation/simulator/lab_bounds.h"
 
 namespace qs::app {
 

@@ -4,8 +4,8 @@
 #include <QVariant>
 #include <utility>
 
-#include "app/ensemble/port_block.h"
-#include "app/setup/new_ensemble.h"
+#include "app/backend/net/port_block.h"
+#include "app/workspaces/start/new_ensemble.h"
 
 namespace qs::app {
 

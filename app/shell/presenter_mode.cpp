@@ -6,7 +6,7 @@
 #include <QScreen>
 #include <algorithm>
 
-#include "app/frame/window_frame.h"
+#include "app/ui/frame/window_frame.h"
 
 namespace qs::app {
 

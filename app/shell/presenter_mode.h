@@ -8,7 +8,7 @@
 #include <functional>
 #include <memory>
 
-#include "app/widgets/type.h"
+#include "app/ui/style/type.h"
 
 namespace qs::app {
 

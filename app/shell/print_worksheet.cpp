@@ -1,15 +1,15 @@
 #include "app/shell/print_worksheet.h"
 
-#include "app/ensemble/scenario_file.h"
-#include "app/headless/diagnostic.h"
-#include "app/learn/worksheet.h"
+#include "app/backend/simulator/scenario_file.h"
+#include "app/cli/diagnostic.h"
 #include "app/shell/language_choice.h"
+#include "app/workspaces/learn/worksheet.h"
 
 namespace qs::app {
 
 int printWorksheet(const Options& options) {
     const LanguageChoice language(options.language);
-    const auto scenario = readScenario(options.scenario, files::Pipes::Allow);
+    const auto scenario = readScenario(options.scenario, io::Pipes::Allow);
     if (!scenario) {
         printError(scenario.error().message());
         return 2;

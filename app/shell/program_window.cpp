@@ -6,7 +6,7 @@
 #include <QSettings>
 #include <QVBoxLayout>
 
-#include "app/widgets/screen_room.h"
+#include "app/ui/widgets/screen_room.h"
 
 namespace qs::app {
 

@@ -6,7 +6,7 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "app/compare/kept_comparison.h"
+#include "app/workspaces/compare/kept_comparison.h"
 
 class QVBoxLayout;
 

@@ -13,15 +13,15 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/ensemble/kept_socket.h"
-#include "app/ensemble/port_block.h"
-#include "app/ensemble/scenario_file.h"
-#include "app/facts/plain_text.h"
-#include "app/facts/supplied_scenarios.h"
-#include "app/setup/new_ensemble_dialog.h"
+#include "app/backend/daemon/kept_socket.h"
+#include "app/backend/net/port_block.h"
+#include "app/backend/simulator/scenario_file.h"
+#include "app/common/plain_text.h"
+#include "app/common/supplied_scenarios.h"
 #include "app/shell/future_choice.h"
-#include "app/widgets/file_dialog.h"
-#include "app/widgets/second_click.h"
+#include "app/ui/widgets/file_dialog.h"
+#include "app/ui/widgets/second_click.h"
+#include "app/workspaces/start/new_ensemble_dialog.h"
 
 namespace qs::app {
 

@@ -9,14 +9,14 @@
 #include <functional>
 #include <set>
 
-#include "app/ensemble/ensemble.h"
-#include "app/models/run.h"
-#include "app/setup/local_ensemble_dialog.h"
-#include "app/setup/profiles.h"
+#include "app/backend/api/ensemble.h"
+#include "app/model/run/run.h"
 #include "app/shell/file_reading.h"
 #include "app/shell/opening.h"
 #include "app/shell/preferences.h"
 #include "app/shell/recent_files.h"
+#include "app/workspaces/start/local_ensemble_dialog.h"
+#include "app/workspaces/start/profiles.h"
 
 class QAction;
 class QDialog;

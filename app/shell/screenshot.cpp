@@ -3,8 +3,8 @@
 #include <QFile>
 #include <QPixmap>
 
-#include "app/facts/save_file.h"
-#include "app/headless/diagnostic.h"
+#include "app/cli/diagnostic.h"
+#include "app/common/save_file.h"
 #include "app/shell/still_window.h"
 
 namespace qs::app {

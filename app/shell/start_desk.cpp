@@ -4,13 +4,13 @@
 #include <QFileInfo>
 #include <algorithm>
 
-#include "app/attach/attach_window.h"
-#include "app/ensemble/scenario_file.h"
-#include "app/facts/supplied_scenarios.h"
-#include "app/learn/lesson_progress.h"
-#include "app/models/text.h"
+#include "app/backend/simulator/scenario_file.h"
+#include "app/common/supplied_scenarios.h"
+#include "app/model/store/text.h"
 #include "app/shell/run_files.h"
-#include "app/start/start_page.h"
+#include "app/workspaces/learn/lesson_progress.h"
+#include "app/workspaces/remote/attach_window.h"
+#include "app/workspaces/start/start_page.h"
 
 namespace qs::app {
 

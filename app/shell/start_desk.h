@@ -1,7 +1,7 @@
 // Makes the start page: gives it the supplied scenarios and the recent files, and does what it asks for.
 #pragma once
 
-#include "app/learn/learn.h"
+#include "app/workspaces/learn/learn.h"
 
 namespace qs::app {
 

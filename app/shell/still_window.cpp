@@ -3,7 +3,7 @@
 #include <QApplication>
 #include <QFileInfo>
 
-#include "app/frame/window_frame.h"
+#include "app/ui/frame/window_frame.h"
 
 namespace qs::app {
 

@@ -5,8 +5,8 @@
 #include <QString>
 #include <memory>
 
-#include "app/ensemble/scenario_file.h"
-#include "app/models/context.h"
+#include "app/backend/simulator/scenario_file.h"
+#include "app/model/run/context.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/main_window.h"
 #include "app/shell/theme_choice.h"

@@ -4,7 +4,7 @@
 
 #include <QObject>
 
-#include "app/widgets/theme.h"
+#include "app/ui/style/theme.h"
 
 class QMenu;
 

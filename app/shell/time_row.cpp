@@ -2,9 +2,9 @@
 
 #include <QHBoxLayout>
 
-#include "app/controls/time_controls.h"
-#include "app/timeline/time_band.h"
-#include "app/timeline/timeline_panel.h"
+#include "app/views/history/timeline/time_band.h"
+#include "app/views/history/timeline/timeline_panel.h"
+#include "app/views/playback/time_controls.h"
 
 namespace qs::app {
 

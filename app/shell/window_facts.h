@@ -5,9 +5,9 @@
 #include <map>
 #include <memory>
 
-#include "app/compare/kept_comparison.h"
-#include "app/ensemble/world.h"
-#include "app/facts/lesson_facts.h"
+#include "app/backend/world.h"
+#include "app/common/lesson_facts.h"
+#include "app/workspaces/compare/kept_comparison.h"
 
 namespace qs::app {
 

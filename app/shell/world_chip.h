@@ -3,7 +3,7 @@
 
 #include <QToolButton>
 
-#include "app/models/run.h"
+#include "app/model/run/run.h"
 #include "app/shell/window_facts.h"
 
 namespace qs::app {

@@ -1,5 +1,5 @@
 // QS_CHECK: an assertion about our own code, which release builds check too. Bad outside data is never a QS_CHECK
-// but a Result (result.h), and a broken safety property of the protocol is reported by engine/check.
+// but a Result (result.h), and a broken safety property of the protocol is reported by engine/invariants.
 #pragma once
 
 #include <functional>

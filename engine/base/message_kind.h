@@ -1,6 +1,7 @@
 // Kinds of messages that nodes send each other: those of ZAB with ZooKeeper's packet names (Leader.java and
-// FastLeaderElection.java of 3.8), those of Paxos (engine/paxos/messages.h) and those of the AP store
-// (engine/eventual/messages.h). They are defined in base because commands select messages by kind and traces name them.
+// FastLeaderElection.java of 3.8), those of Paxos (engine/protocols/paxos/messages.h) and those of the AP store
+// (engine/protocols/eventual/messages.h). They are defined in base because commands select messages by kind and traces
+// name them.
 #pragma once
 
 #include <cstdint>

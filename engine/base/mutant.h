@@ -1,6 +1,6 @@
 // Mutants: deliberate defects of the engine, which prove that each check can fail. QS_MUTANT(Name) is the constant
-// false in every shipped library. In a second set of libraries (compiled with QS_MUTANTS, linked only by
-// quorumscope-sim-mutants) QS_MUTANT(Name) tells whether the mutant Name was chosen on the command line.
+// false in every shipped library. In quorumscope-sim-mutants (the CMake preset "mutants"), it returns whether the
+// mutant Name was selected on the command line.
 #pragma once
 
 #include <string_view>

@@ -1,6 +1,5 @@
-// Rules of a store without a leader (engine/eventual): how many servers take part in a request of a client, and what
-// becomes of concurrent writes.
-// Source: DeCandia et al., "Dynamo" (SOSP'07), section 4.5.
+// Rules of a store without a leader (engine/protocols/eventual): how many servers take part in a request of a client,
+// and what becomes of concurrent writes. Source: DeCandia et al., "Dynamo" (SOSP'07), section 4.5.
 #pragma once
 
 namespace qs {

@@ -2,31 +2,32 @@
 # servers are measured by hand on a quiet machine, with build/bench/bin/bench_engine and bench_servers from the preset
 # "bench".
 if(QS_BUILD_APP)
-  foreach(bench "canvas topology" "loggrid loggrid" "timeline timeline" "znodes attach" "window shell")
+  foreach(bench "canvas views_topology" "loggrid views_history_txn_log" "timeline views_history_timeline"
+                "znodes workspaces_remote" "window shell")
     separate_arguments(bench)
     list(GET bench 0 name)
-    list(GET bench 1 room)
-    qs_test_program(bench_${name} bench_${name}.cpp LIBRARIES qs_app_${room} Qt6::Widgets)
+    list(GET bench 1 module)
+    qs_test_program(bench_${name} bench_${name}.cpp LIBRARIES app_${module} Qt6::Widgets)
     qs_add_test(bench_${name} bench bench_${name})
   endforeach()
   set_tests_properties(bench_znodes bench_window PROPERTIES TIMEOUT 900)
 endif()
 
-qs_test_program(bench_lab bench_lab.cpp LIBRARIES qs_sim)
+qs_test_program(bench_lab bench_lab.cpp LIBRARIES engine_simulation_simulator)
 qs_add_test(bench_lab bench bench_lab)
-qs_test_program(bench_meters bench_meters.cpp LIBRARIES qs_compare)
+qs_test_program(bench_meters bench_meters.cpp LIBRARIES engine_simulation_compare)
 qs_add_test(bench_meters bench bench_meters)
 
 if(QS_BENCH)
   find_package(benchmark REQUIRED)
   add_executable(bench_engine bench_engine.cpp)
-  target_link_libraries(bench_engine PRIVATE qs_campaign benchmark::benchmark)
+  target_link_libraries(bench_engine PRIVATE engine_simulation_fuzz benchmark::benchmark)
 
   find_package(Threads REQUIRED)
   find_package(CLI11 REQUIRED)
   file(GLOB servers CONFIGURE_DEPENDS servers/*.cpp)
   add_executable(bench_servers ${servers})
-  target_link_libraries(bench_servers PRIVATE qs_codec CLI11::CLI11 Threads::Threads)
+  target_link_libraries(bench_servers PRIVATE engine_zookeeper_codec CLI11::CLI11 Threads::Threads)
   # Checks only that the tool works: so short a measurement says nothing about speed.
   add_test(NAME bench_servers_measures COMMAND bench_servers $<TARGET_FILE:quorumscope-replica> --pairs 1 --seconds 0.3
            --warm 0 --idle 1 --group serving --without-apache)

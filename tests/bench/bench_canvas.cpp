@@ -5,7 +5,7 @@
 #include <QTest>
 #include <algorithm>
 
-#include "app/topology/topology_canvas.h"
+#include "app/views/topology/topology_canvas.h"
 #include "tests/support/allocations.h"
 #include "tests/support/batches.h"
 #include "tests/support/cpu_clock.h"

@@ -8,9 +8,9 @@
 #include <new>
 
 #include "engine/base/rng.h"
-#include "engine/campaign/fault_plan.h"
-#include "engine/check/check.h"
-#include "engine/sim/lab.h"
+#include "engine/invariants/check.h"
+#include "engine/simulation/fuzz/fault_plan.h"
+#include "engine/simulation/simulator/lab.h"
 
 // --- Allocated memory ----------------------------------------------------------------------------------------------
 

@@ -2,7 +2,7 @@
 // allocations, so these have a limit.
 #include <QTest>
 
-#include "engine/sim/lab.h"
+#include "engine/simulation/simulator/lab.h"
 #include "tests/support/allocations.h"
 
 using namespace qs;

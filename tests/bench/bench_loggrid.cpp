@@ -6,8 +6,8 @@
 #include <QTest>
 #include <algorithm>
 
-#include "app/loggrid/log_grid.h"
-#include "engine/trace/batch.h"
+#include "app/views/history/txn_log/log_grid.h"
+#include "engine/trace/record/batch.h"
 #include "tests/support/allocations.h"
 #include "tests/support/cpu_clock.h"
 

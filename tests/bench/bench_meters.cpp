@@ -3,7 +3,7 @@
 #include <QTest>
 #include <ctime>
 
-#include "engine/compare/comparison.h"
+#include "engine/simulation/compare/comparison.h"
 
 using namespace qs;
 using namespace qs::compare;

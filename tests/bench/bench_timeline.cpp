@@ -3,7 +3,7 @@
 #include <QTest>
 #include <algorithm>
 
-#include "app/timeline/timeline_view.h"
+#include "app/views/history/timeline/timeline_view.h"
 #include "tests/support/allocations.h"
 #include "tests/support/batches.h"
 #include "tests/support/cpu_clock.h"

@@ -12,16 +12,16 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/frame/panel_column.h"
-#include "app/frame/window_frame.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
 #include "app/shell/program_window.h"
 #include "app/shell/theme_choice.h"
-#include "app/znodes/znode_editor.h"
-#include "app/znodes/znode_panel.h"
-#include "engine/scenario/scenario.h"
+#include "app/ui/frame/panel_column.h"
+#include "app/ui/frame/window_frame.h"
+#include "app/views/znodes/browser/znode_panel.h"
+#include "app/views/znodes/editor/znode_editor.h"
+#include "engine/simulation/scenario/scenario.h"
 #include "tests/support/allocations.h"
 #include "tests/support/cpu_clock.h"
 #include "tests/support/memory.h"

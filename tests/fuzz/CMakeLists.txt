@@ -5,11 +5,11 @@ set(targets fuzz_scenario fuzz_command fuzz_trace fuzz_client_bytes fuzz_disk fu
 
 if(QS_FUZZ)
   add_executable(make_corpus make_corpus.cpp)
-  target_link_libraries(make_corpus PRIVATE qs_scenario qs_host)
+  target_link_libraries(make_corpus PRIVATE engine_simulation_scenario engine_server_replay)
   add_custom_target(fuzz_targets DEPENDS make_corpus)
   foreach(target ${targets})
     add_executable(${target} ${target}.cpp entry.cpp)
-    target_link_libraries(${target} PRIVATE qs_campaign qs_host)
+    target_link_libraries(${target} PRIVATE engine_simulation_cli)
     target_link_options(${target} PRIVATE -fsanitize=fuzzer)
     add_dependencies(fuzz_targets ${target})
   endforeach()

@@ -1,7 +1,7 @@
 // Fuzzes the decoders of the client protocol, for requests and for replies. A request that decodes must survive
 // encoding and decoding again.
-#include "engine/codec/client_protocol.h"
-#include "engine/codec/frame.h"
+#include "engine/zookeeper/codec/client_protocol.h"
+#include "engine/zookeeper/codec/frame.h"
 #include "tests/fuzz/target.h"
 
 using namespace qs;

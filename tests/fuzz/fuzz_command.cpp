@@ -1,6 +1,6 @@
 // Fuzzes the parser of commands, as typed into the console or standard input. A command is rejected with a column, or
 // survives formatting and parsing again.
-#include "engine/command/command.h"
+#include "engine/trace/command/command.h"
 #include "tests/fuzz/target.h"
 
 using namespace qs;

@@ -4,12 +4,12 @@
 // must, once repaired, recover to the same state with nothing left to repair.
 #include <libdeflate.h>
 
-#include "engine/codec/snapshot.h"
-#include "engine/codec/txn_log.h"
-#include "engine/codec/txn_record.h"
-#include "engine/storage/memory_files.h"
-#include "engine/storage/names.h"
-#include "engine/storage/recover.h"
+#include "engine/server/storage/memory_files.h"
+#include "engine/server/storage/names.h"
+#include "engine/server/storage/recover.h"
+#include "engine/zookeeper/codec/snapshot.h"
+#include "engine/zookeeper/codec/txn_log.h"
+#include "engine/zookeeper/codec/txn_record.h"
 #include "tests/fuzz/target.h"
 
 using namespace qs;

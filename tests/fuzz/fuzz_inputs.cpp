@@ -1,6 +1,6 @@
 // Fuzzes the decoders for logs of server inputs, as replay reads them. A frame is rejected, or survives encoding and
 // decoding again.
-#include "engine/replay/input_log.h"
+#include "engine/server/replay/input_log.h"
 #include "tests/fuzz/target.h"
 
 using namespace qs;

@@ -1,6 +1,6 @@
 // Fuzzes the decoders for traffic between servers. The first byte selects the receiver: a learner, a leader, or the
 // election port. A packet that decodes must survive encoding and decoding again, unless it carries a snapshot.
-#include "engine/wire/peer_packets.h"
+#include "engine/server/wire/peer_packets.h"
 #include "tests/fuzz/target.h"
 
 using namespace qs;

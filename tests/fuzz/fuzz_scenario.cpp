@@ -1,6 +1,6 @@
 // Fuzzes the parser of scenarios. A text is rejected with its place, or survives formatting and parsing again. A short
 // scenario is also run for two virtual seconds.
-#include "engine/scenario/runner.h"
+#include "engine/simulation/scenario/runner.h"
 #include "tests/fuzz/target.h"
 
 using namespace qs;

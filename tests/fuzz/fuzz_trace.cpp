@@ -2,9 +2,9 @@
 // can then also be printed and checked.
 #include <sstream>
 
-#include "engine/campaign/recorded.h"
-#include "engine/trace/stream_reader.h"
-#include "engine/trace/stream_writer.h"
+#include "engine/simulation/cli/recorded.h"
+#include "engine/trace/stream/stream_reader.h"
+#include "engine/trace/stream/stream_writer.h"
 #include "tests/fuzz/target.h"
 
 using namespace qs;

@@ -1,6 +1,6 @@
 // Fuzzes the parsers of zoo.cfg and myid. A zoo.cfg is rejected with its place, or yields an ensemble configuration
 // that can be written as text.
-#include "engine/config/zoo_config.h"
+#include "engine/zookeeper/config/zoo_config.h"
 #include "tests/fuzz/target.h"
 
 using namespace qs;

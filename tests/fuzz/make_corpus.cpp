@@ -7,13 +7,13 @@
 #include <iostream>
 #include <sstream>
 
-#include "engine/codec/snapshot.h"
-#include "engine/codec/txn_record.h"
-#include "engine/replay/input_log.h"
-#include "engine/scenario/runner.h"
-#include "engine/trace/stream_writer.h"
-#include "engine/wire/peer_packets.h"
-#include "tests/engine/codec/captured.h"
+#include "engine/server/replay/input_log.h"
+#include "engine/server/wire/peer_packets.h"
+#include "engine/simulation/scenario/runner.h"
+#include "engine/trace/stream/stream_writer.h"
+#include "engine/zookeeper/codec/snapshot.h"
+#include "engine/zookeeper/codec/txn_record.h"
+#include "tests/engine/zookeeper/codec/captured.h"
 
 using namespace qs;
 

@@ -18,15 +18,15 @@
 #include <QTreeView>
 #include <functional>
 
-#include "app/compare/compare_page.h"
-#include "app/controls/run_until_dialog.h"
-#include "app/frame/window_frame.h"
-#include "app/setup/local_ensemble_dialog.h"
-#include "app/setup/new_ensemble_dialog.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
 #include "app/shell/settings_dialog.h"
 #include "app/shell/still_window.h"
+#include "app/ui/frame/window_frame.h"
+#include "app/views/playback/run_until_dialog.h"
+#include "app/workspaces/compare/compare_page.h"
+#include "app/workspaces/start/local_ensemble_dialog.h"
+#include "app/workspaces/start/new_ensemble_dialog.h"
 #include "tests/support/own_settings.h"
 
 using namespace qs;

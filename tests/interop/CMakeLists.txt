@@ -4,15 +4,15 @@
 # are skipped where it is missing.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Charts)
 add_executable(lock_words lock_words.cpp)
-target_link_libraries(lock_words PRIVATE qs_app_models)
+target_link_libraries(lock_words PRIVATE app_model_recipes app_model_run)
 set_target_properties(lock_words PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 add_executable(look_into look_into.cpp)
-target_link_libraries(look_into PRIVATE qs_app_attach)
+target_link_libraries(look_into PRIVATE app_workspaces_remote)
 set_target_properties(look_into PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES qs_app_attach Qt6::Widgets Qt6::Charts)
+qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES app_workspaces_remote Qt6::Widgets Qt6::Charts)
 # This window lies beside quorumscope-replica, where it looks for its servers.
 add_executable(press_in_debug press_in_debug.cpp)
-target_link_libraries(press_in_debug PRIVATE qs_app_shell Qt6::Widgets Qt6::Test)
+target_link_libraries(press_in_debug PRIVATE app_shell Qt6::Widgets Qt6::Test)
 foreach(case harness headless files attach kazoo programs witnesses ci orders lock recipes code faults bad_bytes cli_mt c_client java_client oracle local kills keep_running replica
              exit_codes clients lost_writes replay reconfig mixed moved disks settings words long_transactions turns greedy kazoo_suite)
   set(program quorumscope)

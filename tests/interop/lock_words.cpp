@@ -8,9 +8,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/models/lock_picture.h"
-#include "app/models/run.h"
-#include "engine/trace/stream_reader.h"
+#include "app/model/recipes/lock_picture.h"
+#include "app/model/run/run.h"
+#include "engine/trace/stream/stream_reader.h"
 
 using namespace qs;
 using namespace qs::app;

@@ -5,10 +5,10 @@
 #include <QPushButton>
 #include <QXYSeries>
 
-#include "app/attach/server_table.h"
-#include "app/attach/session_table.h"
-#include "app/attach/tls_files.h"
-#include "app/znodes/acl_dialog.h"
+#include "app/backend/remote/tls_files.h"
+#include "app/views/znodes/actions/acl_dialog.h"
+#include "app/workspaces/remote/server_table.h"
+#include "app/workspaces/remote/session_table.h"
 #include "tests/support/attach_driver.h"
 #include "tests/support/own_settings.h"
 

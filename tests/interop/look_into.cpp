@@ -7,8 +7,8 @@
 #include <QCoreApplication>
 #include <QTextStream>
 
-#include "app/attach/remote_client.h"
-#include "app/attach/tls_files.h"
+#include "app/backend/remote/tls_files.h"
+#include "app/workspaces/remote/remote_client.h"
 
 using namespace qs;
 using namespace qs::app;

@@ -6,9 +6,9 @@
 #include <QSocketNotifier>
 #include <QTest>
 
-#include "app/frame/window_frame.h"
 #include "app/shell/live_window.h"
 #include "app/shell/main_window.h"
+#include "app/ui/frame/window_frame.h"
 #include "tests/support/own_settings.h"
 
 using namespace qs;

@@ -1,4 +1,4 @@
-"""What Apache ZooKeeper makes of the lines in tests/engine/config/settings.txt. Our parser is tested with the same."""
+"""What Apache ZooKeeper makes of the lines in tests/engine/zookeeper/config/settings.txt. Our parser is tested with the same."""
 
 import os
 import shutil

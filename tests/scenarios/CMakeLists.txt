@@ -1,2 +1,2 @@
-qs_test_program(tst_scenarios tst_scenarios.cpp LIBRARIES qs_scenario)
+qs_test_program(tst_scenarios tst_scenarios.cpp LIBRARIES engine_simulation_scenario)
 qs_add_test(tst_scenarios scenario tst_scenarios)

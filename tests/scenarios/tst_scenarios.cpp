@@ -4,7 +4,7 @@
 #include <QRegularExpression>
 #include <QTest>
 
-#include "engine/scenario/runner.h"
+#include "engine/simulation/scenario/runner.h"
 
 using namespace qs;
 

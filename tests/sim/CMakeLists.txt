@@ -11,8 +11,9 @@ function(qs_sim_test name labels timeout)
 endfunction()
 
 set(sim $<TARGET_FILE:quorumscope-sim>)
+set(mutants ${CMAKE_SOURCE_DIR}/build/mutants/bin/quorumscope-sim-mutants)
 
-qs_test_program(tst_scrubbing tst_scrubbing.cpp LIBRARIES qs_app_ensemble qs_app_models)
+qs_test_program(tst_scrubbing tst_scrubbing.cpp LIBRARIES app_backend_simulator app_model_text)
 qs_add_test(tst_scrubbing sim tst_scrubbing)
 qs_sim_test(swarm_of_5 sim 300 ${sim} swarm --seeds 1..15 --replicas 5)
 qs_sim_test(swarm_of_4 sim 300 ${sim} swarm --seeds 1..10 --replicas 4)
@@ -30,7 +31,7 @@ qs_sim_test(operators_long "sim;slow" 3600 ${sim} operators --seeds 1..10000)
 qs_sim_test(swarm_of_9_long "sim;slow" 1800 ${sim} swarm --seeds 1..100 --replicas 9)
 
 # Counts 2.8 million states and compares with the known number. Hash collisions or a full table would change the count.
-add_test(NAME paxos_of_four_ballots COMMAND engine_explorer tst_explore_paxos countsAreThoseOfTheOracle)
+add_test(NAME paxos_of_four_ballots COMMAND test_engine_simulation_model_check tst_explore_paxos countsAreThoseOfTheOracle)
 set_tests_properties(paxos_of_four_ballots PROPERTIES LABELS "engine;slow" TIMEOUT 900 ENVIRONMENT "QS_SLOW=1")
 
 set(own_allocator "")
@@ -51,11 +52,11 @@ if(Python3_Interpreter_FOUND)
   qs_sim_test(swarm_of_3 sim 300 ${python} ${CMAKE_CURRENT_SOURCE_DIR}/swarm.py ${sim} ${campaign})
   qs_sim_test(operators sim 300 ${python} ${CMAKE_CURRENT_SOURCE_DIR}/operators.py ${sim} ${operators})
   qs_sim_test(mutants_die sim ${museum_seconds} ${python} ${CMAKE_CURRENT_SOURCE_DIR}/mutants.py
-              $<TARGET_FILE:quorumscope-sim-mutants> ${CMAKE_SOURCE_DIR}/tests/golden/mutants.md)
+              ${mutants} ${CMAKE_SOURCE_DIR}/tests/golden/mutants.md)
   qs_sim_test(mutants_die_by_scenario sim 300 ${python} ${CMAKE_CURRENT_SOURCE_DIR}/mutant_scenarios.py ${sim}
-              $<TARGET_FILE:quorumscope-sim-mutants> ${CMAKE_SOURCE_DIR}/tests/scenarios/mutants)
+              ${mutants} ${CMAKE_SOURCE_DIR}/tests/scenarios/mutants)
   qs_sim_test(explorer_finds_mutants sim 600 ${python} ${CMAKE_CURRENT_SOURCE_DIR}/explore.py ${sim}
-              $<TARGET_FILE:quorumscope-sim-mutants> ${CMAKE_SOURCE_DIR})
+              ${mutants} ${CMAKE_SOURCE_DIR})
   qs_sim_test(same_binary_same_bytes sim 300 ${python} ${CMAKE_CURRENT_SOURCE_DIR}/determinism.py
               ${CMAKE_SOURCE_DIR} ${sim} ${sim})
   qs_sim_test(debug_and_release_same_bytes sim 600 ${python} ${CMAKE_CURRENT_SOURCE_DIR}/determinism.py

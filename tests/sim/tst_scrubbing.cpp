@@ -6,8 +6,8 @@
 #include <map>
 #include <vector>
 
-#include "app/models/status_sentence.h"
-#include "app/models/trace_index.h"
+#include "app/model/history/trace_index.h"
+#include "app/model/text/status_sentence.h"
 #include "tests/support/picture_summary.h"
 #include "tests/support/random_run.h"
 

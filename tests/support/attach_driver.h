@@ -9,9 +9,9 @@
 #include <QTest>
 #include <QTreeView>
 
-#include "app/attach/attach_window.h"
-#include "app/attach/remote_tree.h"
-#include "app/znodes/znode_editor.h"
+#include "app/views/znodes/editor/znode_editor.h"
+#include "app/workspaces/remote/attach_window.h"
+#include "app/workspaces/remote/remote_tree.h"
 
 namespace qs::test {
 

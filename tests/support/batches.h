@@ -2,7 +2,7 @@
 // one history.
 #pragma once
 
-#include "engine/trace/batch.h"
+#include "engine/trace/record/batch.h"
 
 namespace qs::test {
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "app/ensemble/lab_clock.h"
+#include "app/backend/simulator/lab_clock.h"
 
 namespace qs::test {
 

@@ -8,7 +8,7 @@
 #include <QThread>
 #include <atomic>
 
-#include "engine/codec/client_protocol.h"
+#include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::test {
 

@@ -4,7 +4,7 @@
 #include <QAbstractScrollArea>
 #include <QWidget>
 
-#include "app/frame/grip.h"
+#include "app/ui/frame/grip.h"
 
 namespace qs::test {
 

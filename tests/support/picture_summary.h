@@ -3,7 +3,7 @@
 
 #include <QString>
 
-#include "app/models/picture.h"
+#include "app/model/state/picture.h"
 
 namespace qs::test {
 

@@ -5,8 +5,8 @@
 #include <QString>
 #include <vector>
 
-#include "engine/control/collector.h"
-#include "engine/tree/tree.h"
+#include "engine/server/control/collector.h"
+#include "engine/zookeeper/tree/tree.h"
 
 namespace qs::test {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "app/ensemble/lab_run.h"
+#include "app/backend/simulator/lab_run.h"
 #include "engine/base/rng.h"
 
 namespace qs::test {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/sim/lab.h"
+#include "engine/simulation/simulator/lab.h"
 
 namespace qs::test {
 

@@ -4,8 +4,8 @@
 #include <QStringList>
 #include <QTest>
 
-#include "app/models/context.h"
-#include "engine/sim/lab.h"
+#include "app/model/run/context.h"
+#include "engine/simulation/simulator/lab.h"
 
 namespace qs::app {
 

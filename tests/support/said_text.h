@@ -7,7 +7,7 @@
 #include <QWidget>
 #include <algorithm>
 
-#include "engine/command/command.h"
+#include "engine/trace/command/command.h"
 
 namespace qs::test {
 

@@ -5,9 +5,9 @@
 #include <QStringList>
 #include <map>
 
-#include "app/models/command_sink.h"
-#include "app/models/trace_index.h"
-#include "engine/trace/batch.h"
+#include "app/model/history/trace_index.h"
+#include "app/model/store/command_sink.h"
+#include "engine/trace/record/batch.h"
 
 namespace qs::test {
 

@@ -3,8 +3,8 @@
 
 #include <QTabWidget>
 
-#include "app/frame/window_frame.h"
 #include "app/shell/still_window.h"
+#include "app/ui/frame/window_frame.h"
 
 namespace qs::test {
 

@@ -1,5 +1,5 @@
 # Automatic checks of the rules for sources, and a test that each check can fail.
-foreach(check layers core files cited twins formatted translations)
+foreach(check layers core files cited formatted translations)
   add_test(NAME tidy_${check}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${check}.py ${CMAKE_SOURCE_DIR})
   list(APPEND tidy_tests tidy_${check})

@@ -15,8 +15,8 @@ MERGE_MARK = re.compile(r"(?:<<<<<<<|>>>>>>>|\|\|\|\|\|\|\|) ")
 # like such a path.
 MACHINE_PATH = re.compile(r"(?<![\w.~<>*)}/-])/(?:home|Users|root|work|farm)/[\w.]+")
 # Qt classes that must not be used directly, and their replacements.
-UNSAFE = {re.compile(r"\b(QSaveFile|QImageWriter)\b"): "saveFile() from app/facts/save_file.h",
-          re.compile(r"\bnew (QLabel)\b"): "Label from app/widgets/label.h"}
+UNSAFE = {re.compile(r"\b(QSaveFile|QImageWriter)\b"): "saveFile() from app/common/save_file.h",
+          re.compile(r"\bnew (QLabel)\b"): "Label from app/ui/widgets/label.h"}
 
 
 def check(root):

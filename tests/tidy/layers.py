@@ -1,111 +1,82 @@
-"""Enforces layers.txt, which lists the rooms that each room of engine/ and app/ may include, and what single files of a
-room may include besides. Also forbids Qt in engine/.
+"""Checks the includes of every module against the qs_module() declarations in engine/CMakeLists.txt and
+app/CMakeLists.txt.
+
+- A module includes only the modules that it declares, and uses every module that it declares.
+- A module depends only on earlier modules, and the modules of one top-level directory are declared together. So neither
+  modules nor directories can form a cycle.
+- The engine does not include Qt. The application's models, backends and command line do not depend on Qt Widgets.
 
 usage: layers.py ROOT"""
 
+import fnmatch
+import itertools
 import os
 import re
 import sys
 
 import sources
 
-LAYERS = "tests/tidy/layers.txt"
+DECLARATION = re.compile(r"^qs_module\(([\w/]+)(?:\s+USES([^)]*?))?(?:\s+LINKS([^)]*))?\)", re.MULTILINE)
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*(?:"([^"]+)"|<([^>]+)>)', re.MULTILINE)
 MOC_OUTPUT = re.compile(r"\w+\.moc|moc_\w+\.cpp")
 QT_HEADER = re.compile(r"Q[A-Za-z0-9]*(/.*)?$|q[a-z0-9_]+\.h$")
+WIDGET_LIBRARIES = {"Qt6::Widgets", "Qt6::Charts"}
+WITHOUT_WIDGETS = ("app/common", "app/backend", "app/model", "app/cli")
 
 
-def parse(text, findings):
-    """Parses the list to {room: allowed rooms}, with further entries for single files: {room/name: allowed rooms}.
-    Appends errors in the list itself to `findings`."""
-    allowed = {}
-    for number, line in enumerate(text.splitlines(), 1):
-        line = line.split("#")[0].strip()
-        if not line:
-            continue
-        room, arrow, others = line.partition("<-")
-        room = room.strip()
-        if not arrow or not re.fullmatch(r"(engine|app)/\w+(/\w+)?", room):
-            findings.append("%s:%d: not of the form ROOM <- ROOM..." % (LAYERS, number))
-        elif room in allowed:
-            findings.append("%s:%d: %s has two lines" % (LAYERS, number, room))
-        else:
-            allowed[room] = others.split()
-    for room, others in allowed.items():
-        findings += ["%s: %s may include %s, which has no line" % (LAYERS, room, other)
-                     for other in others if other not in allowed]
-        if room.startswith("engine/"):
-            findings += ["%s: %s may include %s: the engine knows no window" % (LAYERS, room, other)
-                         for other in others if other.startswith("app/")]
-    return allowed
+def declarations(root):
+    """Returns {module: (patterns of the modules that it uses, third-party libraries)}, in order of declaration."""
+    modules = {}
+    for side in ("engine", "app"):
+        for name, uses, links in DECLARATION.findall(sources.read(root, side + "/CMakeLists.txt")):
+            patterns = [used if used.startswith("engine/") else side + "/" + used for used in uses.split()]
+            modules[side + "/" + name] = (patterns, links.split())
+    return modules
 
 
-def cycle(allowed):
-    """Returns the rooms of one cycle in order; empty if there is no cycle."""
-    edges = {}
-    for place, others in allowed.items():
-        edges.setdefault("/".join(place.split("/")[:2]), []).extend(others)
-    done = set()
-
-    def visit(room, trail):
-        if room in trail:
-            return trail[trail.index(room):] + [room]
-        if room in done:
-            return []
-        for other in edges.get(room, []):
-            found = visit(other, trail + [room])
-            if found:
-                return found
-        done.add(room)
-        return []
-
-    for room in sorted(edges):
-        found = visit(room, [])
-        if found:
-            return found
-    return []
-
-
-def room_of(path):
-    parts = path.split("/")
-    return "/".join(parts[:2]) if len(parts) > 2 and parts[0] in ("engine", "app") else None
-
-
-def include_finding(room, others, quoted, angled):
-    """Returns what is wrong with one include in a file of `room` that may include the rooms `others`, or None."""
-    if angled is not None:
-        if room.startswith("engine/") and QT_HEADER.match(angled):
-            return "Qt in the engine: <%s>" % angled
-        return None
-    target = room_of(quoted)
-    if target is None:
-        return None if MOC_OUTPUT.fullmatch(quoted) else '"%s" is not written from the root: "engine/..." or "app/..."' % quoted
-    if target == room or target in others:
-        return None
-    return '%s may not include %s ("%s")' % (room, target, quoted)
+def check_order(modules):
+    findings, earlier, with_widgets = [], [], set()
+    for module, (patterns, links) in modules.items():
+        findings += ["%s uses %s, which is not declared before it" % (module, pattern)
+                     for pattern in patterns if not fnmatch.filter(earlier, pattern)]
+        if WIDGET_LIBRARIES & set(links) or any(fnmatch.filter(with_widgets, pattern) for pattern in patterns):
+            with_widgets.add(module)
+            if module.startswith(WITHOUT_WIDGETS):
+                findings.append("%s must not depend on Qt Widgets" % module)
+        earlier.append(module)
+    directories = [name for name, _ in itertools.groupby("/".join(module.split("/")[:2]) for module in modules)]
+    return findings + ["the modules of %s are not declared together" % name
+                       for name in sorted(set(directories)) if directories.count(name) > 1]
 
 
 def check(root):
-    findings = []
-    allowed = parse(sources.read(root, LAYERS), findings)
-    around = cycle(allowed)
-    if around:
-        findings.append("%s: a cycle: %s" % (LAYERS, " <- ".join(around)))
-    unknown = set()
+    modules = declarations(root)
+    findings = check_order(modules)
+    included = {module: set() for module in modules}
     for path in sources.cpp_files(root):
-        room = room_of(path)
-        if room is None:
-            findings.append("%s: lies in no room" % path)
-        elif room not in allowed:
-            unknown.add(room)
-        else:
-            others = allowed[room] + allowed.get(os.path.splitext(path)[0], [])
-            text = sources.blank(sources.read(root, path), literals=False)
-            for match in INCLUDE.finditer(text):
-                wrong = include_finding(room, others, match.group(1), match.group(2))
-                if wrong:
-                    findings.append("%s:%d: %s" % (path, text.count("\n", 0, match.start()) + 1, wrong))
-    return findings + ["%s: the room %s has no line" % (LAYERS, room) for room in sorted(unknown)]
+        module = os.path.dirname(path)
+        if module not in modules:
+            findings.append("%s: no qs_module() declares its directory" % path)
+            continue
+        earlier = list(modules)[:list(modules).index(module)]
+        allowed = {module}.union(*(fnmatch.filter(earlier, pattern) for pattern in modules[module][0]))
+        text = sources.blank(sources.read(root, path), literals=False)
+        for match in INCLUDE.finditer(text):
+            quoted, angled = match.groups()
+            place = "%s:%d" % (path, text.count("\n", 0, match.start()) + 1)
+            if angled:
+                if module.startswith("engine/") and QT_HEADER.match(angled):
+                    findings.append("%s: the engine must not include Qt: <%s>" % (place, angled))
+            elif not quoted.startswith(("engine/", "app/")):
+                if not MOC_OUTPUT.fullmatch(quoted):
+                    findings.append('%s: write "%s" relative to the root of the repository' % (place, quoted))
+            elif os.path.dirname(quoted) not in allowed:
+                findings.append("%s: %s does not declare that it uses %s" % (place, module, os.path.dirname(quoted)))
+            else:
+                included[module].add(os.path.dirname(quoted))
+    return findings + ["%s declares %s but does not include it" % (module, pattern)
+                       for module, (patterns, _) in modules.items()
+                       for pattern in patterns if not fnmatch.filter(included[module], pattern)]
 
 
 if __name__ == "__main__":

@@ -39,7 +39,7 @@ def texts_of_engine(root):
             with open(file) as text:
                 yield from pattern.findall(text.read())
     texts = [("Phrases", words) for words in found("base/phrases_*.def", PHRASE)]
-    texts += [("Checks", words) for both in found("check/*.cpp", CHECK) for words in both]
+    texts += [("Checks", words) for both in found("invariants/*.cpp", CHECK) for words in both]
     return "".join('QT_TRANSLATE_NOOP("%s", %s)\n' % text for text in texts)
 
 

@@ -13,13 +13,13 @@
 #include <QTest>
 #include <QTreeView>
 
-#include "app/compare/compare_page.h"
-#include "app/compare/compared_picture.h"
-#include "app/compare/meter_table.h"
-#include "app/controls/event_list.h"
-#include "app/frame/sentence_bar.h"
 #include "app/shell/presenter_mode.h"
-#include "app/widgets/type.h"
+#include "app/ui/frame/sentence_bar.h"
+#include "app/ui/style/type.h"
+#include "app/views/history/events/event_list.h"
+#include "app/workspaces/compare/compare_page.h"
+#include "app/workspaces/compare/compared_picture.h"
+#include "app/workspaces/compare/meter_table.h"
 #include "engine/base/phrases.h"
 #include "tests/support/batches.h"
 #include "tests/support/clipped_text.h"

@@ -11,13 +11,13 @@
 #include <QTimer>
 #include <QToolTip>
 
-#include "app/attach/connect_dialog.h"
-#include "app/facts/save_file.h"
-#include "app/setup/local_ensemble_dialog.h"
-#include "app/setup/profiles.h"
+#include "app/common/save_file.h"
 #include "app/shell/run_files.h"
-#include "app/widgets/theme.h"
-#include "engine/command/tokens.h"
+#include "app/ui/style/theme.h"
+#include "app/workspaces/remote/connect_dialog.h"
+#include "app/workspaces/start/local_ensemble_dialog.h"
+#include "app/workspaces/start/profiles.h"
+#include "engine/trace/command/tokens.h"
 #include "tests/support/attach_driver.h"
 #include "tests/support/folder_server.h"
 #include "tests/support/own_settings.h"

@@ -8,14 +8,14 @@
 #include <set>
 #include <utility>
 
-#include "app/ensemble/scenario_file.h"
-#include "app/frame/window_frame.h"
+#include "app/backend/simulator/scenario_file.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/program_window.h"
 #include "app/shell/theme_choice.h"
+#include "app/ui/frame/window_frame.h"
 #include "tests/support/own_settings.h"
 
 namespace tst_live_session {

@@ -12,18 +12,18 @@
 #include <map>
 #include <set>
 
-#include "app/ensemble/lab_run.h"
-#include "app/ensemble/program_names.h"
-#include "app/ensemble/scenario_file.h"
-#include "app/frame/window_frame.h"
-#include "app/models/caption_words.h"
-#include "app/recipes/recipe_canvas.h"
+#include "app/backend/net/program_names.h"
+#include "app/backend/simulator/lab_run.h"
+#include "app/backend/simulator/scenario_file.h"
+#include "app/model/text/caption_words.h"
 #include "app/shell/main_window.h"
 #include "app/shell/still_window.h"
-#include "app/timeline/time_band.h"
-#include "app/topology/scene_words.h"
-#include "app/znodes/znode_panel.h"
-#include "engine/codec/client_protocol.h"
+#include "app/ui/frame/window_frame.h"
+#include "app/views/history/timeline/time_band.h"
+#include "app/views/topology/scene_words.h"
+#include "app/views/znodes/browser/znode_panel.h"
+#include "app/workspaces/recipes/recipe_canvas.h"
+#include "engine/zookeeper/codec/client_protocol.h"
 #include "tests/support/own_settings.h"
 #include "tests/support/sliced_work.h"
 

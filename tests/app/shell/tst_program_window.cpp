@@ -4,12 +4,12 @@
 #include <QScreen>
 #include <QTest>
 
-#include "app/frame/window_frame.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
 #include "app/shell/program_window.h"
 #include "app/shell/theme_choice.h"
+#include "app/ui/frame/window_frame.h"
 #include "tests/support/own_settings.h"
 
 namespace tst_program_window {

@@ -20,16 +20,16 @@
 #include <cstdlib>
 #include <exception>
 
-#include "app/controls/transport.h"
-#include "app/ensemble/scenario_file.h"
-#include "app/frame/window_frame.h"
-#include "app/models/command_sink.h"
+#include "app/backend/simulator/scenario_file.h"
+#include "app/model/store/command_sink.h"
 #include "app/shell/main_window.h"
 #include "app/shell/presenter_mode.h"
-#include "app/widgets/file_dialog.h"
+#include "app/ui/frame/window_frame.h"
+#include "app/ui/widgets/file_dialog.h"
+#include "app/views/playback/transport.h"
 #include "engine/base/rng.h"
-#include "engine/check/check.h"
-#include "engine/sim/lab.h"
+#include "engine/invariants/check.h"
+#include "engine/simulation/simulator/lab.h"
 #include "tests/support/cpu_clock.h"
 #include "tests/support/own_settings.h"
 

@@ -21,10 +21,10 @@
 #include <QTimer>
 #include <algorithm>
 
-#include "app/ensemble/port_block.h"
-#include "app/setup/new_ensemble_dialog.h"
+#include "app/backend/net/port_block.h"
 #include "app/shell/run_files.h"
-#include "app/widgets/page_button.h"
+#include "app/ui/widgets/page_button.h"
+#include "app/workspaces/start/new_ensemble_dialog.h"
 #include "tests/support/own_settings.h"
 
 namespace tst_run_files {

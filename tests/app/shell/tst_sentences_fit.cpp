@@ -5,12 +5,12 @@
 #include <QTest>
 #include <QTranslator>
 
-#include "app/frame/sentence_bar.h"
-#include "app/models/caption_words.h"
-#include "app/models/run.h"
-#include "app/widgets/type.h"
-#include "engine/scenario/runner.h"
-#include "engine/sim/lab.h"
+#include "app/model/run/run.h"
+#include "app/model/text/caption_words.h"
+#include "app/ui/frame/sentence_bar.h"
+#include "app/ui/style/type.h"
+#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/simulator/lab.h"
 
 namespace tst_sentences_fit {
 

@@ -4,8 +4,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "app/setup/profiles.h"
 #include "app/shell/settings_file.h"
+#include "app/workspaces/start/profiles.h"
 #include "tests/support/full_disk.h"
 
 namespace tst_settings_file {

@@ -7,13 +7,13 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "app/facts/supplied_scenarios.h"
-#include "app/learn/lesson_progress.h"
+#include "app/common/supplied_scenarios.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/run_files.h"
 #include "app/shell/start_desk.h"
-#include "app/start/start_page.h"
-#include "app/widgets/page_button.h"
+#include "app/ui/widgets/page_button.h"
+#include "app/workspaces/learn/lesson_progress.h"
+#include "app/workspaces/start/start_page.h"
 #include "tests/support/clipped_text.h"
 #include "tests/support/own_settings.h"
 #include "tests/support/said_text.h"

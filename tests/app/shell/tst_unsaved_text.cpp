@@ -10,14 +10,14 @@
 #include <QTest>
 #include <QTimer>
 
-#include "app/attach/attach_window.h"
-#include "app/frame/window_frame.h"
-#include "app/setup/new_ensemble_dialog.h"
 #include "app/shell/main_window.h"
 #include "app/shell/run_files.h"
-#include "app/znodes/create_znode_dialog.h"
-#include "app/znodes/znode_editor.h"
-#include "engine/sim/lab.h"
+#include "app/ui/frame/window_frame.h"
+#include "app/views/znodes/actions/create_znode_dialog.h"
+#include "app/views/znodes/editor/znode_editor.h"
+#include "app/workspaces/remote/attach_window.h"
+#include "app/workspaces/start/new_ensemble_dialog.h"
+#include "engine/simulation/simulator/lab.h"
 #include "tests/support/own_settings.h"
 
 namespace tst_unsaved_text {

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <functional>
 
-#include "app/frame/window_frame.h"
 #include "app/shell/still_window.h"
+#include "app/ui/frame/window_frame.h"
 #include "tests/support/own_settings.h"
 
 namespace tst_workspace_keys {

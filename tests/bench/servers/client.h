@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/codec/client_protocol.h"
+#include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::bench {
 

@@ -1,0 +1,29 @@
+// Lets several callers share one ensemble: each answer goes to the caller that asked. Lives on the thread of the
+// callers.
+#pragma once
+
+#include <QObject>
+#include <QQueue>
+#include <functional>
+
+#include "app/backend/api/ensemble_handle.h"
+
+namespace qs::app {
+
+class EnsembleDesk : public QObject {
+public:
+    /// Requires: `ensemble` outlives this object, and gets all its commands and status requests from this object.
+    explicit EnsembleDesk(EnsembleHandle& ensemble);
+
+    using Answered = std::function<void(bool ok, const Text& text)>;
+    void execute(const command::Command& command, trace::CommandSource source, Answered answered);
+    void reportStatus(Answered answered);
+
+private:
+    void answer(bool ok, const Text& text);
+
+    EnsembleHandle& m_ensemble;
+    QQueue<Answered> m_asked;  ///< callers without an answer yet, in the order of their questions
+};
+
+}  // namespace qs::app

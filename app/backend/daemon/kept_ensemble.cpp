@@ -1,0 +1,287 @@
+#include "app/backend/daemon/kept_ensemble.h"
+
+#include <signal.h>
+
+#include <QCoreApplication>
+#include <QFile>
+#include <QFileInfo>
+#include <QProcess>
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "app/backend/daemon/kept_socket.h"
+#include "app/backend/local/own_lines.h"
+#include "app/common/save_file.h"
+#include "engine/base/io/trusted_path.h"
+#include "engine/base/overload.h"
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int AgainMs = 16;
+constexpr qint64 MostTries = 20'000 / AgainMs;  ///< most connection attempts while a new keeper starts
+/// Most connection attempts after the new keeper has ended. It ends if another keeper runs the ensemble, and that one
+/// may still accept.
+constexpr qint64 TriesAfterAll = 4'000 / AgainMs;
+constexpr int SilentMs = 2'000;  ///< silence of the keeper after which the log mentions it
+constexpr qint64 LongestKeeperLog = qint64{1} << 20;
+constexpr int ServersEndMs = 5'000;  ///< time for all servers to shut down by themselves
+constexpr qint64 ReadAtOnce = qint64{1} << 20;
+constexpr qint64 MostUnread = 4 * ReadAtOnce;
+constexpr std::size_t RecordsAtOnce = 4096;
+
+/// The command line of the keeper.
+QStringList argumentsFor(const LocalEnsembleOptions& options) {
+    QStringList out{u"--headless"_s, u"--keep-running"_s, u"--world"_s, u"local"_s};
+    std::visit(overload{
+                   [&](const OwnServers& own) {
+                       out << u"--data-dir"_s << own.folder << u"--replicas"_s << QString::number(own.voters)
+                           << u"--observers"_s << QString::number(own.observers) << u"--client-port"_s
+                           << QString::number(own.clientPort) << u"--listen"_s << options.listen.toString();
+                       // The lines can contain secrets, so they are passed in the environment. The empty --set keeps
+                       // the daemon from reusing the lines that are stored in the directory.
+                       out << u"--set"_s << QString();
+                   },
+                   [&](const ServerSet& set) { out << u"--configs"_s << set.folder; },
+               },
+               options.servers);
+    return out;
+}
+
+}  // namespace
+
+KeptEnsemble::KeptEnsemble(const LocalEnsembleOptions& options) : m_options(options), m_suite(settingOf(options)) {}
+
+KeptEnsemble::~KeptEnsemble() {
+    if (m_socket) m_socket->disconnect(this);
+}
+
+QString KeptEnsemble::keeperLog() const {
+    return folderOf(m_options) + u"/manager.log"_s;
+}
+
+void KeptEnsemble::start() {
+    m_socket = std::make_unique<QLocalSocket>();
+    m_socket->setReadBufferSize(MostUnread);
+    m_again = std::make_unique<QTimer>();
+    m_again->setSingleShot(true);
+    connect(m_socket.get(), &QLocalSocket::connected, this, &KeptEnsemble::onConnected);
+    connect(m_socket.get(), &QLocalSocket::readyRead, this, &KeptEnsemble::read);
+    connect(m_socket.get(), &QLocalSocket::disconnected, this, &KeptEnsemble::onDisconnected);
+    connect(m_socket.get(), &QLocalSocket::errorOccurred, this, [this] {
+        if (m_stage == Stage::Searching) onRefused();
+    });
+    connect(m_again.get(), &QTimer::timeout, this, [this] { isConnected() ? read() : connectOnce(); });
+    if (keptSocket(folderOf(m_options)).isEmpty()) return giveUp(qs::say<Phrase::KeeperHasNoFolder>());
+    connectOnce();
+}
+
+void KeptEnsemble::connectOnce() {
+    const QString found = findKeptSocket(folderOf(m_options));
+    m_socket->connectToServer(found.isEmpty() ? keptSocket(folderOf(m_options)) : found);
+}
+
+void KeptEnsemble::onConnected() {
+    if (m_stage != Stage::Searching) return;
+    m_stage = Stage::Connected;
+    QTimer::singleShot(SilentMs, m_socket.get(), [this] {
+        if (m_stage == Stage::Connected) emit logged(qs::say<Phrase::KeeperIsSilent>());
+    });
+}
+
+void KeptEnsemble::beginKeeper() {
+    const auto* own = std::get_if<OwnServers>(&m_options.servers);
+    const QString folder = folderOf(m_options);
+    std::optional<Error> unsafe = own ? ServerFiles::claimFolder(folder) : io::checkTrustedPath(nativePath(folder));
+    if (!unsafe) unsafe = io::checkOwnedTree(nativePath(keeperLog()));
+    if (unsafe) return giveUp(unsafe->message());
+    QProcess keeper;
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QString::fromLatin1(ConfigLinesVariable), own ? own->ownLines : QString());
+    keeper.setProcessEnvironment(environment);
+    keeper.setProgram(QCoreApplication::applicationFilePath());
+    keeper.setArguments(argumentsFor(m_options));
+    keeper.setStandardInputFile(QProcess::nullDevice());
+    keeper.setStandardOutputFile(QProcess::nullDevice());
+    if (QFileInfo(keeperLog()).size() > LongestKeeperLog) QFile::remove(keeperLog());
+    m_logBegin = QFileInfo(keeperLog()).size();
+    keeper.setStandardErrorFile(keeperLog(), QIODevice::Append);
+    if (!keeper.startDetached(&m_keeper)) giveUp(keeper.errorString().toStdString());
+}
+
+/// Starts a keeper if this object has started none. Then tries again to connect, or gives up.
+void KeptEnsemble::onRefused() {
+    if (m_stage == Stage::Ended) return;
+    m_stage = Stage::Searching;
+    if (m_keeper == 0) beginKeeper();
+    const bool gone = m_keeper != 0 && ::kill(static_cast<pid_t>(m_keeper), 0) != 0;
+    if (gone) ++m_triesAfterAll;
+    if (m_stage == Stage::Ended) return;  // the keeper could not be started
+    if (++m_tries < MostTries && m_triesAfterAll < TriesAfterAll) return m_again->start(AgainMs);
+    QFile log(keeperLog());
+    const bool read = log.open(QIODevice::ReadOnly) && log.seek(m_logBegin);
+    const QStringList lines = read ? QString::fromUtf8(log.readAll()).trimmed().split(u'\n') : QStringList();
+    const QString prefix = u"quorumscope: "_s;
+    const QString last = lines.isEmpty() ? QString() : lines.last();
+    giveUp(last.startsWith(prefix) ? Text(last.mid(prefix.size()).toStdString())
+                                   : qs::say<Phrase::KeeperDoesNotAnswer>());
+}
+
+void KeptEnsemble::onDisconnected() {
+    if (m_stage == Stage::Connected) return onRefused();  // the keeper was about to end when it accepted
+    const bool wanted = m_stage == Stage::Ending;
+    while (readOnce()) {
+    }
+    giveUp(wanted ? qs::say<Phrase::EndedFromHere>() : qs::say<Phrase::KeeperHasEnded>());
+}
+
+void KeptEnsemble::giveUp(const Text& why) {
+    if (m_stage == Stage::Ended) return;
+    sendUpTrace();
+    m_stage = Stage::Ended;
+    m_again->stop();
+    answerAll();
+    emit endpointsChanged({});
+    emit failed(why);
+}
+
+void KeptEnsemble::answerNext(bool ok, const Text& text) {
+    const QString command = m_asked.isEmpty() ? QString() : m_asked.dequeue().shown;
+    if (command.isEmpty()) {
+        emit statusReported(QString::fromStdString(text.english));
+    } else {
+        emit commandAnswered(command, ok, text);
+    }
+}
+
+void KeptEnsemble::answerAll() {
+    while (!m_asked.isEmpty())
+        answerNext(false, qs::say<Phrase::EnsembleDoesNotRun>());
+}
+
+void KeptEnsemble::stop() {
+    if (m_stage == Stage::Ending) m_socket->waitForDisconnected(ServersEndMs);
+    m_stage = Stage::Ended;
+    m_again.reset();
+    answerAll();
+    if (!m_socket) return;
+    m_socket->disconnect(this);
+    m_socket->flush();
+    m_socket.reset();
+}
+
+void KeptEnsemble::end() {
+    if (!isConnected()) return;
+    m_stage = Stage::Ending;
+    m_socket->write(kept::encode(kept::End{}));
+}
+
+/// The keeper needs the password of a command; the answer, which every log shows, has its hash.
+void KeptEnsemble::execute(const command::Command& command, trace::CommandSource) {
+    ask({QString::fromStdString(command::format(command)), QString::fromStdString(command::recordText(command))});
+}
+
+void KeptEnsemble::reportStatus() {
+    ask({});
+}
+
+/// Sends the question, or leaves it in m_asked until a keeper has said Hello: one that is about to end accepts a
+/// connection, too, and would lose it.
+void KeptEnsemble::ask(const Asked& asked) {
+    m_asked.enqueue(asked);
+    if (m_stage == Stage::Ended) return answerAll();
+    if (m_stage == Stage::Greeted || m_stage == Stage::Ending) m_socket->write(kept::encode(kept::Ask{asked.command}));
+}
+
+void KeptEnsemble::read() {
+    while (m_socket && m_stage != Stage::Ended) {
+        if (consumerBehind()) return m_again->start(AgainMs);
+        if (!readOnce()) return;
+    }
+}
+
+/// Handles one message, or reads more bytes. False: nothing can be read at present, and the trace read so far has been
+/// sent up.
+bool KeptEnsemble::readOnce() {
+    if (m_stage == Stage::Ended) return false;
+    auto message = m_said.next();
+    if (!message) return giveUp(message.error().message()), false;
+    if (*message) return take(**message);
+    const QByteArray bytes = m_socket->isOpen() ? m_socket->read(ReadAtOnce) : QByteArray();
+    if (bytes.isEmpty()) return sendUpTrace(), false;
+    m_said.feed(bytes);
+    return true;
+}
+
+/// Handles one message. False: nothing may be read after it.
+bool KeptEnsemble::take(const kept::Message& message) {
+    return std::visit(overload{
+                          [this](const kept::Hello& m) {
+                              if (m.version != kept::Version) {
+                                  giveUp(qs::say<Phrase::KeeperOfAnotherVersion>());
+                                  return false;
+                              }
+                              if (m_stage == Stage::Connected) {
+                                  m_stage = Stage::Greeted;
+                                  for (const Asked& each : std::as_const(m_asked))
+                                      m_socket->write(kept::encode(kept::Ask{each.command}));
+                              }
+                              emit paceChanged(1.0, {});
+                              return true;
+                          },
+                          [this](const kept::Trace& m) { return takeTrace(m); },
+                          [this](const kept::Answer& m) { return answerNext(m.ok, m.text), true; },
+                          [this](const kept::Endpoints& m) { return emit endpointsChanged(m.endpoints), true; },
+                          [this](const kept::Leader& m) { return emit leaderChanged(m.leader), true; },
+                          [this](const kept::Rate& m) { return emit rateMeasured(m.records, 1.0), true; },
+                          [this](const kept::Usage& m) { return emit usageMeasured(m.usage), true; },
+                          [this](const kept::Line& m) { return emit logged(m.text), true; },
+                          [this](const kept::Unseen& m) { return emit logged(m.why), true; },
+                          [this](const kept::Over& m) { return giveUp(m.why), false; },
+                          [this](const auto&) { return giveUp(qs::say<Phrase::KeeperNotUnderstood>()), false; },
+                      },
+                      message);
+}
+
+bool KeptEnsemble::takeTrace(const kept::Trace& message) {
+    m_pieces.assign(message.sections.constData(), static_cast<std::size_t>(message.sections.size()));
+    if (!m_reader) {
+        auto reader = trace::StreamReader::open(m_pieces);
+        if (!reader) return giveUp(reader.error().message()), false;
+        m_reader = std::move(reader).value();
+        if (m_reader->setting().membership != settingOf(m_options).membership)
+            return giveUp(qs::say<Phrase::KeptServersDiffer>(folderOf(m_options).toStdString())), false;
+    } else {
+        m_reader->goOn(m_pieces);
+    }
+    m_read.upTo = message.upTo;
+    for (;;) {
+        auto batch = m_reader->next(RecordsAtOnce);
+        if (!batch) return giveUp(batch.error().message()), false;
+        const bool last = batch->records.empty();
+        std::ranges::move(batch->records, std::back_inserter(m_read.records));
+        std::ranges::move(batch->texts, std::back_inserter(m_read.texts));
+        std::ranges::move(batch->txns, std::back_inserter(m_read.txns));
+        if (last) break;
+    }
+    if (m_read.records.size() >= RecordsAtOnce) sendUpTrace();
+    return true;
+}
+
+void KeptEnsemble::sendUpTrace() {
+    const bool isNews = !m_read.records.empty() || !m_read.texts.empty() || !m_read.txns.empty();
+    if (!isNews && m_read.upTo <= m_sentUpTo) return;
+    m_sentUpTo = m_read.upTo;
+    m_tables.append(m_read.texts, m_read.txns);
+    m_suite.observe(m_read, m_tables);
+    sendUp(std::make_shared<const trace::Batch>(std::exchange(m_read, {})));
+}
+
+}  // namespace qs::app
+
+#include "moc_kept_ensemble.cpp"

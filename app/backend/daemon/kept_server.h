@@ -1,0 +1,68 @@
+// Lets windows connect to an ensemble that this process runs without a window of its own. Each window gets the whole
+// trace since the ensemble's start, as fast as it reads, and may send commands.
+#pragma once
+
+#include <QLocalServer>
+#include <QLocalSocket>
+#include <QLockFile>
+#include <QTimer>
+#include <functional>
+#include <map>
+#include <memory>
+
+#include "app/backend/api/ensemble_desk.h"
+#include "app/backend/daemon/kept_wire.h"
+#include "app/backend/daemon/trace_spool.h"
+
+namespace qs::app {
+
+class KeptServer : public QObject {
+    Q_OBJECT
+public:
+    /// Longest trace that is stored, in bytes. A window that reads the whole trace needs more memory than that.
+    static constexpr qint64 MostKept = qint64{512} << 20;
+
+    /// `folder`: folderOf() the ensemble; the trace is stored there, too. `most`: longest trace to store, in bytes.
+    /// Requires: `ensemble` and `desk` outlive this object.
+    KeptServer(const QString& folder, const trace::Setting& setting, EnsembleHandle& ensemble, EnsembleDesk& desk,
+               qint64 most = MostKept);
+    ~KeptServer() override;
+
+    /// Accepts windows from here on; does nothing if windows are accepted already. Returns an empty string, or why
+    /// windows cannot connect. Requires: the ensemble runs, so that no other process runs its servers.
+    Text listen();
+    /// Accepts no more windows; those that are connected stay.
+    void close();
+    /// Stores the next batch and sends it to the windows. If the batch cannot be stored, the windows get no more of the
+    /// trace, and are told why.
+    void feed(const trace::Batch& batch);
+
+signals:
+    /// A window has asked to end the ensemble with all its servers.
+    void endAsked();
+
+private:
+    struct Window {
+        kept::Decoder said;
+        qint64 at = 0;  ///< number of bytes of m_spool that were sent
+    };
+    void listenAgain();
+    void accept();
+    void greet(QLocalSocket* socket);
+    void hear(QLocalSocket* socket);
+    void obey(QLocalSocket* socket, const kept::Message& message);
+    void pump(QLocalSocket* socket);
+    void tellAll(const kept::Message& message);
+
+    const QString m_folder;
+    EnsembleDesk& m_desk;
+    TraceSpool m_spool;
+    QLocalServer m_server;
+    QTimer m_looking;                   ///< timer for the next check that the socket file exists
+    std::unique_ptr<QLockFile> m_lock;  ///< lock that admits one process for each folder
+    std::map<QLocalSocket*, Window> m_windows;
+    kept::Endpoints m_endpoints;
+    kept::Leader m_leader;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,100 @@
+// The messages between the keeper, a process that runs an ensemble without a window, and the windows that show it:
+//   message = u32 length, then that many bytes: u8 kind, fields
+// Integers are big-endian, as QDataStream writes them. The kind is the message's index in the variant below.
+#pragma once
+
+#include <QByteArray>
+#include <QList>
+#include <QString>
+#include <variant>
+
+#include "app/backend/api/ensemble.h"
+#include "engine/base/result.h"
+
+namespace qs::app::kept {
+
+inline constexpr quint32 Version = 2;
+
+// --- From the keeper
+
+/// The first message of a connection.
+struct Hello {
+    quint32 version = Version;
+    bool operator==(const Hello&) const = default;
+};
+/// Sections of a trace stream (engine/trace/stream/stream_writer.h). The first Trace of a connection begins with the
+/// stream's header.
+struct Trace {
+    VirtualTime upTo;     ///< the trace is complete up to this time
+    QByteArray sections;  ///< the sections; may be empty
+    bool operator==(const Trace&) const = default;
+};
+/// The answer to an Ask. Answers come in the order of the questions.
+struct Answer {
+    bool ok = false;
+    Text text;
+    bool operator==(const Answer&) const = default;
+};
+struct Endpoints {
+    QList<Endpoint> endpoints;
+    bool operator==(const Endpoints&) const = default;
+};
+struct Leader {
+    NodeId leader;
+    bool operator==(const Leader&) const = default;
+};
+struct Rate {
+    double records = 0;  ///< trace records per wall second
+    bool operator==(const Rate&) const = default;
+};
+struct Usage {
+    QList<ReplicaUsage> usage;
+    bool operator==(const Usage&) const = default;
+};
+struct Line {
+    Text text;
+    bool operator==(const Line&) const = default;
+};
+/// The keeper sends no further Trace, because it cannot store more of the trace. Other messages go on.
+struct Unseen {
+    Text why;
+    bool operator==(const Unseen&) const = default;
+};
+/// The ensemble has ended by itself.
+struct Over {
+    Text why;
+    bool operator==(const Over&) const = default;
+};
+
+// --- To the keeper
+
+struct Ask {
+    QString command;  ///< the command as text; empty: a request for the status
+    bool operator==(const Ask&) const = default;
+};
+/// The request to end the ensemble with all its servers.
+struct End {
+    bool operator==(const End&) const = default;
+};
+
+using Message = std::variant<Hello, Trace, Answer, Endpoints, Leader, Rate, Usage, Line, Unseen, Over, Ask, End>;
+
+QByteArray encode(Message message);
+
+class Decoder {
+public:
+    void feed(const QByteArray& bytes) { m_in += bytes; }
+    /// The next message; nullopt: more bytes are needed. After an error, no further message can be read.
+    Result<std::optional<Message>> next();
+
+private:
+    QByteArray m_in;
+    qsizetype m_at = 0;  ///< index in m_in of the first byte that has not been read
+};
+
+/// Size of the length field before each message.
+inline constexpr qint64 LengthBytes = 4;
+/// Size of the message that `bytes` begins with, including its length field. Requires: at least LengthBytes bytes.
+qint64 lengthOf(QByteArrayView bytes);
+
+}  // namespace qs::app::kept

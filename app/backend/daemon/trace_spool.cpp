@@ -1,0 +1,58 @@
+#include "app/backend/daemon/trace_spool.h"
+
+#include <QFile>
+
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+TraceSpool::TraceSpool(const QString& folder, const trace::Setting& setting, qint64 most)
+    : m_file(folder + u"/trace-XXXXXX"_s), m_most(most), m_writer(m_sections, setting) {}
+
+bool TraceSpool::append(const trace::Batch& batch) {
+    if (!m_problem.empty()) return false;
+    if (!m_file.isOpen()) {
+        if (!m_file.open()) {
+            m_problem =
+                say<Phrase::TraceNotKept>((m_file.fileTemplate() + u": "_s + m_file.errorString()).toStdString());
+            return false;
+        }
+        QFile::remove(m_file.fileName());
+    }
+    m_writer.write(batch);
+    const QByteArray message =
+        kept::encode(kept::Trace{batch.upTo, QByteArray(m_sections.data(), static_cast<qsizetype>(m_sections.size()))});
+    m_sections.clear();
+    if (m_size + message.size() > m_most) {
+        m_problem = say<Phrase::TraceTooLong>(m_most >> 20);
+    } else if (!m_file.seek(m_size) || m_file.write(message) != message.size() || !m_file.flush()) {
+        m_problem = say<Phrase::TraceNotKept>(m_file.errorString().toStdString());
+    } else {
+        m_size += message.size();
+        return true;
+    }
+    m_file.resize(0);  // an incomplete trace is of no use to a window, and the servers may need the disk space
+    m_size = 0;
+    return false;
+}
+
+QByteArray TraceSpool::read(qint64 offset, qint64 most) {
+    const auto from = [this, offset](qint64 count) {
+        m_file.seek(offset);
+        return m_file.read(count);
+    };
+    QByteArray out = from(std::min(std::max(most, kept::LengthBytes), m_size - offset));
+    qint64 end = 0;
+    for (qint64 next = 0; end + kept::LengthBytes <= out.size(); end = next) {
+        next = end + kept::lengthOf(QByteArrayView(out).sliced(end));
+        if (next <= out.size()) continue;
+        if (end == 0) return from(next);  // the first message alone is longer than `most`
+        break;
+    }
+    out.truncate(end);
+    return out;
+}
+
+}  // namespace qs::app

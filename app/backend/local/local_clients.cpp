@@ -1,0 +1,200 @@
+#include "app/backend/local/local_clients.h"
+
+#include <QRandomGenerator>
+#include <QTimer>
+#include <chrono>
+#include <utility>
+
+#include "app/backend/net/client_socket.h"
+#include "engine/base/overload.h"
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+/// The crew gets a random mark, because the servers keep the znodes of earlier ones.
+LocalClients::LocalClients(PortOf portOf, const QHostAddress& host, std::int32_t timeoutMs, std::vector<NodeId> servers,
+                           QObject* parent)
+    : QObject(parent),
+      m_portOf(std::move(portOf)),
+      m_host(host),
+      m_timeoutMs(timeoutMs),
+      m_servers(std::move(servers)),
+      m_crew('-' + QString::number(QRandomGenerator::global()->generate(), 36).toStdString()) {}
+LocalClients::~LocalClients() = default;
+
+std::optional<Error> LocalClients::idleError(const std::string& client) const {
+    const ClientSocket& known = *m_clients.at(client).socket;
+    if (known.machine().closed()) return Error{{}, say<Phrase::ClientHasClosed>(client)};
+    Text why = recipe::refusal(known.state(), client);
+    return why.empty() ? std::nullopt : std::optional(Error{{}, std::move(why)});
+}
+
+std::optional<Error> LocalClients::refusal(const command::ClientStart& command) const {
+    const auto it = m_clients.find(command.name);
+    if (it == m_clients.end()) return std::nullopt;
+    if (it->second.startedBy != command) return Error{{}, say<Phrase::AnotherClient>(command.name)};
+    return idleError(command.name);
+}
+
+std::optional<Error> LocalClients::refusal(const command::ClientRequest& command) const {
+    const auto it = m_clients.find(command.client);
+    if (it == m_clients.end()) return Error{{}, say<Phrase::NoSuchClient>(command.client)};
+    if (m_crew.has(command.client)) return Error{{}, say<Phrase::ClientRunsRecipe>(command.client)};
+    if (command.hashed) return Error{{}, say<Phrase::PasswordIsHashed>(command.data.substr(0, command.data.find(':')))};
+    return idleError(command.client);
+}
+
+std::optional<Error> LocalClients::refusal(const command::ResetClient& command) const {
+    const auto it = m_clients.find(command.client);
+    if (it == m_clients.end()) return Error{{}, say<Phrase::NoSuchClient>(command.client)};
+    if (!it->second.socket->connected()) return Error{{}, say<Phrase::ClientNotConnected>(command.client)};
+    return std::nullopt;
+}
+
+std::optional<Error> LocalClients::refusal(const command::RunRecipe& command) const {
+    Text why = m_crew.refusal(command);
+    return why.empty() ? std::nullopt : std::optional(Error{{}, std::move(why)});
+}
+
+std::optional<Error> LocalClients::refusal(const command::ClientAct& command) const {
+    const std::string name = m_crew.clientOf(command);
+    const auto it = m_clients.find(name);
+    std::optional<recipe::Crew::Process> process;
+    if (it != m_clients.end()) process = {it->second.socket->state(), it->second.socket->machine().closed()};
+    Text why = m_crew.refusal(command, name, process);
+    return why.empty() ? std::nullopt : std::optional(Error{{}, std::move(why)});
+}
+
+bool LocalClients::start(const command::ClientStart& command, std::vector<NodeId> servers) {
+    if (m_clients.contains(command.name)) return false;
+    const auto placeOf = [this](NodeId server) { return ServerPlace{m_host.toString(), m_portOf(server)}; };
+    const client::ClientConfig config = client::configOf(command, std::move(servers), m_timeoutMs);
+    // The server's trace identifies the client by its address and local port.
+    auto* socket = new ClientSocket(config, placeOf, m_host);
+    m_clients.emplace(command.name, Client{command, std::unique_ptr<ClientSocket>(socket)});
+    connect(socket, &ClientSocket::dialling, this,
+            [this, name = command.name](NodeId server, quint16 fromPort) { emit dialling(name, server, fromPort); });
+    connect(socket, &ClientSocket::stepped, this,
+            [this, name = command.name](const client::Effects& effects) { follow(name, effects); });
+    socket->start();
+    return true;
+}
+
+void LocalClients::ask(const command::ClientRequest& command) {
+    m_clients.at(command.client).socket->submit(client::requestOf(command));
+}
+
+void LocalClients::reset(const command::ResetClient& command) {
+    m_clients.at(command.client).socket->breakConnection();
+}
+
+void LocalClients::closeAll(const QDeadlineTimer& enough) {
+    std::vector<ClientSocket*> closing;
+    for (const auto& [name, client] : m_clients) {
+        ClientSocket& socket = *client.socket;
+        if (socket.state() != trace::ClientState::Running || !socket.machine().established()) continue;
+        disconnect(&socket, &ClientSocket::stepped, this, nullptr);  // its recipe would go on
+        client::Request close;
+        close.verb = client::Verb::Close;
+        socket.submit(close);
+        closing.push_back(&socket);
+    }
+    for (ClientSocket* socket : closing)
+        socket->waitForClose(enough);
+}
+
+/// Reports the answers, and lets the recipe of the client go on.
+void LocalClients::follow(const std::string& client, const client::Effects& effects) {
+    const client::Client& machine = m_clients.at(client).socket->machine();
+    recipe::Crew::Effects ofRecipe;
+    for (const client::Effect& effect : effects) {
+        if (const auto* answer = std::get_if<client::Answer>(&effect))
+            emit answered(client::named(client, *answer), machine.session());
+        m_crew.step(client, effect, ofRecipe);
+    }
+    if (machine.closed()) m_crew.end(client, ofRecipe);
+    carryOut(ofRecipe);
+}
+
+// --- Recipes and processes -------------------------------------------------------------------------------------------
+
+Text LocalClients::run(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken) {
+    recipe::Crew::Effects effects;
+    Text answer = m_crew.run(command, isTaken, effects);
+    carryOut(effects);
+    return answer;
+}
+
+Text LocalClients::act(const command::ClientAct& command) {
+    using enum command::ClientAct::What;
+    const std::string name = m_crew.clientOf(command);
+    Text answer = m_crew.answer(command, name);
+    ClientSocket& client = *m_clients.at(name).socket;
+    recipe::Crew::Effects effects;
+    switch (command.what) {
+        case Release:
+            m_crew.release(name, effects);
+            break;
+        case Kill:
+            change(name, trace::ClientState::Dead);
+            client.kill();
+            m_crew.end(name, effects);
+            break;
+        case Freeze:
+            change(name, trace::ClientState::Frozen);
+            client.freeze();
+            m_crew.freeze(name);
+            break;
+        case Thaw:
+            change(name, trace::ClientState::Running);
+            client.thaw();
+            m_crew.thaw(name, client.machine().established(), effects);
+            carryOut(std::exchange(effects, {}));
+            client.catchUp();
+            m_crew.tellSettings(name, effects);
+            break;
+    }
+    carryOut(effects);
+    return answer;
+}
+
+void LocalClients::change(const std::string& client, trace::ClientState state) {
+    emit noted({trace::Event{trace::ClientChanged{{}, state}}, client});
+}
+
+void LocalClients::carryOut(const recipe::Crew::Effects& effects) {
+    for (const recipe::Crew::Effect& effect : effects) {
+        std::visit(overload{
+                       [&](const recipe::Crew::Start& e) {
+                           emit stepping(e.client);
+                           start({e.client, {{command::NodeSelector::all()}}}, m_servers);
+                       },
+                       [&](const recipe::Crew::Submit& e) {
+                           emit stepping(e.client);
+                           m_clients.at(e.client).socket->submit(e.request);
+                       },
+                       [&](const recipe::Crew::Rest& e) {
+                           QTimer::singleShot(std::chrono::milliseconds(recipe::Lock::Pause.ms()), this, [this, e] {
+                               recipe::Crew::Effects next;
+                               m_crew.work(e.client, e.token, m_clients.at(e.client).socket->machine().established(),
+                                           next);
+                               carryOut(next);
+                           });
+                       },
+                       [&](const recipe::Crew::End& e) {
+                           act({command::ClientAct::What::Kill, e.client});
+                       },
+                       [&](const recipe::Crew::Note& e) { emit noted(e); },
+                   },
+                   effect);
+    }
+}
+
+SessionId LocalClients::sessionOf(const std::string& client) const {
+    const auto it = m_clients.find(client);
+    return it == m_clients.end() ? SessionId{} : it->second.socket->machine().session();
+}
+
+}  // namespace qs::app
+
+#include "moc_local_clients.cpp"

@@ -1,0 +1,84 @@
+#include "app/backend/local/outside_names.h"
+
+#include <algorithm>
+
+namespace qs::app {
+
+std::vector<ConnectionId> OutsideNames::follow(const trace::Batch& batch, const trace::Tables& tables) {
+    std::vector<ConnectionId> nameless;
+    for (const trace::Record& r : batch.records) {
+        if (const auto* connected = trace::as<trace::ClientConnected>(r)) {
+            if (connected->outside) m_connections[connected->connection] = {r.node, {}};
+        } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
+            m_connections.erase(gone->connection);
+        } else if (trace::as<trace::NodeKilled>(r)) {
+            std::erase_if(m_connections, [&](const auto& each) { return each.second.node == r.node; });
+        } else if (const auto* opened = trace::as<trace::SessionOpened>(r)) {
+            m_open.insert(opened->session);
+            const auto connection = m_connections.find(opened->connection);
+            if (connection == m_connections.end()) continue;
+            connection->second.session = opened->session;
+            connection->second.cutThen = m_cut;
+            if (!m_names.contains(opened->session)) nameless.push_back(opened->connection);
+        } else if (const auto* link = trace::as<trace::ClientLinkChanged>(r)) {
+            m_cut.erase(tables.text(link->client));
+            if (link->cutFrom != 0) m_cut.insert(tables.text(link->client));
+        } else if (const auto* committed = trace::as<trace::Committed>(r)) {
+            const tree::TxnPtr& txn = tables.txn(committed->txn);
+            if (!txn || !std::holds_alternative<tree::CloseSessionTxn>(txn->body)) continue;
+            m_open.erase(txn->session);
+            forget(txn->session);
+        }
+    }
+    std::erase_if(nameless, [this](ConnectionId each) { return !m_connections.contains(each); });
+    return nameless;
+}
+
+/// Takes the name from the session, if it has one.
+void OutsideNames::forget(SessionId session) {
+    if (const auto named = m_names.extract(session)) m_byName.erase(named.mapped());
+}
+
+std::string OutsideNames::nameFor(ConnectionId connection, const PeerProgram& program,
+                                  const ProgramNames::UseOf& useOf) {
+    const SessionId session = m_connections.at(connection).session;
+    if (const auto known = m_names.find(session); known != m_names.end()) return known->second;
+    // The trace is late. A session that was opened before a cut began takes no name from the client that is cut off.
+    std::string name = m_programs.choose(program, [&](const std::string& each) {
+        command::NameUse use = useOf(each);
+        if (use.isHeld && !m_connections.at(connection).cutThen.contains(each)) use.fault.cutFrom = {};
+        return use;
+    });
+    forget(sessionOf(name));
+    m_names[session] = name;
+    m_byName[name] = session;
+    return name;
+}
+
+std::string OutsideNames::rename(ConnectionId connection, const std::string& name) {
+    const SessionId session = m_connections.at(connection).session;
+    std::string before = std::exchange(m_names.at(session), name);
+    m_byName.erase(before);
+    m_byName[name] = session;
+    m_programs.rename(before, name);
+    return before;
+}
+
+bool OutsideNames::isConnected(ConnectionId connection) const {
+    const auto it = m_connections.find(connection);
+    return it != m_connections.end() && m_names.contains(it->second.session);
+}
+
+SessionId OutsideNames::sessionOf(const std::string& name) const {
+    const auto it = m_byName.find(name);
+    return it == m_byName.end() ? SessionId{} : it->second;
+}
+
+NodeId OutsideNames::nodeOf(const std::string& name) const {
+    const SessionId session = sessionOf(name);
+    const auto isIts = [&](const auto& each) { return each.second.session == session; };
+    const auto it = std::ranges::find_if(m_connections, isIts);
+    return session && it != m_connections.end() ? it->second.node : NodeId{};
+}
+
+}  // namespace qs::app

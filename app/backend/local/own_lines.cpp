@@ -1,0 +1,65 @@
+#include "app/backend/local/own_lines.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "engine/zookeeper/config/properties.h"
+#include "engine/zookeeper/config/zoo_config.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr const char* Place = "own lines";
+
+constexpr std::string_view ChosenElsewhere[] = {
+    "dataDir", "dataLogDir", "clientPort", "clientPortAddress", "peerType", "dynamicConfigFile", "standaloneEnabled",
+};
+
+bool isChosenElsewhere(std::string_view key) {
+    const auto end = std::end(ChosenElsewhere);
+    return config::ServerList::hasKey(key) || std::find(std::begin(ChosenElsewhere), end, key) != end;
+}
+
+}  // namespace
+
+Result<OwnLines> readOwnLines(const QString& text) {
+    const std::string lines = text.toStdString();
+    for (const config::Property& each : config::readProperties(lines)) {
+        if (isChosenElsewhere(config::bareKey(each.key)))
+            return Error{Place + (":" + std::to_string(each.line)), each.key + " is not for a line of one's own"};
+    }
+    const auto read = config::parseZooConfig(lines + "\ndataDir=/d\nclientPort=2181\n", Place);
+    if (!read) return read.error();
+    OwnLines out;
+    for (const config::Warning& each : read->warnings)
+        out.warnings << QString::fromStdString(each.message());
+    const bool saysTick = std::ranges::any_of(config::readProperties(lines), [](const config::Property& each) {
+        return config::bareKey(each.key) == "tickTime";
+    });
+    if (saysTick) out.limits.tick = read->tick;
+    if (read->initLimit != 0) out.limits.initLimit = read->initLimit;
+    if (read->syncLimit != 0) out.limits.syncLimit = read->syncLimit;
+    if (read->finalizeWait) out.limits.finalizeWait = *read->finalizeWait;
+    return out;
+}
+
+QStringList productionTimes() {
+    return {u"tickTime=2000"_s, u"initLimit=10"_s, u"syncLimit=5"_s, u"finalizeWait=500"_s};
+}
+
+bool hasProductionTimes(const QString& text) {
+    const QStringList lines = text.split(u'\n');
+    return std::ranges::all_of(productionTimes(), [&](const QString& line) { return lines.contains(line); });
+}
+
+QString withProductionTimes(const QString& text, bool wanted) {
+    const QStringList times = productionTimes();
+    QStringList lines = text.isEmpty() ? QStringList() : text.split(u'\n');
+    lines.removeIf([&](const QString& line) { return times.contains(line); });
+    return (wanted ? times + lines : lines).join(u'\n');
+}
+
+}  // namespace qs::app

@@ -1,0 +1,260 @@
+#include "app/backend/local/server_files.h"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <cerrno>
+#include <cstring>
+#include <utility>
+
+#include "app/common/save_file.h"
+#include "engine/base/io/output_file.h"
+#include "engine/base/io/trusted_path.h"
+#include "engine/zookeeper/config/zoo_config.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr const char* Common =
+    "4lw.commands.whitelist=*\n"
+    "autopurge.purgeInterval=1\n"
+    "preAllocSize=1024\n"
+    "extendedTypesEnabled=true\n";
+constexpr const char* OwnLinesBegin = "\n# Own lines\n";
+constexpr qint64 MaxConfigBytes = 1 << 20;
+constexpr QLatin1String InUse("another window uses this folder");
+
+std::optional<Error> write(const QString& path, const QString& text, io::Access access) {
+    return io::saveFile(nativePath(path), text.toStdString(), access);
+}
+
+QString words(const Membership& membership) {
+    return u"%1 voters and %2 observers"_s.arg(membership.voters.size()).arg(membership.observers.size());
+}
+
+/// The lines of groups and weights. ZooKeeper ignores weights without groups, so all voters then form one group.
+QString quorumLines(const Membership& members) {
+    QString out;
+    std::vector<NodeSet> groups = members.groups;
+    if (groups.empty() && !members.weights.empty()) groups = {members.voters};
+    int number = 0;
+    for (const NodeSet& group : groups) {
+        QStringList ids;
+        for (const NodeId each : group.nodes())
+            ids << QString::number(each.value);
+        out += u"group.%1=%2\n"_s.arg(++number).arg(ids.join(u':'));
+    }
+    for (const auto& [server, weight] : members.weights)
+        out += u"weight.%1=%2\n"_s.arg(server.value).arg(weight);
+    return out;
+}
+
+QString serverLines(const ServerPlan& plan) {
+    QString out;
+    for (const NodeId each : plan.membership.all().nodes()) {
+        const ServerPorts& at = plan.ports.at(each.value - 1U);
+        out += u"server.%1=127.0.0.1:%2:%3%4\n"_s.arg(each.value)
+                   .arg(at.quorum)
+                   .arg(at.election)
+                   .arg(plan.membership.observers.contains(each) ? u":observer"_s : QString());
+    }
+    return out;
+}
+
+/// Escapes the characters that have a meaning in the value of a Java properties file.
+QString escapedProperty(QString value) {
+    return value.replace(u'\\', u"\\\\"_s).replace(u'\n', u"\\n"_s).replace(u'\r', u"\\r"_s);
+}
+
+QString configIn(const QString& folder, NodeId server) {
+    return folder + u'/' + QString::number(server.value) + u"/zoo.cfg"_s;
+}
+
+QString lockIn(const QString& folder) {
+    return folder + u"/lock"_s;
+}
+
+QString markerIn(const QString& folder) {
+    return folder + u"/.quorumscope-cluster"_s;
+}
+
+/// Returns true if Quorumscope created the cluster in `folder`.
+bool isClusterDirectory(const QString& folder) {
+    if (QFileInfo(markerIn(folder)).isFile()) return true;
+    // Earlier versions wrote no marker. Their directories have a lock file and a zoo.cfg with our standard lines.
+    QFile config(configIn(folder, NodeId{1}));
+    return QFileInfo(lockIn(folder)).isFile() && QFileInfo(config).isFile() && config.open(QIODevice::ReadOnly) &&
+           config.read(MaxConfigBytes).contains(Common);
+}
+
+/// Checks that no entry of the cluster directory is a symbolic link or belongs to another user.
+std::optional<Error> checkEntries(const QString& folder) {
+    std::error_code error;
+    const std::filesystem::path directory = std::filesystem::canonical(nativePath(folder), error);
+    return error ? fileError(folder, QString::fromStdString(error.message())) : io::checkOwnedTree(directory);
+}
+
+/// Creates the directory and its missing parents with mode 0700. Returns 0 on success, or the errno value.
+int makePrivateDirectory(const QString& folder) {
+    if (QFileInfo(folder).isDir()) return 0;
+    if (const int reason = makePrivateDirectory(QFileInfo(folder).absolutePath())) return reason;
+    const int reason = ::mkdir(nativePath(folder).c_str(), S_IRWXU) == 0 ? 0 : errno;
+    return QFileInfo(folder).isDir() ? 0 : reason;
+}
+
+}  // namespace
+
+/// An advisory lock on a file. It ends with this process, and no server inherits it.
+class ServerFiles::Lock {
+public:
+    explicit Lock(const QString& path)
+        : m_fd(::open(QFile::encodeName(path).constData(), O_CREAT | O_RDWR | O_CLOEXEC | O_NOFOLLOW, 0600)) {}
+    ~Lock() {
+        if (m_fd >= 0) ::close(m_fd);
+    }
+    Lock(const Lock&) = delete;
+    Lock& operator=(const Lock&) = delete;
+    /// Returns an empty string, or why the lock cannot be taken.
+    QString take() const {
+        if (m_fd >= 0 && ::flock(m_fd, LOCK_EX | LOCK_NB) == 0) return {};
+        if (m_fd >= 0 && errno == EWOULDBLOCK) return InUse;
+        return QString::fromLocal8Bit(std::strerror(errno));
+    }
+
+private:
+    int m_fd;
+};
+
+QString zooConfigText(NodeId server, const QString& dataDir, const ServerPlan& plan) {
+    const Membership& members = plan.membership;
+    QString out = u"tickTime=%1\ninitLimit=%2\nsyncLimit=%3\n"_s.arg(plan.limits.tick.ms())
+                      .arg(plan.limits.initLimit)
+                      .arg(plan.limits.syncLimit);
+    out += u"clientPortAddress=%1\n"_s.arg(plan.clientAddress);
+    out += QString::fromLatin1(Common);
+    if (plan.snapCount) out += u"snapCount=%1\n"_s.arg(*plan.snapCount);
+    if (plan.readOnly) out += u"readonlymode.enabled=true\n"_s;
+    out += u"dataDir=%1\nclientPort=%2\n"_s.arg(escapedProperty(dataDir),
+                                                QString::number(plan.ports.at(server.value - 1U).client));
+    if (members.observers.contains(server)) out += u"peerType=observer\n"_s;
+    if (members.all().size() > 1) out += serverLines(plan) + quorumLines(members);
+    return plan.ownLines.isEmpty() ? out : out + QString::fromLatin1(OwnLinesBegin) + plan.ownLines + u'\n';
+}
+
+Result<std::optional<ServerFiles::Held>> ServerFiles::heldIn(const QString& folder) {
+    const QString whole = QDir(folder).absolutePath();
+    const QString firstConfig = configIn(whole, NodeId{1});
+    if (const auto error = io::checkTrustedPath(nativePath(whole))) return *error;
+    QFile in(firstConfig);
+    if (!isClusterDirectory(whole) || !QFileInfo(in).isFile()) return std::optional<Held>();
+    if (!in.open(QIODevice::ReadOnly)) return fileError(firstConfig, in.errorString());
+    const QString text = QString::fromUtf8(in.read(MaxConfigBytes));
+    const auto config = config::parseZooConfig(text.toStdString(), firstConfig.toStdString());
+    if (!config) return config.error();
+    Held out{config->isEnsemble() ? config->ensemble.membership() : Membership::ofSize(1, 0),
+             {},
+             config->client ? config->client->port : quint16{0}};
+    const QString begin = QString::fromLatin1(OwnLinesBegin);
+    if (const qsizetype at = text.indexOf(begin); at >= 0) out.ownLines = text.mid(at + begin.size()).trimmed();
+    return std::optional(out);
+}
+
+std::optional<Error> ServerFiles::inUse(const QString& folder) {
+    const QString path = lockIn(QDir(folder).absolutePath());
+    const int fd = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+    if (fd < 0) return std::nullopt;
+    const bool taken = ::flock(fd, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+    ::close(fd);
+    return taken ? std::optional(fileError(path, InUse)) : std::nullopt;
+}
+
+std::optional<Error> ServerFiles::checkFolder(const QString& folder) {
+    const QString whole = QDir(folder).absolutePath();
+    if (auto error = io::checkTrustedPath(nativePath(whole))) return error;
+    const QDir::Filters everything = QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot;
+    if (QDir(whole).isEmpty(everything) || isClusterDirectory(whole)) return std::nullopt;
+    return fileError(
+        whole, u"the directory is not empty and Quorumscope did not create it; choose a new or empty directory"_s);
+}
+
+std::optional<Error> ServerFiles::claimFolder(const QString& folder) {
+    const QString whole = QDir(folder).absolutePath();
+    if (auto error = checkFolder(whole)) return error;
+    if (const int reason = makePrivateDirectory(whole))
+        return fileError(whole, u"cannot be created: "_s + QString::fromLocal8Bit(std::strerror(reason)));
+    // Another user may have created a part of the path since the first check.
+    if (auto error = checkFolder(whole)) return error;
+    const QFileInfo info(whole);
+    if (!info.isReadable() || !info.isWritable()) return fileError(whole, u"cannot be written"_s);
+    // The data contains secrets. From here on, no other user can reach any entry, whatever its own mode is.
+    if (::chmod(nativePath(whole).c_str(), S_IRWXU) != 0)
+        return fileError(whole, QString::fromLocal8Bit(std::strerror(errno)));
+    if (auto error = checkEntries(whole)) return error;
+    // The marker is empty and is created in one step, so a concurrent start never sees a directory without it.
+    QFile marker(markerIn(whole));
+    if (!marker.open(QIODevice::Append)) return fileError(marker.fileName(), marker.errorString());
+    return std::nullopt;
+}
+
+Result<ServerEntries> writeServers(const QString& folder, const ServerPlan& plan) {
+    const QString whole = QDir(folder).absolutePath();
+    ServerEntries out;
+    for (const NodeId server : plan.membership.all().nodes()) {
+        const QString data = whole + u'/' + QString::number(server.value) + u"/data"_s;
+        const ServerEntry entry{configIn(whole, server), data, ServerFiles::logIn(whole, server),
+                                plan.ports.at(server.value - 1U)};
+        if (!QDir().mkpath(entry.data)) return fileError(entry.data, u"cannot be made"_s);
+        if (const auto error =
+                write(entry.data + u"/myid"_s, QString::number(server.value) + u'\n', io::Access::Default))
+            return *error;
+        if (const auto error = write(entry.config, zooConfigText(server, entry.data, plan), io::Access::OwnerOnly))
+            return *error;
+        out.emplace(server, entry);
+    }
+    return out;
+}
+
+Result<ServerFiles> ServerFiles::open(const QString& folder, const ServerPlan& plan) {
+    const QString whole = QDir(folder).absolutePath();
+    if (const auto error = claimFolder(whole)) return *error;
+    auto lock = std::make_unique<Lock>(lockIn(whole));
+    if (const QString problem = lock->take(); !problem.isEmpty()) return fileError(lockIn(whole), problem);
+    const auto held = heldIn(whole);
+    if (!held) return held.error();
+    const Membership& wanted = plan.membership;
+    const Membership there = *held ? (*held)->membership : wanted;
+    if (there.voters != wanted.voters || there.observers != wanted.observers)
+        return fileError(whole, u"it holds an ensemble of %1, not of %2"_s.arg(words(there), words(wanted)));
+    auto servers = writeServers(whole, plan);
+    if (!servers) return servers.error();
+    return ServerFiles(std::move(servers).value(), std::move(lock));
+}
+
+ServerFiles::ServerFiles(ServerEntries servers, std::unique_ptr<Lock> lock)
+    : m_servers(std::move(servers)), m_lock(std::move(lock)) {}
+ServerFiles::ServerFiles(ServerFiles&&) noexcept = default;
+ServerFiles& ServerFiles::operator=(ServerFiles&&) noexcept = default;
+ServerFiles::~ServerFiles() = default;
+
+QString ServerFiles::logIn(const QString& folder, NodeId server) {
+    return folder + u'/' + QString::number(server.value) + u"/log"_s;
+}
+
+QString ServerFiles::wipe(NodeId server) const {
+    const std::filesystem::path data = nativePath(m_servers.at(server).data);
+    // A link may have been added since open().
+    if (const auto unsafe = io::checkOwnedTree(data.parent_path())) return QString::fromStdString(unsafe->message());
+    std::error_code error;
+    std::filesystem::remove_all(data / "version-2", error);
+    return error ? QString::fromStdString((data / "version-2").string() + ": " + error.message()) : QString();
+}
+
+}  // namespace qs::app

@@ -1,0 +1,78 @@
+// A client::Client with a real socket. Its process is only played: a frozen client takes in nothing, and a killed one
+// leaves its session behind. To be used from one thread only.
+#pragma once
+
+#include <QDeadlineTimer>
+#include <QHostAddress>
+#include <QObject>
+#include <QTimer>
+#include <deque>
+#include <functional>
+#include <utility>
+
+#include "app/backend/net/server_socket.h"
+#include "engine/client/session/client.h"
+#include "engine/trace/record/record.h"
+
+namespace qs::app {
+
+class ClientSocket : public QObject {
+    Q_OBJECT
+public:
+    using PlaceOf = std::function<ServerPlace(NodeId)>;
+    /// `from`: address of this computer from which the client connects; null: any.
+    ClientSocket(client::ClientConfig config, PlaceOf placeOf, const QHostAddress& from = {},
+                 QObject* parent = nullptr);
+
+    /// Encrypts all further connections. None: plain TCP.
+    void setTls(const std::optional<Tls>& tls) { m_tls = tls; }
+
+    void start();
+    void submit(const client::Request& request) { step(client::Submit{request}); }
+    /// Ends the connection, as a broken network would. A frozen client hears of it when it goes on. Requires:
+    /// connected().
+    void breakConnection();
+    bool connected() const;
+    /// Waits until the client has ended its session, which it was asked to do. Gives up if the connection is lost, or
+    /// at the time `enough`.
+    void waitForClose(const QDeadlineTimer& enough);
+    const client::Client& machine() const { return m_machine; }
+
+    trace::ClientState state() const { return m_state; }
+    void freeze() { m_state = trace::ClientState::Frozen; }
+    void thaw() { m_state = trace::ClientState::Running; }
+    /// Takes in all that has arrived while the process was frozen.
+    void catchUp();
+    void kill();
+
+signals:
+    /// The client is about to connect from the local port `fromPort`, which is 0 if the system has yet to choose it.
+    void dialling(qs::NodeId server, quint16 fromPort);
+    /// An attempt to connect failed, or the connection ended. `why`: the words of the system.
+    void lost(qs::NodeId server, QAbstractSocket::SocketError error, const QString& why);
+    /// The client has taken in an input, with these effects. This object has carried out those that concern the
+    /// connection and the timer.
+    void stepped(const qs::client::Effects& effects);
+
+private:
+    void hear(int link, client::Input input);
+    void step(const client::Input& input);
+    void carryOut(const client::Effects& effects);
+    void dial(NodeId server);
+    void finish();
+    void letGo();
+    void arm(VirtualTime due);
+
+    client::Client m_machine;
+    const PlaceOf m_placeOf;
+    const QHostAddress m_from;
+    std::optional<Tls> m_tls;
+    QTimer m_timer;
+    QTcpSocket* m_socket = nullptr;  ///< socket that is connected or connecting; null: none
+    int m_links = 0;                 ///< number of connections so far, that of m_socket included
+    trace::ClientState m_state = trace::ClientState::Running;
+    /// Inputs that came while the process was frozen, each with the number of its connection.
+    std::deque<std::pair<int, client::Input>> m_backlog;
+};
+
+}  // namespace qs::app

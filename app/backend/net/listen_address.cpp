@@ -1,0 +1,30 @@
+#include "app/backend/net/listen_address.h"
+
+#include <QCoreApplication>
+#include <QNetworkInterface>
+#include <algorithm>
+
+namespace qs::app {
+
+QString hostFor(const QHostAddress& listen) {
+    if (listen != QHostAddress(QHostAddress::AnyIPv4)) return listen.toString();
+    const QList<QHostAddress> all = QNetworkInterface::allAddresses();
+    const auto found = std::ranges::find_if(all, [](const QHostAddress& each) {
+        return each.protocol() == QAbstractSocket::IPv4Protocol && !each.isLoopback() && !each.isLinkLocal();
+    });
+    return (found == all.end() ? listen : *found).toString();
+}
+
+QHostAddress ownWayTo(const QHostAddress& listen) {
+    return listen == QHostAddress(QHostAddress::AnyIPv4) ? QHostAddress(QHostAddress::LocalHost) : listen;
+}
+
+QString warningAbout(const QHostAddress& listen) {
+    if (listen.isLoopback()) return {};
+    return QCoreApplication::translate("ListenAddress",
+                                       "Other computers can connect at %1, and there is no protection: whoever reaches "
+                                       "that address can read, change and delete all data.")
+        .arg(hostFor(listen));
+}
+
+}  // namespace qs::app

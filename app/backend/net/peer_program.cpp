@@ -1,0 +1,90 @@
+#include "app/backend/net/peer_program.h"
+
+#include <QCryptographicHash>
+#include <QDir>
+#include <QFile>
+#include <algorithm>
+#include <filesystem>
+
+#include "engine/trace/command/command.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Columns of /proc/net/tcp.
+enum Column { Local = 1, Remote = 2, Inode = 9 };
+/// Number of bits of a process id, at most (PID_MAX_LIMIT of Linux).
+constexpr int IdBits = 22;
+
+quint16 portOf(const QByteArray& address) {
+    return address.mid(address.lastIndexOf(':') + 1).toUShort(nullptr, 16);
+}
+
+/// The inode of the socket that connects the two ports; empty: there is none.
+QByteArray inodeBetween(quint16 from, quint16 to) {
+    for (const auto& name : {u"/proc/net/tcp"_s, u"/proc/net/tcp6"_s}) {
+        QFile table(name);
+        if (!table.open(QIODevice::ReadOnly)) continue;
+        for (const QByteArray& line : table.readAll().split('\n')) {
+            const QList<QByteArray> columns = line.simplified().split(' ');
+            if (columns.size() > Inode && portOf(columns[Local]) == from && portOf(columns[Remote]) == to)
+                return columns[Inode];
+        }
+    }
+    return {};
+}
+
+bool holds(const QString& process, const std::string& socket) {
+    std::error_code error;
+    const std::filesystem::directory_iterator all("/proc/" + process.toStdString() + "/fd", error);
+    return std::any_of(begin(all), end(all), [&](const std::filesystem::directory_entry& each) {
+        return std::filesystem::read_symlink(each.path(), error) == socket;
+    });
+}
+
+QByteArray fileOf(qint64 id, const char* name) {
+    QFile file(u"/proc/%1/%2"_s.arg(id).arg(QLatin1String(name)));
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+/// The number for PeerProgram::process; 0: the process has ended.
+qint64 processWith(qint64 id) {
+    constexpr int StartTime = 19;  // counted from the state, which follows the name
+    const QByteArray stat = fileOf(id, "stat");
+    const QList<QByteArray> fields = stat.mid(stat.lastIndexOf(')') + 2).split(' ');
+    return fields.size() <= StartTime || fields[0] == "Z" ? 0 : fields[StartTime].toLongLong() << IdBits | id;
+}
+
+/// The name of the process, in the characters of a client's name.
+std::string nameOf(qint64 id) {
+    std::string name = fileOf(id, "comm").trimmed().toStdString();
+    for (char& c : name)
+        if (!command::isClientName({&c, 1})) c = '-';
+    return name;
+}
+
+}  // namespace
+
+PeerProgram programBetween(quint16 from, quint16 to) {
+    const QByteArray inode = inodeBetween(from, to);
+    if (inode.isEmpty()) return {};
+    const std::string socket = "socket:[" + inode.toStdString() + "]";
+    for (const QString& process : QDir(u"/proc"_s).entryList({u"[0-9]*"_s}, QDir::Dirs)) {
+        if (!holds(process, socket)) continue;
+        const qint64 id = process.toLongLong();
+        const QByteArray line = fileOf(id, "cmdline");
+        const QByteArray folder = QFile::symLinkTarget(u"/proc/%1/cwd"_s.arg(id)).toUtf8();
+        return {nameOf(id), processWith(id),
+                QCryptographicHash::hash(folder + '\0' + line, QCryptographicHash::Sha256)};
+    }
+    return {};
+}
+
+bool processRuns(qint64 process) {
+    return processWith(process % (1 << IdBits)) == process;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,38 @@
+#include "app/backend/net/port_block.h"
+
+#include <QHostAddress>
+#include <QTcpServer>
+
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+quint16 findFreeBlock(int from, int count, const std::set<quint16>& closing) {
+    int start = from;
+    for (int port = from; port <= LastPort; ++port) {
+        const auto number = static_cast<quint16>(port);
+        QTcpServer probe;
+        if (!closing.contains(number) && !probe.listen(QHostAddress::LocalHost, number)) start = port + 1;
+        if (port - start + 1 == count) return static_cast<quint16>(start);
+    }
+    return 0;
+}
+
+PortBlock probeBlock(quint16 first, int count, const std::set<quint16>& closing) {
+    for (int port = first; port < first + count; ++port) {
+        if (findFreeBlock(port, 1, closing) != port)
+            return {0, static_cast<quint16>(port), findFreeBlock(port + 1, count, closing)};
+    }
+    return {first, 0, 0};
+}
+
+Text roomProblem(int first, int count) {
+    return first + count - 1 > LastPort ? say<Phrase::NoRoomForPorts>(first, count) : Text();
+}
+
+Text busyWords(const PortBlock& block, int count) {
+    if (block.nextFree == 0) return say<Phrase::PortInUseNoneFree>(block.busyPort);
+    return say<Phrase::PortInUseOthersFree>(block.busyPort, block.nextFree, block.nextFree + count - 1, block.nextFree);
+}
+
+}  // namespace qs::app

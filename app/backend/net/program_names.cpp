@@ -1,0 +1,61 @@
+#include "app/backend/net/program_names.h"
+
+#include <algorithm>
+
+namespace qs::app {
+
+std::string ProgramNames::choose(const PeerProgram& program, const UseOf& useOf) {
+    const std::string wanted = program.name.empty() ? "client" : program.name;
+    if (program.process == 0) return newName(wanted, useOf);
+    auto holder = std::ranges::find(m_holders, earlierName(program.process, useOf), &Holder::name);
+    if (holder == m_holders.end())
+        holder = std::ranges::find_if(m_holders, [&](const Holder& each) {
+            return each.start == program.start && !useOf(each.name).isOwn && !m_runs(each.process);
+        });
+    if (holder == m_holders.end()) holder = m_holders.insert(holder, {newName(wanted, useOf), program.start});
+    holder->process = program.process;
+    holder->since = ++m_given;
+    m_used.insert(holder->name);
+    return holder->name;
+}
+
+std::string ProgramNames::newName(const std::string& wanted, const UseOf& useOf) {
+    const auto isFree = [&](const std::string& name) {
+        const command::NameUse use = useOf(name);
+        return !use.isOwn && !use.isHeld && !m_used.contains(name);
+    };
+    int& count = m_counts.try_emplace(wanted, 1).first->second;
+    std::string name = wanted;
+    while (!isFree(name))
+        name = wanted + "-" + std::to_string(++count);
+    return name;
+}
+
+void ProgramNames::rename(const std::string& before, const std::string& name) {
+    m_used.insert({before, name});
+    const auto holder = std::ranges::find(m_holders, before, &Holder::name);
+    if (holder == m_holders.end()) return;
+    holder->name = name;
+    holder->since = ++m_given;
+}
+
+/// The newest name of the process that is cut off, else the newest that no client has now.
+std::string ProgramNames::earlierName(qint64 process, const UseOf& useOf) const {
+    std::string out;
+    std::pair<bool, std::uint64_t> best;
+    for (const Holder& holder : m_holders) {
+        if (holder.process != process) continue;
+        const command::NameUse use = useOf(holder.name);
+        const std::pair rank{!use.fault.cutFrom.empty(), holder.since};
+        if (use.isOwn || (use.isHeld && !rank.first) || rank < best) continue;
+        out = holder.name;
+        best = rank;
+    }
+    return out;
+}
+
+bool ProgramNames::keeps(const std::string& name) const {
+    return std::ranges::count(m_holders, name, &Holder::name) != 0;
+}
+
+}  // namespace qs::app

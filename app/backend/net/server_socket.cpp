@@ -1,0 +1,33 @@
+#include "app/backend/net/server_socket.h"
+
+#include <QSslError>
+#include <QSslSocket>
+#include <algorithm>
+
+namespace qs::app {
+
+QTcpSocket* makeSocket(const std::optional<Tls>& tls, QObject* parent) {
+    if (!tls) return new QTcpSocket(parent);
+    auto* socket = new QSslSocket(parent);
+    socket->setSslConfiguration(tls->configuration);
+    if (tls->checksNames) return socket;
+    QObject::connect(socket, &QSslSocket::sslErrors, socket, [socket](const QList<QSslError>& errors) {
+        const auto isName = [](const QSslError& error) { return error.error() == QSslError::HostNameMismatch; };
+        if (std::ranges::all_of(errors, isName)) socket->ignoreSslErrors(errors);
+    });
+    return socket;
+}
+
+void connectSocket(QTcpSocket& socket, const ServerPlace& place, const std::function<void()>& ready) {
+    auto* secure = qobject_cast<QSslSocket*>(&socket);
+    if (secure) {
+        QObject::connect(secure, &QSslSocket::encrypted, secure, ready);
+        secure->connectToHostEncrypted(place.host, place.port);
+    } else {
+        QObject::connect(&socket, &QTcpSocket::connected, &socket, ready);
+        socket.connectToHost(place.host, place.port);
+    }
+    socket.setSocketOption(QAbstractSocket::LowDelayOption, 1);
+}
+
+}  // namespace qs::app

@@ -1,0 +1,41 @@
+#include "app/backend/remote/server_report.h"
+
+#include <QHash>
+#include <algorithm>
+
+namespace qs::app {
+
+std::optional<ServerReport> parseReport(const QByteArray& answer) {
+    QHash<QByteArray, QByteArray> lines;
+    for (const QByteArray& line : answer.split('\n')) {
+        const qsizetype colon = line.indexOf(": ");
+        if (colon > 0) lines.insert(line.left(colon), line.mid(colon + 2).trimmed());
+    }
+    const QByteArray version = lines.value("Zookeeper version");
+    if (version.isEmpty() || !lines.contains("Mode")) return std::nullopt;
+    ServerReport out;
+    out.version = QString::fromUtf8(version.left(version.indexOf('-')));
+    out.mode = QString::fromUtf8(lines.value("Mode"));
+    out.zxid = Zxid{lines.value("Zxid").toULongLong(nullptr, 16)};
+    const QList<QByteArray> latency = lines.value("Latency min/avg/max").split('/');
+    constexpr double MaxLatencyMs = 1e12;  // The charts cannot scale an axis to infinity or NaN.
+    if (const double ms = latency.value(1).toDouble(); ms >= 0 && ms <= MaxLatencyMs) out.latencyMs = ms;
+    out.mostLatencyMs = latency.value(2).toLongLong();
+    out.received = std::max<qint64>(0, lines.value("Received").toLongLong());
+    out.connections = lines.value("Connections").toInt();
+    out.outstanding = lines.value("Outstanding").toInt();
+    out.znodes = lines.value("Node count").toLongLong();
+    return out;
+}
+
+std::optional<double> latencyBetween(const ServerReport& before, const ServerReport& now) {
+    constexpr double Rounding = 5e-5;    // greatest error of a mean with four decimals
+    constexpr double GreatestError = 1;  // of the result
+    const auto requests = static_cast<double>(now.received - before.received);
+    const auto all = static_cast<double>(now.received);
+    if (requests <= 0 || 2 * Rounding * all / requests > GreatestError) return std::nullopt;
+    const double spent = now.latencyMs * all - before.latencyMs * static_cast<double>(before.received);
+    return std::max(0.0, spent / requests);
+}
+
+}  // namespace qs::app

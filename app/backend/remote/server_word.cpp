@@ -1,0 +1,45 @@
+#include "app/backend/remote/server_word.h"
+
+#include <QCoreApplication>
+#include <QTimer>
+
+namespace qs::app {
+
+namespace {
+
+constexpr int PatienceMs = 4000;
+
+}  // namespace
+
+QString responseTooLarge(qint64 maxBytes) {
+    return QCoreApplication::translate("ServerWord", "the response exceeds the limit of %1 KiB").arg(maxBytes >> 10);
+}
+
+void askWord(const ServerPlace& place, const std::optional<Tls>& tls, const QByteArray& word, qint64 maxBytes,
+             QObject* context, const std::function<void(const QByteArray& answer, const QString& problem)>& done) {
+    QTcpSocket* socket = makeSocket(tls, context);
+    socket->setReadBufferSize(maxBytes + 1);
+    auto* patience = new QTimer(socket);
+    // The server closes the connection after its answer.
+    const auto end = [socket, patience, maxBytes, done](const QString& problem) {
+        socket->disconnect();
+        patience->stop();
+        socket->deleteLater();
+        if (socket->bytesAvailable() > maxBytes) return done({}, responseTooLarge(maxBytes));
+        const QByteArray answer = socket->readAll();
+        done(answer, answer.isEmpty() ? problem : QString());
+    };
+    const auto endByItself = [end, socket] { end(socket->errorString()); };
+    QObject::connect(socket, &QTcpSocket::disconnected, context, endByItself);
+    QObject::connect(socket, &QTcpSocket::errorOccurred, context, endByItself);
+    QObject::connect(socket, &QTcpSocket::readyRead, context, [end, socket, maxBytes] {
+        if (socket->bytesAvailable() > maxBytes) end({});
+    });
+    QObject::connect(patience, &QTimer::timeout, context, [end] {
+        end(QCoreApplication::translate("ServerWord", "no answer for %1 s").arg(PatienceMs / 1000));
+    });
+    patience->start(PatienceMs);
+    connectSocket(*socket, place, [socket, word] { socket->write(word); });
+}
+
+}  // namespace qs::app

@@ -1,0 +1,116 @@
+#include "app/backend/remote/session_report.h"
+
+#include <QHash>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <algorithm>
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+SessionId sessionOf(const QByteArray& hex) {
+    return SessionId{static_cast<std::int64_t>(hex.toULongLong(nullptr, 16))};
+}
+
+/// Calls `visit` for each non-empty part of `text`. QByteArray::split() would allocate all parts at once, which takes
+/// many times the size of a hostile response.
+template <class Visit>
+void forEachPart(const QByteArray& text, char separator, Visit visit) {
+    for (qsizetype begin = 0; begin < text.size();) {
+        const qsizetype found = text.indexOf(separator, begin);
+        const qsizetype end = found < 0 ? text.size() : found;
+        if (end > begin) visit(text.sliced(begin, end - begin));
+        begin = end + 1;
+    }
+}
+
+/// The object of an answer to `command`. An admin server names the command in its answer.
+std::optional<QJsonObject> answerTo(QLatin1StringView command, const QByteArray& json) {
+    const QJsonObject out = QJsonDocument::fromJson(json).object();
+    if (out["command"_L1].toString() != command || !out["error"_L1].isNull()) return std::nullopt;
+    return out;
+}
+
+}  // namespace
+
+/// A line is " /127.0.0.1:39326[1](queued=0,recved=24,sent=24,sid=0x100019db9f00000,lop=SETD,...)".
+QList<ConnectedClient> parseConnections(const QByteArray& cons) {
+    QList<ConnectedClient> out;
+    forEachPart(cons, '\n', [&out](const QByteArray& line) {
+        const qsizetype slash = line.indexOf('/');
+        const qsizetype open = line.indexOf("](");
+        const qsizetype bracket = line.lastIndexOf('[', open);
+        if (slash < 0 || open < 0 || bracket < slash || !line.trimmed().endsWith(')')) return;
+        QHash<QByteArray, QByteArray> facts;
+        forEachPart(line.mid(open + 2, line.lastIndexOf(')') - open - 2), ',', [&facts](const QByteArray& fact) {
+            facts.insert(fact.left(fact.indexOf('=')), fact.mid(fact.indexOf('=') + 1));
+        });
+        ConnectedClient client;
+        client.session = sessionOf(facts.value("sid"));
+        if (client.session == SessionId{}) return;
+        client.address = QString::fromUtf8(line.mid(slash + 1, bracket - slash - 1));
+        client.timeoutMs = facts.value("to").toInt();
+        client.requests = facts.value("recved").toLongLong();
+        client.last = QString::fromUtf8(facts.value("lop"));
+        client.latencyMs = facts.value("avglat").toDouble();
+        client.sinceMs = facts.value("est").toLongLong();
+        out.append(client);
+    });
+    return out;
+}
+
+/// After "Sessions with Ephemerals (2):" a line "0x100019db9f00000:" begins the list of a session, with a tab before
+/// each path.
+Owners parseOwners(const QByteArray& dump) {
+    Owners out;
+    SessionId owner;
+    const qsizetype begin = dump.indexOf("Sessions with Ephemerals");
+    forEachPart(dump.mid(std::max<qsizetype>(begin, 0)), '\n', [&](const QByteArray& line) {
+        if (line.startsWith("0x")) {
+            owner = sessionOf(line.left(line.indexOf(':')));
+        } else if (line.startsWith("\t/") && owner != SessionId{}) {
+            out[owner].append(QString::fromUtf8(line.mid(1)));
+        } else if (!line.startsWith('\t')) {
+            owner = {};
+        }
+    });
+    return out;
+}
+
+std::optional<QList<ConnectedClient>> parseAdminConnections(const QByteArray& json) {
+    const auto answer = answerTo("connections"_L1, json);
+    if (!answer) return std::nullopt;
+    QList<ConnectedClient> out;
+    for (const auto list : {"connections"_L1, "secure_connections"_L1}) {
+        for (const QJsonValue each : (*answer)[list].toArray()) {
+            ConnectedClient client;
+            client.session = SessionId{each["session_id"_L1].toInteger()};
+            if (client.session == SessionId{}) continue;
+            client.address = each["remote_socket_address"_L1].toString();
+            client.timeoutMs = each["session_timeout"_L1].toInt();
+            client.requests = each["packets_received"_L1].toInteger();
+            client.last = each["last_operation"_L1].toString();
+            client.latencyMs = each["avg_latency"_L1].toDouble();
+            client.sinceMs = each["established"_L1].toInteger();
+            out.append(client);
+        }
+    }
+    return out;
+}
+
+std::optional<Owners> parseAdminOwners(const QByteArray& json) {
+    const auto answer = answerTo("dump"_L1, json);
+    if (!answer) return std::nullopt;
+    Owners out;
+    const QJsonObject owners = (*answer)["session_id_to_ephemeral_paths"_L1].toObject();
+    for (auto each = owners.begin(); each != owners.end(); ++each)
+        for (const QJsonValue path : each->toArray())
+            out[SessionId{each.key().toLongLong()}].append(path.toString());
+    return out;
+}
+
+}  // namespace qs::app

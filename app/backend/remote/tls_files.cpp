@@ -1,0 +1,94 @@
+#include "app/backend/remote/tls_files.h"
+
+#include <QBuffer>
+#include <QCoreApplication>
+#include <QSslCertificate>
+#include <QSslKey>
+
+#include "engine/base/io/read_file.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Reads one file after the other, and remembers the first problem.
+class TlsReader {
+    Q_DECLARE_TR_FUNCTIONS(TlsReader)
+public:
+    explicit TlsReader(const QString& passphrase) : m_passphrase(passphrase.toUtf8()) {}
+
+    const QString& problem() const { return m_problem; }
+
+    QList<QSslCertificate> certificates(const QString& name) {
+        const QList<QSslCertificate> out = QSslCertificate::fromData(contentOf(name));
+        if (out.isEmpty()) refuse(name, tr("there is no certificate in it as PEM"));
+        return out;
+    }
+
+    void addOwn(const TlsFiles& files, QSslConfiguration& out) {
+        // A PKCS #12 file is a structure in DER. A PEM file is text.
+        if (contentOf(files.certificate).startsWith('\x30')) return addPkcs12(files.certificate, out);
+        out.setLocalCertificateChain(certificates(files.certificate));
+        out.setPrivateKey(key(files.key.isEmpty() ? files.certificate : files.key));
+    }
+
+private:
+    void refuse(const QString& name, const QString& why) {
+        if (m_problem.isEmpty()) m_problem = u"%1: %2"_s.arg(name, why);
+    }
+    void refuseLocked(const QString& name) {
+        refuse(name, m_passphrase.isEmpty() ? tr("its key needs the passphrase") : tr("the passphrase does not fit"));
+    }
+
+    QByteArray contentOf(const QString& name) {
+        constexpr std::size_t MaxBytes = std::size_t{4} << 20U;
+        const auto content = io::readFile(name.toStdString(), MaxBytes);
+        if (!content) refuse(name, QString::fromStdString(content.error().text.english));
+        return content ? QByteArray::fromStdString(*content) : QByteArray();
+    }
+
+    void addPkcs12(const QString& name, QSslConfiguration& out) {
+        QBuffer file;
+        file.setData(contentOf(name));
+        QSslKey key;
+        QSslCertificate certificate;
+        const bool isOpen = file.open(QIODevice::ReadOnly);
+        if (!isOpen || !QSslCertificate::importPkcs12(&file, &key, &certificate, nullptr, m_passphrase))
+            return refuseLocked(name);
+        out.setLocalCertificate(certificate);
+        out.setPrivateKey(key);
+    }
+
+    /// The private key in the file, of whatever kind it is.
+    QSslKey key(const QString& name) {
+        const QByteArray pem = contentOf(name);
+        for (const auto kind : {QSsl::Rsa, QSsl::Ec, QSsl::Dsa}) {
+            QSslKey out(pem, kind, QSsl::Pem, QSsl::PrivateKey, m_passphrase);
+            if (!out.isNull()) return out;
+        }
+        if (pem.contains("ENCRYPTED")) {
+            refuseLocked(name);
+        } else {
+            refuse(name, tr("there is no private key in it"));
+        }
+        return {};
+    }
+
+    const QByteArray m_passphrase;
+    QString m_problem;
+};
+
+}  // namespace
+
+LoadedTls loadTls(const TlsFiles& files, const QString& passphrase) {
+    LoadedTls out{{QSslConfiguration::defaultConfiguration(), files.checksNames}, {}};
+    TlsReader reader(passphrase);
+    if (!files.authorities.isEmpty()) out.tls.configuration.setCaCertificates(reader.certificates(files.authorities));
+    if (!files.certificate.isEmpty()) reader.addOwn(files, out.tls.configuration);
+    out.problem = reader.problem();
+    return out;
+}
+
+}  // namespace qs::app

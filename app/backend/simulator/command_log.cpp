@@ -1,0 +1,90 @@
+#include "app/backend/simulator/command_log.h"
+
+#include <QDir>
+#include <QTemporaryFile>
+
+#include "engine/simulation/scenario/ensemble_line.h"
+#include "engine/simulation/scenario/words.h"
+
+namespace qs::app {
+
+namespace {
+
+std::string oneLine(std::string text) {
+    for (char& c : text) {
+        if (c == '\n' || c == '\r') c = ' ';
+    }
+    return text;
+}
+
+/// Leads from one place in a run to the next, as a step of a scenario; empty if there is nothing between them. A step
+/// `at` handles every event that is due by its time. If a command came before some of the events due at the same
+/// instant, its place is written as `step` with a count of events instead.
+std::string wayTo(const scenario::ExecutedCommand& next, VirtualTime at, std::uint64_t events) {
+    const std::uint64_t passed = next.events - events;
+    if (next.amidst) return passed == 0 ? "" : "step" + (passed > 1 ? " " + std::to_string(passed) : "") + "\n";
+    return next.at == at && passed == 0 ? "" : "at " + formatDuration(next.at) + "\n";
+}
+
+}  // namespace
+
+CommandLog::CommandLog(const sim::LabConfig& config, const BilingualText& question)
+    : m_ensemble((question.text.empty() ? "" : "question " + scenario::quoted(question) + "\n") +
+                 scenario::ensembleLine(config) + "\n") {}
+
+void CommandLog::add(const scenario::ExecutedCommand& executed, bool keepAlive) {
+    m_before = {m_steps.size(), m_last, m_recorded};
+    const bool isGiven = !executed.settles && executed.source != trace::CommandSource::OutsideClient;
+    if (m_recording && isGiven && !m_recorded) m_recorded = m_steps.size();
+    std::string step = wayTo(executed, m_last.at, m_last.events);
+    m_last.at = executed.at;
+    m_last.events = executed.events;
+    if (executed.settles) {
+        step += "settle\n";
+    } else if (!executed.saying.text.empty()) {
+        step += "say " + scenario::quoted(executed.saying) + "\n";
+    } else {
+        if (executed.source != m_last.source)
+            step += "by " + scenario::wordFor(scenario::SourceWords, executed.source) + "\n";
+        m_last.source = executed.source;
+        step += command::recordText(executed.command) + (keepAlive ? "  # keep-alive\n" : "\n");
+    }
+    m_steps.append(step);
+}
+
+void CommandLog::dropLast() {
+    m_steps.cut(m_before.size);
+    m_last = m_before.last;
+    m_recorded = m_before.recorded;
+}
+
+void CommandLog::setRecording(bool on) {
+    m_recording = on;
+    m_recorded.reset();
+}
+
+std::string CommandLog::textWithEnd(const BilingualText& name, const std::string& end) const {
+    std::string out = (name.text.empty() ? "" : "scenario " + scenario::quoted(name) + "\n") + m_ensemble;
+    const std::size_t begin = out.size();
+    out += m_steps.read();
+    if (m_recorded) out.insert(begin + *m_recorded, "# recorded from here on\n");
+    // A scenario must have at least one step.
+    return out + (end.empty() && m_steps.size() == 0 ? "wait 0ms\n" : end);
+}
+
+std::string CommandLog::text(const BilingualText& name, const scenario::ExecutedCommand& end) const {
+    return textWithEnd(name, wayTo(end, m_last.at, m_last.events));
+}
+
+QString CommandLog::writeReport(const std::string& headline) const {
+    QTemporaryFile file(QDir::tempPath() + QStringLiteral("/quorumscope-failed-XXXXXX.scenario"));
+    if (!file.open()) return {};
+    const std::string content = "# " + oneLine(headline) + "\n" + textWithEnd({"failed"}, {});
+    const bool whole =
+        file.write(content.data(), static_cast<qint64>(content.size())) == static_cast<qint64>(content.size());
+    if (!whole || !file.flush()) return {};
+    file.setAutoRemove(false);
+    return file.fileName();
+}
+
+}  // namespace qs::app

@@ -1,0 +1,344 @@
+#include "app/backend/simulator/gateway.h"
+
+#include <sys/socket.h>
+#include <QTcpServer>
+#include <QTcpSocket>
+#include <QTimer>
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr qint64 ReadBuffer = 256 << 10;
+constexpr qint64 ReadChunk = 64 << 10;
+constexpr qint64 SlowReader = 1 << 20;  ///< bytes of unwritten output above which a client's requests are held back
+constexpr int LingerMs = 5'000;         ///< a closing socket may take this long to drain
+constexpr WallMs ReopenMs = 500;
+constexpr WallMs StallMs = 500;  ///< a longer gap between ticks means this process did not run
+
+/// Lets the socket reset its connection when it closes, as the kernel does for a process that dies with unread input.
+void resetOnClose(const QTcpSocket& socket) {
+    const linger atOnce{1, 0};
+    ::setsockopt(static_cast<int>(socket.socketDescriptor()), SOL_SOCKET, SO_LINGER, &atOnce, sizeof atOnce);
+}
+
+}  // namespace
+
+Gateway::Gateway(int replicas, const QHostAddress& address, QObject* parent)
+    : QObject(parent), m_address(address), m_ports(static_cast<std::size_t>(replicas)) {
+    m_clock.start();
+}
+
+Gateway::~Gateway() {
+    for (auto& [id, client] : m_clients) {
+        if (client.socket) client.socket->disconnect(this);
+    }
+}
+
+PortBlock Gateway::listen(quint16 first, WhenBusy whenBusy) {
+    PortBlock out;
+    out.busyPort = openBlock(first);
+    if (out.busyPort == 0) {
+        out.first = first;
+    } else {
+        out.nextFree = findFreeBlock(out.busyPort + 1, static_cast<int>(m_ports.size()));
+        if (whenBusy == WhenBusy::NextBlock && out.nextFree != 0 && openBlock(out.nextFree) == 0) {
+            out.first = out.nextFree;
+        }
+    }
+    emit endpointsChanged(endpoints());
+    return out;
+}
+
+quint16 Gateway::openBlock(quint16 first) {
+    for (std::size_t i = 0; i < m_ports.size(); ++i) {
+        Port& port = m_ports[i];
+        port.number = static_cast<quint16>(first + i);
+        port.server = std::make_unique<QTcpServer>();
+        const NodeId node = nodeAt(i);
+        connect(port.server.get(), &QTcpServer::newConnection, this, [this, node] { accept(node); });
+        if (!port.server->listen(m_address, port.number)) {
+            const quint16 busy = port.number;
+            for (Port& opened : m_ports)
+                opened.server.reset();
+            return busy;
+        }
+    }
+    return 0;
+}
+
+void Gateway::reopenPorts() {
+    const WallMs now = m_clock.elapsed();
+    if (now - m_lastReopen < ReopenMs) return;
+    m_lastReopen = now;
+    bool changed = false;
+    for (Port& port : m_ports) {
+        if (!port.server || !port.alive) continue;
+        if (port.server->isListening()) {
+            port.server->resumeAccepting();  // QTcpServer pauses itself when the process is short of descriptors
+        } else {
+            changed = port.server->listen(m_address, port.number) || changed;
+        }
+    }
+    if (changed) emit endpointsChanged(endpoints());
+}
+
+void Gateway::closeAll() {
+    for (Port& port : m_ports)
+        port.server.reset();
+    for (auto& [id, client] : m_clients) {
+        client.logic.cutOff({});
+        settle(client);
+    }
+    sweep();
+    m_clientsChanged = false;
+    emit endpointsChanged(endpoints());
+    emit clientsChanged({});
+}
+
+QList<Endpoint> Gateway::endpoints() const {
+    QList<Endpoint> out;
+    for (std::size_t i = 0; i < m_ports.size(); ++i) {
+        const Port& port = m_ports[i];
+        const bool open = port.server && port.server->isListening();
+        out.append(Endpoint{nodeAt(i), open ? port.number : quint16{0}});
+    }
+    return out;
+}
+
+QList<OutsideClient> Gateway::clients() const {
+    QList<OutsideClient> out;
+    for (const auto& [id, client] : m_clients) {
+        if (client.socket) out.append(OutsideClient{id, client.logic.node(), client.address});
+    }
+    return out;
+}
+
+PeerProgram Gateway::programOf(ConnectionId connection) const {
+    const auto it = m_clients.find(connection);
+    if (it == m_clients.end() || !it->second.socket || m_clients.size() > MostLookedUp) return {};
+    return programBetween(it->second.socket->peerPort(), it->second.socket->localPort());
+}
+
+int Gateway::waiting() const {
+    return static_cast<int>(std::count_if(m_clients.begin(), m_clients.end(),
+                                          [](const auto& each) { return each.second.logic.hasCommands(); }));
+}
+
+WallMs Gateway::longestWaitMs() const {
+    WallMs longest = 0;
+    for (const auto& [id, client] : m_clients)
+        if (client.socket && client.logic.waits())
+            longest = std::max<WallMs>(longest, m_clock.elapsed() - client.logic.since());
+    return longest;
+}
+
+int Gateway::countAt(NodeId node) const {
+    return static_cast<int>(std::count_if(m_clients.begin(), m_clients.end(), [node](const auto& each) {
+        return each.second.socket && each.second.logic.node() == node;
+    }));
+}
+
+void Gateway::setNode(NodeId node, bool alive, bool silent) {
+    Port& port = portOf(node);
+    if (port.alive == alive && port.silent == silent) return;
+    const bool reopen = alive && !port.alive;
+    const bool died = !alive && port.alive;
+    const bool wasOff = !port.alive && port.silent;
+    port.alive = alive;
+    port.silent = silent;
+    if (!port.server) return;
+    if (died) port.server->close();
+    for (auto& [id, client] : m_clients) {
+        if (client.logic.node() != node) continue;
+        if (died && !silent) client.logic.cutOff({});
+        if (wasOff) client.logic.tcpClosed();
+        client.logic.setFrozen(silent || client.isCutOff);
+        settle(client);
+    }
+    if (reopen && !port.server->listen(m_address, port.number)) {
+        emit logged(say<Phrase::PortTaken>(port.number, node));
+    }
+    if (died || reopen) emit endpointsChanged(endpoints());
+    announce();
+}
+
+void Gateway::accept(NodeId node) {
+    Port& port = portOf(node);
+    while (QTcpSocket* socket = port.server->nextPendingConnection()) {
+        socket->setParent(this);
+        const QString address =
+            QStringLiteral("%1:%2").arg(socket->peerAddress().toString(), QString::number(socket->peerPort()));
+        if (countAt(node) >= MaxPerReplica) {
+            emit logged(say<Phrase::ConnectionRefused>(address.toStdString(), node, MaxPerReplica));
+            socket->abort();
+            socket->deleteLater();
+            continue;
+        }
+        const ConnectionId id{m_nextConnection};
+        m_nextConnection += 2;
+        socket->setReadBufferSize(ReadBuffer);
+        socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
+        Client& client = m_clients.emplace(id, Client{OutsideConnection(id, node, m_clock.elapsed()), socket, address})
+                             .first->second;
+        client.logic.setFrozen(port.silent);
+        connect(socket, &QTcpSocket::readyRead, this, [this, id] { read(id); });
+        // Queued: a failing write emits this signal in the middle of settle().
+        connect(
+            socket, &QTcpSocket::disconnected, this, [this, id] { socketEnded(id); }, Qt::QueuedConnection);
+        m_clientsChanged = true;
+    }
+}
+
+void Gateway::read(ConnectionId id) {
+    const auto it = m_clients.find(id);
+    if (it == m_clients.end() || !it->second.socket) return;
+    readFrom(it->second);
+    settle(it->second);
+    announce();
+}
+
+void Gateway::socketEnded(ConnectionId id) {
+    const auto it = m_clients.find(id);
+    if (it == m_clients.end() || !it->second.socket) return;
+    readFrom(it->second);  // the last bytes that the client sent
+    it->second.logic.tcpClosed();
+    settle(it->second);
+    announce();
+}
+
+void Gateway::readFrom(Client& client) {
+    while (client.socket->bytesAvailable() > 0 && client.logic.wantsInput() && !client.logic.finished()) {
+        const QByteArray bytes = client.socket->read(ReadChunk);
+        client.logic.fromClient({bytes.constData(), static_cast<std::size_t>(bytes.size())}, m_clock.elapsed());
+    }
+}
+
+void Gateway::settle(Client& client) {
+    if (!client.socket) return;
+    const std::string bytes = client.logic.takeToClient();
+    if (!bytes.empty()) {
+        client.socket->write(bytes.data(), static_cast<qint64>(bytes.size()));
+        client.socket->flush();
+    }
+    client.logic.setOutputFull(client.socket->bytesToWrite() > SlowReader);
+    if (!client.logic.finished()) return;
+    if (!client.logic.complaint().empty()) log(client, client.logic.complaint());
+    closeSocket(client);
+}
+
+void Gateway::closeSocket(Client& client) {
+    QTcpSocket* socket = std::exchange(client.socket, nullptr);
+    socket->disconnect(this);
+    m_clientsChanged = true;
+    if (client.logic.abortive() || socket->state() != QAbstractSocket::ConnectedState) {
+        resetOnClose(*socket);
+        socket->abort();
+        socket->deleteLater();
+        return;
+    }
+    connect(socket, &QTcpSocket::disconnected, socket, &QObject::deleteLater);
+    QTimer::singleShot(LingerMs, socket, &QAbstractSocket::abort);
+    socket->disconnectFromHost();
+}
+
+void Gateway::heedCuts(const std::function<bool(ConnectionId)>& isCutOff) {
+    bool changed = false;
+    for (auto& [id, client] : m_clients) {
+        if (std::exchange(client.isCutOff, isCutOff(id)) == client.isCutOff) continue;
+        client.logic.setFrozen(portOf(client.logic.node()).silent || client.isCutOff);
+        settle(client);
+        changed = true;
+    }
+    if (changed) announce();
+}
+
+void Gateway::reserve(ConnectionId upTo) {
+    m_nextConnection = std::max(m_nextConnection, (upTo.value + 1) | 1U);
+}
+
+void Gateway::deliver(const std::vector<sim::ClientOutput>& outputs, VirtualTime virtualNow) {
+    for (const sim::ClientOutput& output : outputs) {
+        const auto it = m_clients.find(output.connection);
+        if (it == m_clients.end()) continue;
+        Client& client = it->second;
+        client.logic.fromReplica(output.bytes, output.closed, m_clock.elapsed(), virtualNow);
+        settle(client);
+    }
+    sweep();
+}
+
+std::vector<OutsideCommand> Gateway::takeCommands() {
+    std::vector<OutsideCommand> out;
+    for (auto& [id, client] : m_clients) {
+        if (!client.logic.hasCommands()) continue;
+        for (OutsideCommand& each : client.logic.takeCommands())
+            out.push_back(std::move(each));
+    }
+    sweep();
+    return out;
+}
+
+void Gateway::refused(ConnectionId connection, const Text& why) {
+    const auto it = m_clients.find(connection);
+    if (it == m_clients.end()) return;
+    it->second.logic.cutOff(why);
+    settle(it->second);
+    sweep();
+}
+
+bool Gateway::hangUp(ConnectionId connection) {
+    const auto it = m_clients.find(connection);
+    if (it == m_clients.end() || !it->second.socket) return false;
+    resetOnClose(*it->second.socket);
+    it->second.socket->abort();
+    return true;
+}
+
+void Gateway::tick(VirtualTime virtualNow) {
+    const WallMs now = m_clock.elapsed();
+    const WallMs gap = now - std::exchange(m_lastTick, now);
+    reopenPorts();
+    for (auto& [id, client] : m_clients) {
+        if (gap > StallMs) client.logic.forgive(gap);
+        if (client.socket) {
+            client.logic.setOutputFull(client.socket->bytesToWrite() > SlowReader);
+            readFrom(client);
+        }
+        client.logic.tick(now, virtualNow);
+        settle(client);
+    }
+    announce();
+}
+
+VirtualTime Gateway::nextPing() const {
+    VirtualTime next = VirtualTime::never();
+    for (const auto& [id, client] : m_clients)
+        next = std::min(next, client.logic.nextPing());
+    return next;
+}
+
+void Gateway::log(const Client& client, const Text& what) {
+    emit logged(say<Phrase::ConnectionEnded>(client.address.toStdString(), client.logic.node(), what));
+}
+
+void Gateway::sweep() {
+    std::erase_if(m_clients, [](const auto& each) { return !each.second.socket && !each.second.logic.hasCommands(); });
+}
+
+/// Emits the signals that are due. A slot may call back and change the connections, so callers touch no connection
+/// after this call.
+void Gateway::announce() {
+    sweep();
+    if (std::exchange(m_clientsChanged, false)) emit clientsChanged(clients());
+    if (waiting() > 0) emit commandsWaiting();
+}
+
+}  // namespace qs::app
+
+#include "moc_gateway.cpp"

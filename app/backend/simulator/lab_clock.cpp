@@ -1,0 +1,103 @@
+#include "app/backend/simulator/lab_clock.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "app/common/calm.h"
+#include "engine/base/phrases.h"
+#include "engine/simulation/simulator/sim_client.h"
+
+namespace qs::app {
+
+void LabClock::setPace(const Pace& pace) {
+    m_pace = pace;
+    m_debtUs = 0;
+    m_standsUs = m_apartUs = 0;
+    m_calmUs = CalmUs;
+    follow(m_activity, m_changedAt);
+}
+
+double LabClock::calmSpeed() const {
+    static constexpr double Least = 1e-5;  // in a Lab without latency, time must not stand
+    const auto within = [](VirtualTime latency, double wallUs) {
+        return std::clamp(static_cast<double>(latency.us) / wallUs, Least, 1.0);
+    };
+    switch (m_activity.kind) {
+        case sim::Activity::Kind::None:
+            return 1;
+        case sim::Activity::Kind::Asking:
+            return within(sim::ClientLatency, ClientUs);
+        case sim::Activity::Kind::Storing:
+            return within(m_fsync, DiskUs);
+        case sim::Activity::Kind::Writing:
+            return within(m_latency, calm::WriteUs);
+        case sim::Activity::Kind::Electing:
+            return within(m_latency, calm::ElectionUs);
+    }
+    return 1;
+}
+
+void LabClock::follow(const sim::Activity& activity, VirtualTime now) {
+    if (activity.changes != m_activity.changes || activity.kind != m_activity.kind) m_changedAt = now;
+    m_activity = activity;
+    if (m_pace.paused) {
+        m_speed = 0;
+    } else if (!m_pace.automatic) {
+        m_speed = m_pace.speed;
+    } else {
+        // A message takes at most 1.2 times the mean latency, unless a fault delays it.
+        const double usual = 1.2 * static_cast<double>(std::max<std::int64_t>(m_latency.us, 1));
+        const double late = static_cast<double>((now - m_changedAt).us) / usual;
+        m_speed = std::min(1.0, calmSpeed() * std::max(1.0, late));
+    }
+}
+
+void LabClock::see(std::span<const trace::Record> news) {
+    if (m_pace.paused || !m_pace.automatic || m_apartUs > 0) return;
+    // The opening of a session is no activity, so that time does not stand at its commit.
+    const bool isWriting = m_activity.kind == sim::Activity::Kind::Writing;
+    const auto isEarly = [this](const trace::Record& r) { return calm::isEarlyCommit(r, m_voters); };
+    const qint64 stands = std::ranges::any_of(news, calm::isTakenOver)      ? calm::TakenOverUs
+                          : isWriting && std::ranges::any_of(news, isEarly) ? calm::CommitUs
+                                                                            : 0;
+    if (stands == 0) return;
+    m_standsUs = stands;
+    m_apartUs = stands + CommitApartUs;
+    m_debtUs = 0;
+}
+
+void LabClock::grant(qint64 wallUs) {
+    const qint64 passed = std::max<qint64>(wallUs, 0);
+    const qint64 stood = std::min(passed, m_standsUs);
+    m_standsUs -= stood;
+    m_apartUs = std::max<qint64>(m_apartUs - passed, 0);
+    m_debtUs = std::min(m_debtUs + static_cast<double>(passed - stood), static_cast<double>(MaxDebtUs));
+}
+
+VirtualTime LabClock::reach(VirtualTime now) const {
+    return now + VirtualTime{static_cast<std::int64_t>(std::floor(m_debtUs * m_speed))};
+}
+
+void LabClock::spend(VirtualTime span) {
+    m_debtUs = std::max(0.0, m_debtUs - static_cast<double>(span.us) / m_speed);
+}
+
+qint64 LabClock::readingUs(const BilingualText& text) {
+    constexpr qint64 LookUs = 2'000'000;
+    constexpr qint64 LetterUs = 32'000;
+    constexpr qint64 HanziUs = 80'000;
+    const qint64 english = QString::fromStdString(text.text).size() * LetterUs;
+    return LookUs + std::max(english, QString::fromStdString(text.chinese).size() * HanziUs);
+}
+
+LabClock::Report LabClock::report(qint64 wallUs) {
+    if (m_pace.paused) return {0, say<Phrase::Paused>()};
+    if (m_stands) return {0, say<Phrase::WaitsForReading>()};
+    if (!m_pace.automatic) return {m_pace.speed, QString::number(m_pace.speed).toStdString() + "x"};
+    if (m_activity.any()) m_slow = calmSpeed();
+    m_calmUs = m_activity.any() ? 0 : std::min(m_calmUs + wallUs, CalmUs);
+    if (m_calmUs < CalmUs) return {m_slow, say<Phrase::SlowForMessages>()};
+    return {1.0, "1x"};
+}
+
+}  // namespace qs::app

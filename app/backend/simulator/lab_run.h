@@ -1,0 +1,108 @@
+// The Lab that an ensemble drives, with its checks and the log of every command it executed. A scenario may play in the
+// Lab, which goes on after the scenario has ended. The class knows no wall clock.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "app/backend/simulator/command_log.h"
+#include "engine/simulation/scenario/runner.h"
+
+namespace qs::app {
+
+class LabRun {
+public:
+    explicit LabRun(const sim::LabConfig& config);
+    /// Requires: the scenario has no branches (scenario::futures). QThread::requestInterruption() on the calling
+    /// thread cancels the scenario.
+    explicit LabRun(const scenario::Scenario& scenario);
+    LabRun(LabRun&&) = default;
+
+    sim::Lab& lab() { return m_runner ? m_runner->lab() : *m_lab; }
+    const sim::Lab& lab() const { return m_runner ? std::as_const(*m_runner).lab() : *m_lab; }
+    /// True: the scenario has steps left, and none has failed.
+    bool playing() const { return m_runner.has_value(); }
+
+    /// The same as in scenario::Runner: the scenario stands after each of its texts until it is read.
+    void waitForReaders(bool on);
+    const BilingualText* unread() const { return m_runner ? m_runner->unread() : nullptr; }
+    void read();
+    bool stands() const { return m_runner && m_runner->stands(); }
+    /// Plays the scenario at once up to its first leader or its first text, whatever comes first. An election at the
+    /// beginning is news only to a scenario that says something before it.
+    void passFirstElection();
+    /// Limits the trace of a saved run that is replayed at full speed, because the window keeps all of it. Requires:
+    /// playing().
+    void limitReplay();
+    /// The reason for which a step of the scenario failed, which ended it; none: no step has failed.
+    const std::optional<Error>& failure() const { return m_failure; }
+    /// How the scenario has ended; none: it still plays, or there is none.
+    const std::optional<scenario::Report>& report() const { return m_report; }
+    /// Whether the scenario ended early because the user has taken over. It ends with the first command of the user to
+    /// nodes, links or timers, and with a step that fails after the user's clients have asked for something. A lesson
+    /// has its own rules.
+    bool isTakenOver() const { return m_isTakenOver; }
+
+    /// The same as in scenario::Runner, for a scenario that is a lesson.
+    void teach(std::size_t page);
+    const LessonPlace& place() const { return m_runner ? m_runner->place() : m_place; }
+    void goOnInLesson();
+    void doTask();
+
+    /// Virtual time of the Lab's next event or of the scenario's next step; none: nothing is pending.
+    std::optional<VirtualTime> nextAt() const;
+    /// Handles everything up to and including `until`. Requires: until >= lab().now().
+    void runUntil(VirtualTime until);
+    /// Handles one event; while a scenario plays, does what scenario::Runner::step() does. False: nothing is pending.
+    bool step();
+    /// Whether a replica will receive a message by `latest`, without routine ones (sim::Activity). Looks ahead in a
+    /// copy, which costs more while a scenario plays.
+    bool deliversBy(VirtualTime latest) const;
+    /// Executes and logs a command that is not the scenario's.
+    Result<Text> execute(const command::Command& command, trace::CommandSource source, bool keepAlive);
+
+    /// Logs a sentence for the audience, as `say` in a scenario is logged.
+    void logSaying(const std::string& sentence);
+    /// Lets the Lab settle, and logs it. Returns false if nothing was to be finished.
+    bool settle();
+
+    /// The trace since the last call, with the findings of the checks.
+    trace::Batch takeBatch();
+    std::vector<client::NamedAnswer> takeAnswers();
+    /// The names that the user or the scenario has given to outside clients since the last call.
+    std::vector<command::NameClient> takeRenamings();
+
+    /// All commands executed so far, including those of the scenario.
+    CommandLog& log();
+    /// The present place in the run, to be passed to CommandLog::text() as `end`.
+    scenario::ExecutedCommand end() const { return scenario::placed(lab(), command::HealAll{}, {}); }
+
+private:
+    void takeCommands();
+    void noteRenaming(const command::Command& command, trace::CommandSource source);
+    void follow();
+    void letGo();
+
+    /// Plays the scenario. Set until the scenario has ended; after that, or without a scenario, m_lab and m_suite are
+    /// set instead.
+    std::optional<scenario::Runner> m_runner;
+    std::optional<sim::Lab> m_lab;
+    std::optional<check::Suite> m_suite;
+    CommandLog m_log;
+    LessonPlace m_place;   ///< place of the lesson at its end
+    trace::Batch m_batch;  ///< last batch of m_runner, not taken yet
+    std::vector<client::NamedAnswer> m_answers;
+    std::vector<command::NameClient> m_renamings;
+    std::optional<Error> m_failure;
+    std::optional<scenario::Report> m_report;
+    bool m_isTaught = false;  ///< teach() was called
+    bool m_hasGuest = false;  ///< the user has given a command while the scenario played
+    bool m_isTakenOver = false;
+};
+
+/// The highest number of an outside connection in the scenario's commands; none: no such connection.
+ConnectionId lastOutsideConnection(const scenario::Scenario& scenario);
+/// Appends `from` to `to`. Requires: `from` is the part of the trace that follows `to`.
+void append(trace::Batch& to, trace::Batch from);
+
+}  // namespace qs::app

@@ -1,0 +1,113 @@
+#include "app/backend/simulator/scenario_file.h"
+
+#include <QDir>
+#include <QFile>
+
+#include "app/common/save_file.h"
+#include "app/common/supplied_scenarios.h"
+#include "engine/base/io/output_file.h"
+#include "engine/base/phrases.h"
+#include "engine/simulation/scenario/runner.h"
+
+namespace qs::app {
+
+std::vector<SuppliedScenario> listSuppliedScenarios() {
+    const QDir folder(suppliedScenarios());
+    QFile order(folder.filePath(QStringLiteral("order.txt")));
+    std::vector<SuppliedScenario> out;
+    if (!order.open(QIODevice::ReadOnly)) return out;
+    for (const QString& line : QString::fromUtf8(order.readAll()).split(u'\n')) {
+        if (line.isEmpty() || line.startsWith(u'#')) continue;
+        const QString file = folder.filePath(line + QStringLiteral(".scenario"));
+        const auto scenario = readScenario(file);
+        if (scenario) out.push_back({file, scenario->name, scenario->question, lessonPages(*scenario).size()});
+    }
+    return out;
+}
+
+bool isLesson(const scenario::Scenario& scenario) {
+    return !lessonPages(scenario).empty();
+}
+
+Result<scenario::Scenario> readScenario(const QString& file, io::Pipes pipes,
+                                        const std::function<bool(int percent)>& goesOn) {
+    constexpr std::size_t Portion = std::size_t{1} << 18U;
+    const auto text = io::readFile(file.toStdString(), scenario::LongestText, pipes);
+    if (!text) return text.error();
+    const std::string_view view = *text;
+    scenario::Reading reading(view, file.toStdString());
+    for (std::size_t done = Portion; reading.goOn(Portion); done += Portion)
+        if (goesOn && !goesOn(static_cast<int>(std::min(done, view.size()) * 100 / view.size())))
+            return Error{file.toStdString(), "given up"};
+    return reading.finish();
+}
+
+Result<std::vector<scenario::Scenario>> readFutures(const QString& file) {
+    const auto scenario = readScenario(file, io::Pipes::Allow);
+    if (!scenario) return scenario.error();
+    return scenario::futures(*scenario);
+}
+
+std::optional<Error> writeScenario(const QString& file, const QString& text) {
+    const QByteArray bytes = text.toUtf8();
+    if (static_cast<std::size_t>(bytes.size()) > scenario::LongestText)
+        return Error{file.toStdString(), say<Phrase::ScenarioTooLong>(scenario::LongestText >> 20U)};
+    return io::saveFile(nativePath(file), bytes.toStdString());
+}
+
+std::optional<scenario::Scenario> withoutLastMove(scenario::Scenario run) {
+    std::vector<scenario::Step>& steps = run.steps.own();
+    trace::CommandSource source = trace::CommandSource::Scenario;
+    VirtualTime stood;  // time of the last move
+    auto last = steps.end();
+    for (auto step = steps.begin(); step != steps.end(); ++step) {
+        if (const auto* by = std::get_if<scenario::By>(&step->action)) source = by->source;
+        const auto* until = std::get_if<scenario::Delay>(&step->action);
+        const bool hasRun = until && until->time > stood;
+        const bool isMove = source == trace::CommandSource::User && std::holds_alternative<scenario::Do>(step->action);
+        if (!hasRun && !isMove) continue;
+        last = step;
+        if (hasRun) stood = until->time;
+    }
+    if (last == steps.end()) return std::nullopt;
+    steps.erase(last, steps.end());
+    return run;
+}
+
+namespace {
+
+PlayedScenario played(scenario::Runner& runner) {
+    const scenario::Scenario& scenario = runner.scenario();
+    return {scenario.name, scenario.question, scenario.config.seed, runner.lab().setting(), runner.takeBatch()};
+}
+
+}  // namespace
+
+Result<PlayedScenario> playScenario(const QString& file, VirtualTime until) {
+    const auto futures = readFutures(file);
+    if (!futures) return futures.error();
+    scenario::Runner runner(futures->front(), scenario::Runner::Keeps::Sayings);
+    constexpr std::uint64_t MaxRecords = 2'000'000;
+    runner.limitTrace(MaxRecords, "for a screenshot");
+    runner.runUntil(until);
+    if (const auto exceeded = runner.exceededLimit()) return Error{file.toStdString(), *exceeded};
+    return played(runner);
+}
+
+Result<PlayedScenario> playLesson(const QString& file, std::size_t page, LessonPlace::Stage stage) {
+    const auto lesson = readScenario(file);
+    if (!lesson) return lesson.error();
+    scenario::Runner runner(*lesson, scenario::Runner::Keeps::Sayings);
+    runner.teach(page);
+    while (runner.place().stage != stage && !runner.finished()) {
+        runner.goOn();
+        runner.doTask();
+        runner.step();
+    }
+    PlayedScenario out = played(runner);
+    out.pages = lessonPages(*lesson);
+    out.place = runner.place();
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,46 @@
+#include "app/backend/simulator/spooled_text.h"
+
+#include <QDir>
+#include <algorithm>
+
+#include "engine/base/check.h"
+
+namespace qs::app {
+
+void SpooledText::append(std::string_view text) {
+    if (m_end.size() >= MostInMemory) spool();
+    m_end += text;
+}
+
+void SpooledText::cut(std::size_t size) {
+    QS_CHECK(size >= m_spooled);
+    m_end.resize(size - m_spooled);
+}
+
+void SpooledText::spool() {
+    if (m_failed) return;
+    if (!m_file) {
+        m_file = std::make_unique<QTemporaryFile>(QDir::tempPath() + QStringLiteral("/quorumscope-run-XXXXXX"));
+        m_failed = !m_file->open();
+        if (m_failed) return;
+        QFile::remove(m_file->fileName());
+    }
+    const auto size = static_cast<qint64>(m_end.size());
+    const bool written = m_file->seek(static_cast<qint64>(m_spooled)) && m_file->write(m_end.data(), size) == size;
+    m_failed = !written || !m_file->flush();
+    if (m_failed) return;
+    m_spooled += m_end.size();
+    m_end.clear();
+}
+
+std::string SpooledText::read() const {
+    std::string out;
+    if (m_spooled > 0 && m_file->seek(0)) {
+        out.resize(m_spooled);
+        const qint64 count = m_file->read(out.data(), static_cast<qint64>(m_spooled));
+        out.resize(static_cast<std::size_t>(std::max<qint64>(count, 0)));
+    }
+    return out + m_end;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,23 @@
+#include "app/cli/diagnostic.h"
+
+#include <cstdio>
+
+#include "engine/base/printable.h"
+
+namespace qs::app {
+
+void printDiagnostic(const QString& line) {
+    std::fprintf(stderr, "%s\n", printable(line.toStdString()).c_str());
+}
+
+void printError(std::string_view message) {
+    std::fprintf(stderr, "quorumscope: %s\n", printable(message).c_str());
+}
+
+void escapeQtMessages() {
+    qInstallMessageHandler([](QtMsgType type, const QMessageLogContext& context, const QString& message) {
+        std::fprintf(stderr, "%s\n", printableLines(qFormatLogMessage(type, context, message).toStdString()).c_str());
+    });
+}
+
+}  // namespace qs::app

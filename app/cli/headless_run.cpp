@@ -1,0 +1,282 @@
+#include "app/cli/headless_run.h"
+
+#include <poll.h>
+#include <unistd.h>
+
+#include <QCoreApplication>
+#include <QTimer>
+#include <cerrno>
+#include <cstring>
+#include <utility>
+
+#include "app/backend/net/listen_address.h"
+#include "app/cli/diagnostic.h"
+#include "engine/base/printable.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr const char* Help =
+    "kill NODES, restart NODES, freeze NODES, thaw NODES, poweroff NODES, slow NODES TIME|ok, skew NODES TIME, "
+    "drift NODES N, cut LINK, heal LINK, heal all, hold [KIND] LINK, release [KIND] LINK, release all, "
+    "deliver [KIND] LINK, drop [KIND] LINK, duplicate [KIND] LINK, hold timers NODES, release timers NODES, delay LINK "
+    "TIME|ok, clog LINK TIME, reset LINK, drop client NAME, cut client NAME [at NODES], heal client NAME, delay client "
+    "NAME "
+    "TIME|ok, expire client NAME, "
+    "disk NODES full|failing|slow N|hold|sync|crash N|poweroff N|lying|wipe|rot|ok, fire TIMER NODES, client NAME at "
+    "NODES, "
+    "client NAME: REQUEST, "
+    "status, help, quit, end (of an ensemble that was taken up, with its servers); NODES is [any] SET [not SET], a SET "
+    "a number, leader, follower, "
+    "followers, observers, minority, majority, all, or several joined by commas, a LINK SET->SET or SET<->SET";
+
+// Time in which the ensemble should have a leader, before commands are carried out without one.
+constexpr int StartPatienceMs = 30'000;
+constexpr int TakenUpPatienceMs = 5'000;  ///< for servers that were running before
+
+bool isKeptByAnother(const World& world) {
+    const auto* local = std::get_if<LocalEnsembleOptions>(&world);
+    return local && local->keepRunning;
+}
+
+/// Writes to standard output. Returns 0 on success, or the errno value. EINTR means that SIGINT or SIGTERM arrived
+/// while standard output was full.
+int writeAll(const QByteArray& bytes) {
+    qsizetype done = 0;
+    while (done < bytes.size()) {
+        const ssize_t count =
+            ::write(STDOUT_FILENO, bytes.constData() + done, static_cast<size_t>(bytes.size() - done));
+        if (count > 0) done += count;
+        if (count < 0 && errno != EINTR && errno != EAGAIN) return errno;
+        if (done == bytes.size()) break;
+        if (QuitSignals::received() != 0) return EINTR;
+        pollfd output{STDOUT_FILENO, POLLOUT, 0};  // The parent process may have made the descriptor non-blocking.
+        ::poll(&output, 1, -1);
+    }
+    return 0;
+}
+
+}  // namespace
+
+HeadlessRun::HeadlessRun(const World& world, std::unique_ptr<TraceFile> trace, bool keep,
+                         const std::optional<scenario::Scenario>& play)
+    : m_trace(std::move(trace)),
+      m_ensemble(makeEnsemble(world)),
+      m_desk(m_ensemble),
+      m_play(play),
+      m_input(STDIN_FILENO),
+      m_host(hostFor(listenOf(world))),
+      m_warning(warningAbout(listenOf(world))),
+      m_takesUp(isKeptByAnother(world)),
+      m_isLeaderless(settingOf(world).protocol == Protocol::Eventual) {
+    connectEnsemble();
+    if (keep) {
+        const QString folder = folderOf(std::get<LocalEnsembleOptions>(world));
+        m_kept = std::make_unique<KeptServer>(folder, settingOf(world), m_ensemble, m_desk);
+        connect(m_kept.get(), &KeptServer::endAsked, this, [this] { finish(0); });
+    }
+    if (m_play) {
+        playWith(world);
+    } else {
+        connectInput();
+    }
+    connect(&m_quit, &QuitSignals::quitAsked, this, [this] { finish(m_play ? 1 : 0); });
+}
+
+void HeadlessRun::connectInput() {
+    connect(&m_input, &LineInput::line, this, &HeadlessRun::takeLine);
+    connect(&m_input, &LineInput::overlong, this, &HeadlessRun::refuseOverlong);
+    connect(&m_input, &LineInput::failed, this, [this](int error) {
+        if (!m_kept) failStream("read standard input", error);
+    });
+    connect(&m_input, &LineInput::ended, this, [this] {
+        if (m_kept) return;
+        m_lines.enqueue(QByteArray());
+        proceed();
+    });
+}
+
+// --- A scenario ----------------------------------------------------------------------------------------------------
+
+void HeadlessRun::playWith(const World& world) {
+    m_input.setEnabled(false);
+    const auto end = [this](const scenario::Report& report) { endPlay(report); };
+    connect(&m_ensemble.ensemble(), &Ensemble::scenarioEnded, this, end);
+    if (!std::holds_alternative<LocalEnsembleOptions>(world)) return;
+    m_serverPlay = std::make_unique<ServerPlay>(*m_play, settingOf(world), m_desk, end);
+    connect(&m_ensemble.ensemble(), &Ensemble::clientAnswered, this,
+            [this](const client::NamedAnswer& answer) { m_serverPlay->take(answer); });
+}
+
+void HeadlessRun::beginPlay() {
+    if (m_serverPlay) m_serverPlay->begin();
+}
+
+void HeadlessRun::endPlay(const scenario::Report& report) {
+    if (m_finished) return;
+    print(QString::fromStdString(scenario::inWords(*m_play, report)).trimmed());
+    m_report = report;
+    finish(report.exitCode());
+}
+
+HeadlessRun::~HeadlessRun() = default;
+
+void HeadlessRun::connectEnsemble() {
+    Ensemble* ensemble = &m_ensemble.ensemble();
+    connect(ensemble, &Ensemble::endpointsChanged, this, &HeadlessRun::onEndpoints);
+    connect(ensemble, &Ensemble::leaderChanged, this, [this](NodeId leader) {
+        if (leader) serve();
+    });
+    connect(ensemble, &Ensemble::batchReady, this, &HeadlessRun::onBatch);
+    connect(ensemble, &Ensemble::logged, this,
+            [](const Text& line) { printDiagnostic(QString::fromStdString(line.english)); });
+    connect(ensemble, &Ensemble::portsBusy, this, [this](const Text& text) {
+        printDiagnostic(QStringLiteral("quorumscope: ") + QString::fromStdString(text.english));
+        finish(2);
+    });
+    connect(ensemble, &Ensemble::failed, this, [this](const Text& text) {
+        if (m_finished) return;
+        printDiagnostic(QStringLiteral("quorumscope: the ensemble ended: ") + QString::fromStdString(text.english));
+        QTimer::singleShot(0, this, [this] { finish(1); });  // after the answer to the command that broke the ensemble
+    });
+}
+
+void HeadlessRun::start() {
+    if (!m_warning.isEmpty()) printDiagnostic(m_warning);
+    m_ensemble.start();
+    const int patienceMs = m_takesUp ? TakenUpPatienceMs : StartPatienceMs;
+    QTimer::singleShot(patienceMs, this, [this, patienceMs] {
+        if (m_serving || m_finished) return;
+        printDiagnostic(
+            QStringLiteral("no leader within %1 s; commands are carried out without one").arg(patienceMs / 1000));
+        m_goesOn = true;
+        beginPlay();
+        proceed();
+    });
+}
+
+void HeadlessRun::stop() {
+    m_ensemble.stop();
+    QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);
+}
+
+void HeadlessRun::takeLine(const QByteArray& text) {
+    const QByteArray trimmed = text.trimmed();
+    if (trimmed.isEmpty() || trimmed.startsWith('#')) return;
+    m_lines.enqueue(trimmed);
+    proceed();
+}
+
+void HeadlessRun::refuseOverlong() {
+    m_lines.enqueue(QByteArray(LineInput::MaxLine + 1, ' '));
+    proceed();
+}
+
+void HeadlessRun::proceed() {
+    while ((m_serving || m_goesOn) && !m_busy && !m_finished && !m_lines.isEmpty())
+        handle(m_lines.dequeue());
+    m_input.setEnabled(!m_play && !m_finished && m_lines.size() < MaxWaitingLines);
+}
+
+void HeadlessRun::handle(const QByteArray& text) {
+    if (text.isNull()) {
+        finish(0);
+    } else if (text == "quit") {
+        answer(true, QStringLiteral("quit"));
+        finish(0);
+    } else if (text == "end") {
+        answer(true, QStringLiteral("end"));
+        m_ensemble.end();
+        finish(0);
+    } else if (text == "help") {
+        answer(true, QString::fromUtf8(Help));
+    } else if (text == "status") {
+        m_busy = true;
+        m_desk.reportStatus(answered());
+    } else if (text.size() > LineInput::MaxLine) {
+        answer(false, QStringLiteral("a command may have %1 bytes at most").arg(LineInput::MaxLine));
+    } else if (const auto command = command::parse(text.toStdString()); command.ok()) {
+        m_busy = true;
+        m_desk.execute(command.value(), trace::CommandSource::User, answered());
+    } else {
+        answer(false, QString::fromStdString(command.error().message()));
+    }
+}
+
+EnsembleDesk::Answered HeadlessRun::answered() {
+    return [this](bool ok, const Text& text) {
+        m_busy = false;
+        answer(ok, QString::fromStdString(text.english));
+        proceed();
+    };
+}
+
+void HeadlessRun::onEndpoints(const QList<Endpoint>& endpoints) {
+    m_addresses.clear();
+    for (const Endpoint& each : endpoints)
+        if (each.port != 0) m_addresses.append(QStringLiteral("%1:%2").arg(m_host, QString::number(each.port)));
+    if (m_isLeaderless && !m_addresses.isEmpty()) serve();
+    if (!m_kept || m_finished) return;
+    if (const Text problem = m_kept->listen(); !problem.empty()) {
+        printDiagnostic(QStringLiteral("quorumscope: ") + QString::fromStdString(problem.english));
+        finish(2);
+    }
+}
+
+void HeadlessRun::serve() {
+    if (m_serving) return;
+    m_serving = true;
+    print(QStringLiteral("serving ") + m_addresses.join(QLatin1Char(',')));
+    if (!m_goesOn) beginPlay();
+    proceed();
+}
+
+void HeadlessRun::onBatch(const trace::BatchPtr& batch) {
+    m_ensemble.ensemble().acknowledge();
+    for (const trace::Finding& finding : batch->findings) {
+        printDiagnostic(QStringLiteral("check %1 violated at record %2: %3")
+                            .arg(QString::fromStdString(finding.check))
+                            .arg(finding.record)
+                            .arg(QString::fromStdString(finding.text.english)));
+    }
+    if (m_serverPlay) m_serverPlay->take(*batch);
+    if (m_kept) m_kept->feed(*batch);
+    if (m_trace && !m_trace->write(*batch)) {
+        printDiagnostic(QStringLiteral("quorumscope: ") + m_trace->problem());
+        m_trace.reset();
+        m_traceFailed = true;
+        finish(2);
+    }
+}
+
+void HeadlessRun::answer(bool ok, const QString& text) {
+    m_refused = m_refused || !ok;
+    QString line = (ok ? QStringLiteral("ok ") : QStringLiteral("error ")) + text;
+    line.replace(QLatin1Char('\n'), QLatin1Char(' '));
+    print(line.trimmed());
+}
+
+/// A run of commands ends when nobody reads its answers. A scenario plays on, for its exit code tells the result.
+void HeadlessRun::print(const QString& line) {
+    const int error = writeAll(QByteArray::fromStdString(printableLines(line.toStdString()) + '\n'));
+    if (error == 0) return;
+    failStream("write to standard output", error);
+    if (!m_play) finish(0);
+}
+
+void HeadlessRun::failStream(const char* what, int error) {
+    if (std::exchange(m_streamFailed, true)) return;
+    printDiagnostic(QString::asprintf("quorumscope: cannot %s: %s", what, std::strerror(error)));
+}
+
+void HeadlessRun::finish(int status) {
+    if (m_finished) return;
+    m_finished = true;
+    if (m_kept) m_kept->close();
+    QCoreApplication::exit(status == 0 && m_takesUp && m_refused ? 1 : status);
+}
+
+}  // namespace qs::app
+
+#include "moc_headless_run.cpp"

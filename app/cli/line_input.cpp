@@ -1,0 +1,65 @@
+#include "app/cli/line_input.h"
+
+#include <unistd.h>
+
+#include <cerrno>
+
+namespace qs::app {
+
+LineInput::LineInput(int descriptor, QObject* parent) : QObject(parent), m_notifier(descriptor, QSocketNotifier::Read) {
+    connect(&m_notifier, &QSocketNotifier::activated, this, &LineInput::read);
+}
+
+void LineInput::setEnabled(bool enabled) {
+    m_notifier.setEnabled(enabled && !m_ended);
+}
+
+void LineInput::read() {
+    // The descriptor stays in blocking mode, because the process that started this one shares it. A single read does
+    // not block after the notifier has reported input.
+    char buffer[4096];
+    const ssize_t count = ::read(static_cast<int>(m_notifier.socket()), buffer, sizeof buffer);
+    if (count < 0 && (errno == EINTR || errno == EAGAIN)) return;
+    if (count < 0) {
+        emit failed(errno);
+        m_pending.clear();
+    }
+    if (count <= 0) {
+        finish();
+        return;
+    }
+    m_pending.append(buffer, static_cast<qsizetype>(count));
+    cut();
+}
+
+void LineInput::cut() {
+    qsizetype from = 0;
+    for (qsizetype end = m_pending.indexOf('\n'); end >= 0; end = m_pending.indexOf('\n', from)) {
+        QByteArray text = m_pending.mid(from, end - from);
+        if (text.endsWith('\r')) text.chop(1);
+        from = end + 1;
+        if (m_skipping || text.size() > MaxLine) {
+            m_skipping = false;
+            emit overlong();
+        } else {
+            emit line(text);
+        }
+    }
+    m_pending.remove(0, from);
+    if (m_pending.size() > MaxLine) {
+        m_skipping = true;
+        m_pending.clear();
+    }
+}
+
+void LineInput::finish() {
+    m_ended = true;
+    m_notifier.setEnabled(false);
+    if (m_skipping) emit overlong();
+    if (!m_skipping && !m_pending.isEmpty()) emit line(m_pending);
+    emit ended();
+}
+
+}  // namespace qs::app
+
+#include "moc_line_input.cpp"

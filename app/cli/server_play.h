@@ -1,0 +1,74 @@
+// Plays a scenario with server processes, in real time. What has happened is read from their trace, so that a step
+// follows an event as soon as this process hears of it, and not at the same instant as in a Lab.
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <optional>
+
+#include "app/backend/api/ensemble_desk.h"
+#include "app/model/clients/request_ledger.h"
+#include "app/model/state/picture.h"
+#include "engine/simulation/scenario/judge.h"
+#include "engine/simulation/scenario/report.h"
+
+namespace qs::app {
+
+class ServerPlay {
+public:
+    using Ended = std::function<void(const scenario::Report&)>;
+    /// `ended` is called once, when the last step is done or one has failed. Requires: problemOf(scenario) is empty,
+    /// and `desk` outlives this object.
+    ServerPlay(scenario::Scenario scenario, const trace::Setting& setting, EnsembleDesk& desk, Ended ended);
+
+    /// Why server processes cannot play the scenario, as "FILE:LINE: reason"; empty: they can.
+    static std::string problemOf(const scenario::Scenario& scenario);
+    /// Begins with the first step. To be called once, when a leader serves.
+    void begin();
+    /// To be called for every batch of the run.
+    void take(const trace::Batch& batch);
+    /// An answer to a client of this program.
+    void take(const client::NamedAnswer& answer);
+
+private:
+    class Servers;
+    enum class Progress { Done, Waiting };
+
+    bool isReady() const;
+    void proceed();
+    void takeSteps();
+    Progress attempt(const scenario::Action& action);
+    Progress execute(const scenario::Do& step);
+    void noteDone(const trace::Record& record);
+    bool isOver(VirtualTime patience) const { return m_now >= m_stepStart + patience; }
+    const scenario::On* nextOn() const;
+    void fail(const std::string& why);
+    void finish();
+
+    const scenario::Scenario m_scenario;
+    const trace::Setting m_setting;
+    EnsembleDesk& m_desk;
+    const Ended m_ended;
+    scenario::Judge m_judge;
+    trace::Tables m_tables;
+    TreeHistories m_histories;
+    Picture m_picture;
+    RequestLedger m_requests;
+    std::vector<trace::CheckStatus> m_checks;
+    std::deque<trace::Record> m_coming;   ///< records that are not in m_picture yet
+    std::vector<trace::Record> m_unseen;  ///< records that are there, and that no step has seen yet
+    VirtualTime m_heardUpTo;              ///< time up to which the trace is known
+    VirtualTime m_now;                    ///< time up to which the steps have seen it
+    std::size_t m_next = 0;
+    VirtualTime m_stepStart;  ///< time at which the current step was first tried
+    bool m_started = false;   ///< the current step was tried at least once
+    int m_timesDone = 0;      ///< number of times that the command of the current step was carried out
+    trace::CommandSource m_source = trace::CommandSource::Scenario;
+    bool m_waitsForAnswer = false;
+    std::optional<std::string> m_executed;  ///< command that was given, and of which the trace has not told yet
+    VirtualTime m_effectsUpTo;              ///< time by which servers have told of the effects of the last command
+    bool m_begun = false;
+    bool m_over = false;
+};
+
+}  // namespace qs::app

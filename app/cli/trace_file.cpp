@@ -1,0 +1,29 @@
+#include "app/cli/trace_file.h"
+
+#include "app/common/save_file.h"
+
+namespace qs::app {
+
+TraceFile::TraceFile(const QString& name, const trace::Setting& setting) : m_writer(m_bytes, setting) {
+    if (auto created = io::OutputFile::create(nativePath(name))) {
+        m_file.emplace(std::move(created).value());
+    } else {
+        fail(created.error());
+    }
+}
+
+bool TraceFile::write(const trace::Batch& batch) {
+    m_writer.write(batch);
+    std::optional<Error> error = m_file->write(m_bytes);
+    if (!error) error = m_file->commit();
+    if (error) fail(*error);
+    m_bytes.clear();
+    return m_problem.isEmpty();
+}
+
+void TraceFile::fail(const Error& error) {
+    m_problem =
+        QString::fromStdString("the trace " + error.place.english + " cannot be written: " + error.text.english);
+}
+
+}  // namespace qs::app

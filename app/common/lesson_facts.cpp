@@ -1,0 +1,42 @@
+#include "app/common/lesson_facts.h"
+
+namespace qs::app {
+
+using Stage = LessonPlace::Stage;
+
+const LessonPage* LessonFacts::page() const {
+    return m_place.page == 0 ? nullptr : &m_lesson.pages.at(m_place.page - 1);
+}
+
+void LessonFacts::setPlace(const LessonPlace& place) {
+    if (place == m_place) return;
+    if (place.page != m_place.page) m_guess = -1;
+    m_place = place;
+    m_leaves = false;
+    emit changed();
+}
+
+void LessonFacts::choose(int choice) {
+    if (m_place.stage != Stage::Asked && m_place.stage != Stage::Task) return;
+    m_guess = choice;
+    emit changed();
+    if (m_place.stage == Stage::Asked && !page()->task.text.empty()) leave();
+}
+
+/// A second click must not leave the place that comes next.
+void LessonFacts::leave() {
+    if (!std::exchange(m_leaves, true)) emit goOnAsked();
+}
+
+bool LessonFacts::mayGoOn() const {
+    return m_place.stage == Stage::Explained ||
+           (m_place.stage == Stage::Asked && m_guess >= 0 && page()->task.text.empty());
+}
+
+void LessonFacts::next() {
+    if (mayGoOn()) leave();
+}
+
+}  // namespace qs::app
+
+#include "moc_lesson_facts.cpp"

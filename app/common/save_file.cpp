@@ -1,0 +1,30 @@
+#include "app/common/save_file.h"
+
+#include <QBuffer>
+#include <QFile>
+#include <cerrno>
+#include <cstring>
+
+#include "engine/base/io/output_file.h"
+
+namespace qs::app {
+
+std::filesystem::path nativePath(const QString& file) {
+    return QFile::encodeName(file).toStdString();
+}
+
+QString saveFile(const QString& file, QByteArrayView bytes) {
+    const auto error = io::saveFile(nativePath(file), {bytes.data(), static_cast<std::size_t>(bytes.size())});
+    return error ? QString::fromStdString(error->message()) : QString();
+}
+
+QString saveFile(const QString& file, const std::function<void(QIODevice&)>& write) {
+    QBuffer buffer;
+    buffer.open(QIODevice::WriteOnly);
+    write(buffer);
+    // Qt's encoders write nothing if there is no memory for the image.
+    if (buffer.data().isEmpty()) return file + QStringLiteral(": ") + QString::fromLocal8Bit(std::strerror(ENOMEM));
+    return saveFile(file, buffer.data());
+}
+
+}  // namespace qs::app

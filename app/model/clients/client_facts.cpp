@@ -1,0 +1,125 @@
+#include "app/model/clients/client_facts.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+#include <cmath>
+
+#include "app/model/clients/window_client.h"
+#include "app/model/store/text.h"
+#include "app/model/store/znode_text.h"
+
+namespace qs::app {
+
+namespace {
+
+struct SessionWords {
+    Q_DECLARE_TR_FUNCTIONS(SessionLife)
+};
+
+/// The time since which the connection is closed, or one of its ends stands still; never(): neither is the case.
+VirtualTime silentSince(const ConnectionSpan& span, const TraceIndex& index, const SessionLedger& ledger) {
+    const VirtualTime now = index.now();
+    if (!span.at(now)) return span.to;
+    const auto server = index.nodes().find(span.node);
+    const bool isServed = server == index.nodes().end() || !server->second.frozen;
+    // A frozen client of this program keeps its connection, and renews nothing.
+    const RecipeClient* client = index.shown().recipes().clientOf(span.session);
+    const bool stands = client && client->state == trace::ClientState::Frozen;
+    if (isServed && !stands) return VirtualTime::never();
+    const VirtualTime frozen = isServed ? client->since : ledger.frozenSince(span.node);
+    return std::max(std::min(frozen, now), ledger.closedLast(span.session, now));
+}
+
+}  // namespace
+
+void ClientFacts::observe(const trace::Batch& batch, const trace::Tables& tables) {
+    const std::size_t fired = sessions.fired().size();
+    sessions.observe(batch, tables);
+    for (const RequestAnswer& answer : requests.observe(batch, tables))
+        emit answered(answer);
+    expiries.observe(batch, tables, sessions, requests);
+    locks.observe(batch, tables, sessions);
+    calls.observe(batch, tables, requests);
+    if (sessions.fired().size() > fired) emit watchesFired(fired);
+}
+
+SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& index, const ClientFacts& clients) {
+    using enum SessionLife::State;
+    const SessionLedger& ledger = clients.sessions;
+    const VirtualTime now = index.now();
+    const VirtualTime timeout = VirtualTime::ofMs(timeoutMs);
+    if (ledger.expiredAt(session) <= now) return {Expired, {}};
+    if (!index.leader()) return {NoLeader, timeout};
+    const ConnectionSpan* span = ledger.connectionOf(session, now);
+    SessionLife out{Renewed, timeout};
+    VirtualTime since;
+    if (span) {
+        const std::string then = clients.requests.nameAt(clients.requests.nameOf(session), index.shown().seq());
+        const VirtualTime cut = ledger.cutSince(then, span->node, now);
+        out.isCutOff = !cut.isNever();
+        out.isOutside = span->outside;
+        since = std::min(silentSince(*span, index, ledger), std::max(cut, span->from));
+    }
+    if (since.isNever()) return out;
+    const VirtualTime leading = ledger.leaderSince(now);
+    if (!leading.isNever()) since = std::max(since, leading);
+    out.state = RunningOut;
+    out.left = std::max(since + timeout - now, VirtualTime{});
+    return out;
+}
+
+NodeId replicaToList(const TraceIndex& index, NodeId last) {
+    if (index.leader()) return index.leader();
+    const auto before = index.nodes().find(last);
+    if (before != index.nodes().end() && before->second.alive) return last;
+    const auto isBehind = [](const auto& a, const auto& b) { return a.second.applied < b.second.applied; };
+    const auto newest = std::ranges::max_element(index.nodes(), isBehind);
+    return newest == index.nodes().end() || !newest->second.alive ? last : newest->first;
+}
+
+QString lifeInWords(const SessionLife& life) {
+    const double left = static_cast<double>(life.left.us) / 1e6;
+    const QString seconds = life.isOutside ? u'~' + QString::number(std::ceil(left)) : QString::number(left, 'f', 1);
+    switch (life.state) {
+        case SessionLife::State::Renewed:
+            return SessionWords::tr("connected");
+        case SessionLife::State::RunningOut:
+            if (life.left.us == 0) return SessionWords::tr("expires any moment");
+            return (life.isCutOff ? SessionWords::tr("cut off, %1 s left") : SessionWords::tr("%1 s left, silent"))
+                .arg(seconds);
+        case SessionLife::State::NoLeader:
+            return SessionWords::tr("paused: no leader");
+        case SessionLife::State::Expired:
+            return life.isCutOff ? SessionWords::tr("cut off, expired") : SessionWords::tr("expired");
+    }
+    return {};
+}
+
+QString sessionName(SessionId session, const RequestLedger& requests) {
+    const QString name = shortSessionName(session, requests);
+    return name == toText(session) ? name : QStringLiteral("%1 (%2)").arg(name, toText(session));
+}
+
+QString shortSessionName(SessionId session, const RequestLedger& requests) {
+    const QString name = clientName(session, requests);
+    return name.isEmpty() ? toText(session) : name;
+}
+
+QString clientName(SessionId session, const RequestLedger& requests) {
+    const std::string& client = requests.clientOf(session);
+    if (!client.empty()) return SessionWords::tr("client %1").arg(QString::fromStdString(client));
+    return QString::fromStdString(requests.outsideName(session));
+}
+
+QString listedName(SessionId session, const RequestLedger& requests) {
+    const std::string& name = requests.nameOf(session);
+    return name.empty() ? toText(session) : listedName(name);
+}
+
+QString listedName(const std::string& client) {
+    return isWindowClient(client) ? SessionWords::tr("you", "a client in a list") : spelt(client);
+}
+
+}  // namespace qs::app
+
+#include "moc_client_facts.cpp"

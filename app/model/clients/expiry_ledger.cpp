@@ -1,0 +1,131 @@
+#include "app/model/clients/expiry_ledger.h"
+
+#include <algorithm>
+
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Longest time from a refusal to the new session of the same client, and from that session to its name.
+constexpr VirtualTime SoonAfter = VirtualTime::ofMs(5000);
+
+bool isOutside(const ConnectionSpan* span) {
+    return span && span->outside;
+}
+
+}  // namespace
+
+void ExpiryLedger::observe(const trace::Batch& batch, const trace::Tables& tables, const SessionLedger& sessions,
+                           const RequestLedger& requests) {
+    for (const trace::Record& r : batch.records) {
+        if (const auto* expired = trace::as<trace::SessionExpired>(r)) {
+            onExpired(r, expired->session, sessions, requests);
+        } else if (const auto* call = trace::as<trace::ClientCall>(r); call && !m_running.empty()) {
+            if (verbOf(call->opcode) == command::ClientVerb::Close) onEnded(call->session, r.at, requests);
+        } else if (const auto* link = trace::as<trace::ClientLinkChanged>(r)) {
+            m_faulty.erase(tables.text(link->client));
+            if (link->cutFrom != 0 || link->delay.us != 0) m_faulty.insert(tables.text(link->client));
+        } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
+            if (!gone->session && tables.said(gone->reason).phrase == Phrase::SessionExpired)
+                onRefused({r.seq, r.at, {}, isOutside(sessions.connection(gone->connection))});
+        } else if (const auto* opened = trace::as<trace::SessionOpened>(r); opened && !m_awaited.empty()) {
+            // A session lives on if the leader that found it silent fell before it could end it.
+            std::erase_if(m_awaited, [opened](const Event& each) { return each.session == opened->session; });
+            if (!opened->resumed) m_nameless.push_back({r.seq, r.at, opened->session});
+        }
+    }
+    std::erase_if(m_nameless, [&](const Event& opened) {
+        if (requests.nameOf(opened.session).empty()) return batch.upTo - opened.at > SoonAfter;
+        onBack(opened, requests);
+        return true;
+    });
+    for (std::vector<Event>* expiries : {&m_awaited, &m_running})
+        std::erase_if(*expiries, [&batch](const Event& each) { return batch.upTo - each.at > AwaitedFor; });
+}
+
+void ExpiryLedger::onExpired(const trace::Record& record, SessionId session, const SessionLedger& sessions,
+                             const RequestLedger& requests) {
+    if (std::ranges::count(m_awaited, session, &Event::session) != 0) return;
+    const ConnectionSpan* last = sessions.connectionOf(session, record.at);
+    m_awaited.push_back({record.seq, record.at, session, isOutside(last)});
+    m_running.push_back(m_awaited.back());
+    if (last && last->isLeft && last->to <= record.at && !m_faulty.contains(requests.nameOf(session)))
+        onEnded(session, last->to, requests);
+}
+
+/// The end of a program counts for all of its sessions that have expired.
+void ExpiryLedger::onEnded(SessionId session, VirtualTime at, const RequestLedger& requests) {
+    const std::string& name = requests.nameOf(session);
+    std::erase_if(m_running, [&](const Event& each) {
+        const bool isIts = each.session == session || (!name.empty() && requests.nameOf(each.session) == name);
+        if (isIts) m_ends.emplace(each.session, at);
+        return isIts;
+    });
+}
+
+/// A client that was cut off is refused for each of its attempts that have waited. A program that seems to have ended
+/// counts only if no other one can have asked.
+void ExpiryLedger::onRefused(Event refusal) {
+    std::vector<SessionId> running;
+    std::vector<SessionId> ended;
+    for (const Event& each : m_awaited)
+        if (each.outside == refusal.outside) (m_ends.contains(each.session) ? ended : running).push_back(each.session);
+    const Event* last = m_refusals.empty() ? nullptr : &m_refusals.back();
+    const bool follows =
+        last && last->session && last->outside == refusal.outside && refusal.at - last->at <= SoonAfter;
+    if (running.empty() && follows) {
+        refusal.session = last->session;
+    } else if (const std::vector<SessionId>& askers = running.empty() ? ended : running; askers.size() == 1) {
+        refusal.session = askers.front();
+        inform(refusal.session, {ExpiryNews::Kind::Told, refusal.at});
+    }
+    m_refusals.push_back(refusal);
+}
+
+/// A client that opens a new session has had the last refusal before it that belongs to nobody.
+void ExpiryLedger::onBack(const Event& opened, const RequestLedger& requests) {
+    const auto expired = std::ranges::find_if(m_awaited, [&](const Event& each) {
+        return each.seq < opened.seq && requests.nameOf(each.session) == requests.nameOf(opened.session);
+    });
+    if (expired == m_awaited.end()) return;
+    for (auto refusal = m_refusals.rbegin(); refusal != m_refusals.rend(); ++refusal) {
+        if (refusal->seq < expired->seq || opened.at - refusal->at > SoonAfter) break;
+        if (refusal->session || refusal->seq > opened.seq || refusal->outside != expired->outside) continue;
+        refusal->session = expired->session;
+        return inform(expired->session, {ExpiryNews::Kind::Told, refusal->at});
+    }
+    inform(expired->session, {ExpiryNews::Kind::Back, opened.at});
+}
+
+void ExpiryLedger::inform(SessionId session, ExpiryNews news) {
+    m_news.emplace(session, news);
+    if (news.kind == ExpiryNews::Kind::Told && m_ends.erase(session) != 0)  // it has asked, so it runs
+        m_running.push_back(*std::ranges::find(m_awaited, session, &Event::session));
+    std::erase_if(m_awaited, [session](const Event& each) { return each.session == session; });
+}
+
+ExpiryNews ExpiryLedger::newsOf(SessionId session, VirtualTime t) const {
+    if (const auto known = m_news.find(session); known != m_news.end())
+        return known->second.at <= t ? known->second : ExpiryNews{};
+    const auto expired = std::ranges::find(m_awaited, session, &Event::session);
+    if (expired == m_awaited.end()) return {ExpiryNews::Kind::Perhaps};
+    const auto later = std::ranges::upper_bound(m_refusals, expired->seq, {}, &Event::seq);
+    const bool mayBeIts = std::any_of(later, m_refusals.end(), [&](const Event& each) {
+        return !each.session && each.at <= t && each.outside == expired->outside;
+    });
+    return {mayBeIts ? ExpiryNews::Kind::Perhaps : ExpiryNews::Kind::None};
+}
+
+VirtualTime ExpiryLedger::endOf(SessionId session) const {
+    const auto end = m_ends.find(session);
+    return end == m_ends.end() ? VirtualTime::never() : end->second;
+}
+
+SessionId ExpiryLedger::refusedBy(std::uint64_t seq) const {
+    const auto refusal = std::ranges::lower_bound(m_refusals, seq, {}, &Event::seq);
+    return refusal != m_refusals.end() && refusal->seq == seq ? refusal->session : SessionId{};
+}
+
+}  // namespace qs::app

@@ -1,0 +1,71 @@
+// Ledger of the sessions that expired, and of the moment at which each client learned of it. A server cannot send that
+// news: it answers "expired" when the client connects again. The record of this refusal names no session, so the ledger
+// deduces it: from the only client that can have asked, or from the new session that the client opens next.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "app/model/clients/request_ledger.h"
+#include "app/model/clients/session_ledger.h"
+
+namespace qs::app {
+
+/// The news that a client has of the end of its session.
+struct ExpiryNews {
+    enum class Kind {
+        None,     ///< no server has told it
+        Perhaps,  ///< a server has told some client since, and the trace does not show which one
+        Told,
+        Back,  ///< the client has opened a new session without asking for the old one, or was started anew
+    };
+    Kind kind = Kind::None;
+    VirtualTime at = VirtualTime::never();  ///< time of Told or Back; never() for the others
+};
+
+class ExpiryLedger {
+public:
+    /// Time for which a client is expected to come back. A program may work on for long.
+    static constexpr VirtualTime AwaitedFor = VirtualTime::ofMs(600'000);
+
+    /// Requires: called for every batch of the run, in order; the other arguments know the batch.
+    void observe(const trace::Batch& batch, const trace::Tables& tables, const SessionLedger& sessions,
+                 const RequestLedger& requests);
+    /// The news that the client of the expired session has at `t`.
+    ExpiryNews newsOf(SessionId session, VirtualTime t) const;
+    /// The time at which the program of the expired session seems to have ended: it closed a later session, or it
+    /// closed its connection and did not come back, though no fault kept it away. never(): there is no such sign.
+    VirtualTime endOf(SessionId session) const;
+    /// The session that the record `seq` refused as expired; none: not known.
+    SessionId refusedBy(std::uint64_t seq) const;
+    /// Number of clients that have their news.
+    std::size_t informed() const { return m_news.size(); }
+
+private:
+    /// The moment at which a session expired, was refused or was opened.
+    struct Event {
+        std::uint64_t seq = 0;
+        VirtualTime at;
+        SessionId session;  ///< none: a refusal whose session is not known
+        bool outside = false;
+    };
+
+    void onExpired(const trace::Record& record, SessionId session, const SessionLedger& sessions,
+                   const RequestLedger& requests);
+    void onEnded(SessionId session, VirtualTime at, const RequestLedger& requests);
+    void onRefused(Event refusal);
+    void onBack(const Event& opened, const RequestLedger& requests);
+    void inform(SessionId session, ExpiryNews news);
+
+    std::vector<Event> m_awaited;   ///< expiries whose clients have no news, in order
+    std::vector<Event> m_refusals;  ///< in order
+    std::vector<Event> m_nameless;  ///< new sessions that wait for their names
+    std::vector<Event> m_running;   ///< expiries whose programs have not ended
+    std::map<SessionId, ExpiryNews> m_news;
+    std::map<SessionId, VirtualTime> m_ends;  ///< see endOf()
+    std::set<std::string> m_faulty;           ///< clients that are cut off or delayed
+};
+
+}  // namespace qs::app

@@ -1,0 +1,105 @@
+#include "app/model/clients/lock_ledger.h"
+
+#include <algorithm>
+
+#include "app/model/clients/expiry_ledger.h"
+#include "engine/client/recipes/contender.h"
+#include "engine/zookeeper/tree/tree.h"
+
+namespace qs::app {
+
+/// A node that gets a snapshot applies several transactions without a record for each.
+void LockLedger::observe(const trace::Batch& batch, const trace::Tables& tables, const SessionLedger& sessions) {
+    std::vector<trace::TxnRef> fresh;
+    for (const trace::Record& record : batch.records) {
+        const auto* call = m_lost.empty() ? nullptr : trace::as<trace::ClientCall>(record);
+        if (call && verbOf(call->opcode) == command::ClientVerb::Delete) giveBack(tables.text(call->path), record.at);
+        const auto* applied = trace::as<trace::Applied>(record);
+        if (!applied || applied->txn.index <= m_applied.index) continue;
+        for (trace::TxnRef txn = applied->txn; txn.index > m_applied.index; txn = tables.previous(txn))
+            fresh.push_back(txn);
+        for (; !fresh.empty(); fresh.pop_back())
+            apply(*tables.txn(fresh.back()), record.at, sessions);
+        m_applied = applied->txn;
+    }
+}
+
+void LockLedger::apply(const tree::Txn& txn, VirtualTime at, const SessionLedger& sessions) {
+    const auto change = [&](const auto& part) {
+        if (const auto* create = std::get_if<tree::CreateTxn>(&part)) join(*create, txn, at);
+        if (const auto* gone = std::get_if<tree::DeleteTxn>(&part)) leave(gone->path, at, false);
+    };
+    change(txn.body);
+    if (const auto* multi = std::get_if<tree::MultiTxn>(&txn.body); multi && !multi->failed())
+        std::ranges::for_each(multi->parts, change);
+    if (!std::holds_alternative<tree::CloseSessionTxn>(txn.body)) return;
+    const auto owned = m_owned.extract(txn.session);
+    if (!owned) return;
+    for (const std::string& znode : owned.mapped())
+        leave(znode, at, sessions.expiredAt(txn.session) <= at);
+}
+
+void LockLedger::join(const tree::CreateTxn& create, const tree::Txn& txn, VirtualTime at) {
+    if (create.kind != tree::ZnodeKind::Ephemeral) return;
+    const auto contender = recipe::contenderOf(tree::baseName(create.path));
+    if (!contender) return;
+    Tenure tenure{std::string(tree::parentPath(create.path)), txn.session, txn.zxid, create.data, {}};
+    tenure.isLock = contender->kind != recipe::Contender::Kind::Unknown;
+    m_owned[txn.session].insert(create.path);
+    Queue& queue = m_queues[{tenure.path, static_cast<int>(contender->family)}];
+    const auto [place, isNew] = queue.emplace(PlaceKey{contender->number, create.path}, tenure);
+    if (!isNew || place != queue.begin()) return;
+    if (queue.size() > 1) end(std::next(place)->second, at, false);  // a number has overflowed, or was given by hand
+    begin(std::move(tenure), at);
+}
+
+void LockLedger::leave(const std::string& znode, VirtualTime at, bool isLost) {
+    const auto contender = recipe::contenderOf(tree::baseName(znode));
+    if (!contender) return;
+    const auto queue = m_queues.find({std::string(tree::parentPath(znode)), static_cast<int>(contender->family)});
+    if (queue == m_queues.end()) return;
+    Queue& places = queue->second;
+    const auto place = places.find({contender->number, znode});
+    if (place == places.end()) return;
+    const bool held = place == places.begin();
+    if (held) end(place->second, at, isLost);
+    if (held && isLost) {
+        std::erase_if(m_lost, [at](const auto& each) { return at - each.second.until > ExpiryLedger::AwaitedFor; });
+        m_lost.insert_or_assign(znode, place->second).first->second.until = at;
+    }
+    if (const auto owned = m_owned.find(place->second.session); owned != m_owned.end()) owned->second.erase(znode);
+    places.erase(place);
+    if (places.empty()) {
+        m_queues.erase(queue);
+    } else if (held) {
+        begin(places.begin()->second, at);
+    }
+}
+
+void LockLedger::giveBack(const std::string& znode, VirtualTime at) {
+    const auto lost = m_lost.extract(znode);
+    if (!lost) return;
+    for (Tenure& each : m_tenures)
+        if (each.isLost && each.token == lost.mapped().token && each.path == lost.mapped().path) each.givenBack = at;
+}
+
+void LockLedger::begin(Tenure tenure, VirtualTime at) {
+    tenure.from = at;
+    m_tenures.push_back(std::move(tenure));
+    if (m_tenures.size() % MostTenures != 0) return;
+    const auto half = m_tenures.begin() + std::ssize(m_tenures) / 2;
+    const auto isForgotten = [at](const Tenure& each) {
+        return each.isLost ? at - each.until > ExpiryLedger::AwaitedFor : !each.until.isNever();
+    };
+    m_tenures.erase(std::remove_if(m_tenures.begin(), half, isForgotten), half);
+}
+
+void LockLedger::end(const Tenure& tenure, VirtualTime at, bool isLost) {
+    const auto open = std::find_if(m_tenures.rbegin(), m_tenures.rend(), [&tenure](const Tenure& each) {
+        return each.token == tenure.token && each.until.isNever() && each.path == tenure.path;
+    });
+    open->until = at;
+    open->isLost = isLost;
+}
+
+}  // namespace qs::app

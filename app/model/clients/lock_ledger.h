@@ -1,0 +1,61 @@
+// Ledger of the holders of locks over the whole run, from transactions alone, so that it knows the locks of any
+// program. A holder is the ephemeral sequential znode with the lowest number among those that wait for each other.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "app/model/clients/session_ledger.h"
+
+namespace qs::app {
+
+/// The time in which a znode was the first one of its queue.
+struct Tenure {
+    std::string path;  ///< parent of the znode
+    SessionId session;
+    Zxid token;          ///< czxid of the znode
+    tree::Data written;  ///< data with which the znode was created
+    VirtualTime from;
+    VirtualTime until = VirtualTime::never();  ///< time at which the znode went; never(): it is still there
+    bool isLost = false;                       ///< the znode went because its session expired
+    bool isLock = false;                       ///< the znode has a name that only locks give
+    /// Time at which a client asked to delete the znode after it was lost, as a library does when the program gives the
+    /// lock back. never(): none has.
+    VirtualTime givenBack = VirtualTime::never();
+};
+
+class LockLedger {
+public:
+    /// At this number of tenures, those of the older half are forgotten that have ended, unless they were lost lately.
+    static constexpr std::size_t MostTenures = 4096;
+
+    /// Requires: called for every batch of the run, in order; `tables` and `sessions` know the batch.
+    void observe(const trace::Batch& batch, const trace::Tables& tables, const SessionLedger& sessions);
+    /// In the order in which they began.
+    const std::vector<Tenure>& tenures() const { return m_tenures; }
+
+private:
+    /// The parent of a queue, and the recipe::Contender::Family of its znodes.
+    using QueueKey = std::pair<std::string, int>;
+    /// The sequence number of a znode, and its path.
+    using PlaceKey = std::pair<std::int64_t, std::string>;
+    /// The tenures that the znodes will have. Invariant: not empty, and that of the first one is in m_tenures.
+    using Queue = std::map<PlaceKey, Tenure>;
+
+    void apply(const tree::Txn& txn, VirtualTime at, const SessionLedger& sessions);
+    void join(const tree::CreateTxn& create, const tree::Txn& txn, VirtualTime at);
+    void leave(const std::string& znode, VirtualTime at, bool isLost);
+    void giveBack(const std::string& znode, VirtualTime at);
+    void begin(Tenure tenure, VirtualTime at);
+    void end(const Tenure& tenure, VirtualTime at, bool isLost);
+
+    trace::TxnRef m_applied;  ///< newest transaction that any node has applied
+    std::map<QueueKey, Queue> m_queues;
+    std::map<SessionId, std::set<std::string>> m_owned;  ///< paths of the znodes in m_queues
+    std::vector<Tenure> m_tenures;
+    std::map<std::string, Tenure> m_lost;  ///< tenures that were lost lately and not given back, by their znodes
+};
+
+}  // namespace qs::app

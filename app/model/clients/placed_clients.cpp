@@ -1,0 +1,103 @@
+#include "app/model/clients/placed_clients.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+
+namespace qs::app {
+
+namespace {
+
+bool isThere(const OwnClient& client, VirtualTime t) {
+    return client.from <= t && t < client.to;
+}
+
+/// The time at which the client lost its session, if it was answered nothing since.
+std::optional<VirtualTime> lostAt(const OwnClient& client, const std::optional<RequestAnswer>& last, VirtualTime now) {
+    const auto later = std::ranges::upper_bound(client.lost, now, {}, &LostSession::at);
+    if (later == client.lost.begin()) return {};
+    const VirtualTime at = std::prev(later)->at;
+    const VirtualTime newest = !last ? VirtualTime() : last->at.isNever() ? last->askedAt : last->at;
+    return newest <= at ? std::optional(at) : std::nullopt;
+}
+
+/// The node at which a client without a connection is shown; none: it has asked nothing yet, or the node is not known.
+NodeId lastPlace(const std::string& name, const OwnClient& client, const Picture& picture,
+                 const RequestLedger& requests) {
+    const auto last = requests.history().last(name, picture.now());
+    if (!last) return {};
+    const NodeId node = last->node ? last->node : client.first;
+    return picture.nodes().contains(node) ? node : NodeId{};
+}
+
+}  // namespace
+
+ClientLink linkOf(const Picture& picture, const std::string& client, NodeId node) {
+    const auto fault = picture.clientFaults().find(client);
+    if (fault == picture.clientFaults().end()) return ClientLink::Good;
+    if (node && NodeSet{fault->second.cutFrom}.contains(node)) return ClientLink::Cut;
+    return fault->second.delay.us != 0 ? ClientLink::Delayed : ClientLink::Good;
+}
+
+std::vector<PlacedClient> clientsAt(const Picture& picture, const RequestLedger& requests) {
+    std::vector<PlacedClient> out;
+    std::map<std::pair<SessionId, std::string>, std::size_t> placed;  // index in `out`
+    std::set<std::string> names;
+    for (const auto& [connection, view] : picture.clients()) {
+        if (!view.session) continue;
+        const std::string& name = view.outside ? requests.outsideName(view.session) : requests.clientOf(view.session);
+        const PlacedClient client{view.node, name, connection, view.since, false, view.outside};
+        names.insert(name);
+        // A frozen node keeps the connection of a client that has moved on, perhaps with a new session.
+        const bool isOwn = !view.outside && !name.empty();
+        const std::pair key(isOwn ? SessionId() : view.session, isOwn ? name : std::string());
+        const auto [at, isNew] = placed.try_emplace(key, out.size());
+        if (isNew) {
+            out.push_back(client);
+        } else if (out[at->second].since <= client.since) {
+            out[at->second] = client;
+        }
+    }
+    for (const auto& [name, client] : requests.clients()) {
+        if (!isThere(client, picture.now()) || names.contains(name)) continue;
+        const NodeId node = client.home ? client.home : lastPlace(name, client, picture, requests);
+        if (node) out.push_back({node, name, {}});
+    }
+    const auto& processes = picture.recipes().clients();
+    for (PlacedClient& client : out) {
+        const auto process = client.outside ? processes.end() : processes.find(client.name);
+        client.isFrozen = process != processes.end() && process->second.state == trace::ClientState::Frozen;
+        client.link = linkOf(picture, requests.nameAt(client.name, picture.seq()), client.node);
+        const auto own = requests.clients().find(client.name);
+        client.stays = !client.outside && own != requests.clients().end() && own->second.home;
+        if (!client.name.empty()) client.last = requests.history().last(client.name, picture.now());
+        if (!client.outside && own != requests.clients().end())
+            client.lostAt = lostAt(own->second, client.last, picture.now());
+    }
+    std::ranges::sort(out, {}, [](const PlacedClient& c) { return std::tie(c.node, c.name, c.connection); });
+    return out;
+}
+
+NodeId nodeOf(const std::string& client, const Picture& picture, const RequestLedger& requests) {
+    const ClientView* newest = nullptr;
+    for (const auto& [connection, view] : picture.clients()) {
+        const bool its = view.session && !view.outside && requests.clientOf(view.session) == client;
+        if (its && (!newest || newest->since <= view.since)) newest = &view;
+    }
+    return newest ? newest->node : NodeId{};
+}
+
+std::string clientOfNode(NodeId node, const RequestLedger& requests) {
+    std::string out;
+    VirtualTime from;
+    for (const auto& [name, client] : requests.clients()) {
+        if (client.home != node || !client.to.isNever() || client.from < from) continue;
+        out = name;
+        from = client.from;
+    }
+    return out;
+}
+
+}  // namespace qs::app

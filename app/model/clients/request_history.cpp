@@ -1,0 +1,71 @@
+#include "app/model/clients/request_history.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/model/store/command_sink.h"
+
+namespace qs::app {
+
+namespace {
+
+/// The request with only as much of its data and parts as a briefCommand() can show. It is copied for each frame.
+RequestAnswer brief(RequestAnswer asked) {
+    constexpr std::size_t MostBytes = 4 * LongestCommand;  // a character has at most four
+    constexpr std::size_t MostParts = LongestCommand / 4;  // the text of a part has more characters than that
+    const auto cut = [](auto& all, std::size_t most) {
+        if (all.size() <= most) return;
+        all.resize(most);
+        all.shrink_to_fit();
+    };
+    cut(asked.request.data, MostBytes);
+    cut(asked.request.parts, MostParts);
+    for (command::ClientPart& part : asked.request.parts)
+        cut(part.data, MostBytes);
+    if (asked.read && asked.read->data) cut(*asked.read->data, MostBytes);
+    return asked;
+}
+
+}  // namespace
+
+void RequestHistory::begin(std::uint64_t number, RequestAnswer request) {
+    std::deque<Entry>& entries = m_entries[request.client];
+    entries.push_back({number, brief(std::move(request))});
+    if (entries.size() > MostRequests) entries.pop_front();
+}
+
+void RequestHistory::update(std::uint64_t number, const RequestAnswer& request) {
+    const auto client = m_entries.find(request.client);
+    if (client == m_entries.end()) return;
+    std::deque<Entry>& entries = client->second;
+    const auto entry = std::ranges::lower_bound(entries, number, {}, &Entry::number);
+    if (entry != entries.end() && entry->number == number) entry->request = brief(request);
+}
+
+void RequestHistory::rename(const std::string& client, const std::string& name) {
+    auto entries = m_entries.extract(client);
+    if (entries.empty()) return;
+    entries.key() = name;
+    for (Entry& entry : entries.mapped())
+        entry.request.client = name;
+    m_entries.insert(std::move(entries));
+}
+
+std::optional<RequestAnswer> RequestHistory::last(const std::string& client, VirtualTime t) const {
+    const auto known = m_entries.find(client);
+    if (known == m_entries.end()) return std::nullopt;
+    const std::deque<Entry>& entries = known->second;
+    const auto later =
+        std::find_if(entries.rbegin(), entries.rend(), [t](const Entry& entry) { return entry.request.askedAt <= t; });
+    if (later == entries.rend()) return std::nullopt;
+    const RequestAnswer& request = later->request;
+    if (request.at <= t) return request;
+    RequestAnswer open;
+    open.client = request.client;
+    open.request = request.request;
+    open.node = request.node;
+    open.askedAt = request.askedAt;
+    return open;
+}
+
+}  // namespace qs::app

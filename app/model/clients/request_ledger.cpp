@@ -1,0 +1,448 @@
+#include "app/model/clients/request_ledger.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "app/model/store/program_name.h"
+#include "engine/trace/command/words.h"
+
+namespace qs::app {
+
+using command::ClientVerb;
+
+namespace {
+
+constexpr std::size_t MostWaiting = 10'000;
+/// Error of a request that was withdrawn. No server sends it.
+constexpr tree::ErrorCode OperationTimeout{-7};
+/// Number of newest transactions among which errorOfMulti() looks for the multi.
+constexpr std::uint32_t SearchBack = 4096;
+
+bool fitsOpcode(ClientVerb verb, std::int32_t opcode) {
+    switch (verb) {
+        case ClientVerb::Create:
+            return opcode == 1 || opcode == 15 || opcode == 19 || opcode == 21;
+        case ClientVerb::Set:
+            return opcode == 5;
+        case ClientVerb::Delete:
+            return opcode == 2;
+        case ClientVerb::Get:
+            return opcode == 4;
+        case ClientVerb::Exists:
+            return opcode == 3;
+        case ClientVerb::List:
+            return opcode == 8 || opcode == 12;
+        case ClientVerb::Sync:
+            return opcode == 9;
+        case ClientVerb::Close:
+            return opcode == -11;
+        case ClientVerb::Multi:
+            return opcode == 14;
+        case ClientVerb::SetAcl:
+            return opcode == 7;
+        case ClientVerb::GetAcl:
+            return opcode == 6;
+        case ClientVerb::Auth:
+            return opcode == 100;
+        case ClientVerb::AddWatch:
+            return opcode == 106;
+        case ClientVerb::RemoveWatches:
+            return opcode == 18;
+        case ClientVerb::Check:
+            return false;  // part of a multi only
+    }
+    return false;
+}
+
+/// The node with the lowest number, which a client tries first; none: the selection names nodes by their roles.
+NodeId firstOf(const command::Selection& nodes) {
+    NodeId out;
+    for (const command::NodeSelector& each : nodes.set) {
+        const bool all = each.kind == command::NodeSelector::Kind::All;
+        const NodeId node = all ? NodeId{1} : each.node;
+        if (!node || !nodes.except.empty()) return {};
+        if (!out || node < out) out = node;
+    }
+    return out;
+}
+
+/// Whether the history of an outside client keeps such a request.
+bool isKept(ClientVerb verb) {
+    using enum ClientVerb;
+    return verb != Close && verb != Auth && verb != AddWatch && verb != RemoveWatches;
+}
+
+/// The error of the part that made a multi fail; Ok: the multi did not fail, or its transaction was not found. The
+/// error is read from that transaction, because the answer to a refused multi carries none.
+tree::ErrorCode errorOfMulti(SessionId session, std::int32_t xid, const trace::Tables& tables) {
+    const auto count = static_cast<std::uint32_t>(tables.txnCount());
+    for (std::uint32_t back = 1; back < count && back <= SearchBack; ++back) {
+        const tree::TxnPtr& txn = tables.txn({count - back});
+        if (txn->session != session || txn->cxid != xid) continue;
+        const auto* multi = std::get_if<tree::MultiTxn>(&txn->body);
+        if (!multi || !multi->failed()) return tree::ErrorCode::Ok;
+        for (const tree::TxnPart& part : multi->parts) {
+            const auto* refused = std::get_if<tree::ErrorTxn>(&part);
+            if (refused && refused->code != tree::ErrorCode::Ok) return refused->code;
+        }
+        return tree::ErrorCode::RuntimeInconsistency;
+    }
+    return tree::ErrorCode::Ok;
+}
+
+}  // namespace
+
+std::optional<ClientVerb> verbOf(std::int32_t opcode) {
+    for (const auto& [word, verb] : command::ClientVerbs)
+        if (fitsOpcode(verb, opcode)) return verb;
+    return std::nullopt;
+}
+
+const std::string& RequestLedger::clientOf(SessionId session) const {
+    static const std::string nobody;
+    if (const auto named = m_names.find(session); named != m_names.end()) return named->second;
+    const auto guessed = m_guesses.find(session);
+    return guessed == m_guesses.end() ? nobody : guessed->second;
+}
+
+const std::string& RequestLedger::outsideName(SessionId session) const {
+    static const std::string nobody;
+    const auto it = m_outsideNames.find(session);
+    return it == m_outsideNames.end() ? nobody : it->second;
+}
+
+const std::string& RequestLedger::nameOf(SessionId session) const {
+    const std::string& own = clientOf(session);
+    return own.empty() ? outsideName(session) : own;
+}
+
+std::string RequestLedger::presentName(std::string client, std::uint64_t seq) const {
+    for (const Renaming& each : m_renamings)
+        if (each.seq > seq && each.from == client) client = each.to;
+    return client;
+}
+
+std::string RequestLedger::nameAt(std::string client, std::uint64_t seq) const {
+    for (auto each = m_renamings.rbegin(); each != m_renamings.rend() && each->seq > seq; ++each)
+        if (each->to == client) client = each->from;
+    return client;
+}
+
+std::vector<RequestAnswer> RequestLedger::observe(const trace::Batch& batch, const trace::Tables& tables) {
+    Answers out;
+    for (const trace::Record& record : batch.records) {
+        if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
+            onCommand(record, tables.text(issued->text));
+        } else if (const auto* connected = trace::as<trace::ClientConnected>(record)) {
+            m_connections[connected->connection] = {record.node, connected->outside, {}, {}, false};
+        } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
+            onOpened(record, *opened);
+        } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
+            onExpired(expired->session, record.at);
+        } else if (const auto* named = trace::as<trace::SessionNamed>(record)) {
+            nameOwn(named->session, tables.text(named->client));
+            m_guesses.erase(named->session);
+        } else if (const auto* call = trace::as<trace::ClientCall>(record)) {
+            onCall(record, *call, tables.text(call->path), out);
+        } else if (const auto* answer = trace::as<trace::ClientReturn>(record)) {
+            onReturn(record, *answer, tables, out);
+        } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
+            onDisconnect(record, gone->connection, out);
+        } else if (trace::as<trace::NodeKilled>(record)) {
+            onKilled(record, out);
+        } else if (const auto* gaveUp = trace::as<trace::RequestGivenUp>(record)) {
+            onGivenUp(record, *gaveUp, tables.text(gaveUp->client), out);
+        } else {
+            onTree(record, tables);
+        }
+    }
+    return out;
+}
+
+std::set<std::string_view> RequestLedger::connectedClients() const {
+    std::set<std::string_view> out;
+    for (const auto& [id, connection] : m_connections)
+        if (!connection.isOver) out.insert(clientOf(connection.session));
+    return out;
+}
+
+std::pair<bool, std::uint64_t> RequestLedger::rankOf(const std::string& client) const {
+    return {m_hadSession.contains(client), m_clients.at(client).command};
+}
+
+void RequestLedger::nameOwn(SessionId session, const std::string& client) {
+    m_names[session] = client;
+    m_hadSession.insert(client);
+}
+
+/// A session of an own client without a name gets that of the first client that can have opened it here.
+void RequestLedger::onOpened(const trace::Record& record, const trace::SessionOpened& opened) {
+    Connection& connection = m_connections[opened.connection];
+    connection.session = opened.session;
+    if (const auto known = m_outsideNames.find(opened.session); known != m_outsideNames.end()) {
+        const std::string program = programOf(known->second);
+        if (program != known->second) nameOutside(opened.session, program);  // its program has come back
+    } else if (!connection.name.empty()) {
+        nameOutside(opened.session, connection.name);
+    }
+    if (connection.outside) return;
+    if (const auto known = m_clients.find(clientOf(opened.session)); known != m_clients.end()) {
+        // The leader that found the session silent fell before it could end it.
+        std::erase_if(known->second.lost, [&](const LostSession& lost) { return lost.session == opened.session; });
+        return;
+    }
+    std::optional<std::pair<bool, std::uint64_t>> first;
+    const std::set<std::string_view> connected = connectedClients();
+    for (const auto& [name, client] : m_clients) {
+        const bool elsewhere = client.home && client.home != record.node;
+        if (elsewhere || !client.to.isNever() || connected.contains(name)) continue;
+        if (first && *first < rankOf(name)) continue;
+        first = rankOf(name);
+        m_guesses[opened.session] = name;
+    }
+}
+
+void RequestLedger::onExpired(SessionId session, VirtualTime at) {
+    for (auto& [connection, its] : m_connections)
+        its.isOver = its.isOver || its.session == session;
+    std::erase_if(m_named, [session](const auto& named) { return named.second == session; });
+    const auto client = m_clients.find(clientOf(session));
+    if (client != m_clients.end()) client->second.lost.push_back({session, at});
+}
+
+/// Notes how far the node has applied the history, and how far it is committed.
+void RequestLedger::onTree(const trace::Record& record, const trace::Tables& tables) {
+    m_applied.fold(record);
+    m_disks.observe(record, tables);
+    const auto* committed = trace::as<trace::Committed>(record);
+    if (committed && committed->zxid > tables.zxid(m_committed)) m_committed = committed->txn;
+}
+
+void RequestLedger::onCommand(const trace::Record& record, const std::string& text) {
+    const std::string_view words = text;
+    if (!words.starts_with("client ") && !words.starts_with("name ")) return;
+    const auto parsed = command::parse(text);
+    if (!parsed) return;
+    if (const auto* named = std::get_if<command::NameClient>(&*parsed)) onNamed(record, *named);
+    if (const auto* start = std::get_if<command::ClientStart>(&*parsed)) {
+        const auto& set = start->nodes.set;
+        const bool stays = !start->nodes.isGroup() && set.size() == 1 && set.front().node;
+        const OwnClient fresh{start->chroot, stays ? set.front().node : NodeId{}, firstOf(start->nodes), record.at,
+                              record.seq};
+        m_clients.try_emplace(start->name, fresh);
+    } else if (const auto* request = std::get_if<command::ClientRequest>(&*parsed)) {
+        OwnClient& client = m_clients[request->client];
+        client.leaves = client.leaves || request->verb == ClientVerb::Close;
+        Asked asked;
+        asked.number = ++client.asked;
+        asked.request.client = request->client;
+        asked.request.request = *request;
+        asked.request.askedAt = record.at;
+        m_history.begin(asked.number, asked.request);
+        std::deque<Asked>& waiting = m_waiting[request->client];
+        waiting.push_back(std::move(asked));
+        if (waiting.size() > MostWaiting) waiting.pop_front();
+    }
+}
+
+/// A renaming holds for the earlier sessions of the client, too. The name that a program gets when it connects is none.
+void RequestLedger::onNamed(const trace::Record& record, const command::NameClient& named) {
+    Connection& connection = m_connections[named.connection];
+    connection.name = named.name;
+    if (!connection.session) return;
+    const std::string before = outsideName(connection.session);
+    nameOutside(connection.session, named.name);
+    if (before.empty() || std::get<trace::CommandIssued>(record.event).source == trace::CommandSource::OutsideClient)
+        return;
+    m_renamings.push_back({record.seq, before, named.name});
+    for (auto& [session, name] : m_outsideNames)
+        if (name == before || programOf(name) == before)
+            renameOutside(session, named.name + name.substr(before.size()));
+}
+
+/// Gives the session the name that its client has in commands from now on. A program that was started anew has the name
+/// of the one before, whose session may live on: that session gets a number, so that the name means one session.
+void RequestLedger::nameOutside(SessionId session, const std::string& name) {
+    std::erase_if(m_named, [session](const auto& named) { return named.second == session; });
+    const auto [holder, isFree] = m_named.try_emplace(name, session);
+    if (!isFree) {
+        const SessionId before = std::exchange(holder->second, session);
+        renameOutside(before, name + EarlierMark + std::to_string(++m_earlier[name]));
+    }
+    renameOutside(session, name);
+}
+
+void RequestLedger::renameOutside(SessionId session, const std::string& name) {
+    std::string& known = m_outsideNames[session];
+    for (auto& [call, asked] : m_open)
+        if (asked.outside && asked.request.client == known) asked.request.client = name;
+    m_history.rename(known, name);
+    known = name;
+}
+
+bool RequestLedger::fits(const Asked& asked, const trace::ClientCall& call, const std::string& path) const {
+    const command::ClientRequest& request = asked.request.request;
+    if (!fitsOpcode(request.verb, call.opcode)) return false;
+    const auto client = m_clients.find(request.client);
+    const std::string& above = client == m_clients.end() ? std::string() : client->second.chroot;
+    const std::string& below = request.path;
+    return path == (above.empty() || below.empty() ? below : below == "/" ? above : above + below);
+}
+
+/// The clients that can have made the call, in the order of rankOf().
+std::vector<std::string> RequestLedger::possibleCallers(const trace::Record& record, const trace::ClientCall& call,
+                                                        const std::string& path) const {
+    std::vector<std::string> out;
+    for (const auto& [name, waiting] : m_waiting) {
+        const OwnClient& client = m_clients.at(name);
+        const auto fit = [&](const Asked& asked) { return fits(asked, call, path); };
+        const bool elsewhere = client.home && client.home != record.node;
+        if (!elsewhere && std::any_of(waiting.begin(), waiting.end(), fit)) out.push_back(name);
+    }
+    std::ranges::sort(out, {}, [this](const std::string& name) { return rankOf(name); });
+    return out;
+}
+
+/// Name of the client that made the call; nullopt: not known. A session without a name gets that of a client with a
+/// waiting request that fits the call. Of several clients, those that started earlier have the lower connections.
+std::optional<std::string> RequestLedger::callerOf(const trace::Record& record, const trace::ClientCall& call,
+                                                   const std::string& path) {
+    const auto known = m_names.find(call.session);
+    if (known != m_names.end()) return known->second;
+    std::vector<std::string> callers = possibleCallers(record, call, path);
+    std::erase_if(callers, [this](const std::string& name) {
+        return std::ranges::any_of(m_connections, [&](const auto& c) {
+            const auto named = m_names.find(c.second.session);
+            return !c.second.isOver && named != m_names.end() && named->second == name;
+        });
+    });
+    if (callers.empty()) return std::nullopt;
+    const auto earlier = std::ranges::count_if(m_connections, [&](const auto& c) {
+        const Connection& other = c.second;
+        return c.first < call.connection && !other.outside && other.node == record.node && other.session &&
+               !m_names.contains(other.session);
+    });
+    const std::size_t rank = std::min(static_cast<std::size_t>(earlier), callers.size() - 1);
+    nameOwn(call.session, callers[rank]);
+    std::erase_if(m_guesses, [&](const auto& guess) { return guess.second == callers[rank]; });
+    return callers[rank];
+}
+
+void RequestLedger::onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path,
+                           Answers& out) {
+    const auto connection = m_connections.find(call.connection);
+    if (connection == m_connections.end()) return;
+    if (connection->second.outside) return onOutsideCall(record, call, path);
+    const auto caller = callerOf(record, call, path);
+    if (!caller || !m_clients.contains(*caller)) return;  // a client that shares a lock asks without a command
+    std::deque<Asked>& waiting = m_waiting[*caller];
+    const auto fit = [&](const Asked& asked) { return fits(asked, call, path); };
+    const auto found = std::find_if(waiting.begin(), waiting.end(), fit);
+    if (found == waiting.end()) return;  // sent by the client on its own, like setWatches after a reconnect
+    // A client's requests arrive in order, so the requests that were sent before `found` were lost on the way.
+    for (auto lost = waiting.begin(); lost != found; ++lost)
+        lose(*lost, record.at, out);
+    found->path = call.path;
+    found->request.node = record.node;
+    m_history.update(found->number, found->request);
+    m_open[{call.connection, call.xid}] = std::move(*found);
+    waiting.erase(waiting.begin(), std::next(found));
+}
+
+void RequestLedger::onOutsideCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path) {
+    const auto verb = verbOf(call.opcode);
+    if (verb == ClientVerb::Close)
+        std::erase_if(m_named, [&call](const auto& named) { return named.second == call.session; });
+    if (!verb || !isKept(*verb)) return;
+    auto name = m_outsideNames.find(call.session);
+    if (name == m_outsideNames.end()) {
+        const std::size_t count = m_outsideNames.size();
+        if (count == RequestHistory::MostOutside) return;
+        name = m_outsideNames.emplace(call.session, "client " + std::to_string(count + 1)).first;
+    }
+    Asked asked;
+    asked.number = ++m_outsideAsked;
+    asked.path = call.path;
+    asked.outside = true;
+    asked.request.client = name->second;
+    asked.request.request.verb = *verb;
+    asked.request.request.path = path;
+    asked.request.node = record.node;
+    asked.request.askedAt = record.at;
+    m_history.begin(asked.number, asked.request);
+    m_open[{call.connection, call.xid}] = std::move(asked);
+}
+
+void RequestLedger::onReturn(const trace::Record& record, const trace::ClientReturn& answer,
+                             const trace::Tables& tables, Answers& out) {
+    const auto open = m_open.find({answer.connection, answer.xid});
+    if (open == m_open.end()) return;
+    Asked asked = std::move(open->second);
+    m_open.erase(open);
+    const ClientVerb verb = asked.request.request.verb;
+    asked.request.error = answer.error;
+    asked.request.zxid = answer.zxid;
+    if (verb == ClientVerb::Multi && answer.error == tree::ErrorCode::Ok && !asked.outside) {
+        asked.request.error = errorOfMulti(answer.session, answer.xid, tables);
+    }
+    const bool ok = asked.request.error == tree::ErrorCode::Ok;
+    if (verb == ClientVerb::Get && ok && !asked.outside) {
+        const std::string& path = tables.text(asked.path);
+        const check::StoreGhost::Versions& kept = m_disks.versions(record.node, path);
+        asked.request.read =
+            kept.empty() ? readResult(path, m_applied.of(record.node), m_committed, tables) : readResult(kept, tables);
+    }
+    if (verb == ClientVerb::Close && ok) m_clients[asked.request.client].to = record.at;
+    finish(std::move(asked), record.at, out);
+}
+
+void RequestLedger::onDisconnect(const trace::Record& record, ConnectionId connection, Answers& out) {
+    m_connections.erase(connection);
+    const auto first = m_open.lower_bound({connection, std::numeric_limits<std::int32_t>::min()});
+    auto last = first;
+    while (last != m_open.end() && last->first.first == connection)
+        lose(last++->second, record.at, out);
+    m_open.erase(first, last);
+}
+
+/// A process that is killed tells of no connection that ends with it.
+void RequestLedger::onKilled(const trace::Record& record, Answers& out) {
+    std::erase_if(m_connections, [&](const auto& connection) { return connection.second.node == record.node; });
+    for (auto open = m_open.begin(); open != m_open.end();) {
+        const bool here = open->second.request.node == record.node;
+        if (here) lose(open->second, record.at, out);
+        open = here ? m_open.erase(open) : std::next(open);
+    }
+}
+
+void RequestLedger::lose(Asked& asked, VirtualTime at, Answers& out) {
+    asked.request.known = false;
+    finish(std::move(asked), at, out);
+}
+
+/// A client says itself that it gave up a request. The trace of the server may have told of the lost connection before.
+void RequestLedger::onGivenUp(const trace::Record& record, const trace::RequestGivenUp& gaveUp,
+                              const std::string& client, Answers& out) {
+    const auto known = m_waiting.find(client);
+    if (known == m_waiting.end()) return;
+    std::deque<Asked>& waiting = known->second;
+    const auto asked = std::ranges::find(waiting, gaveUp.request, &Asked::number);
+    if (asked == waiting.end()) return;
+    asked->request.node = record.node;
+    if (gaveUp.outcome == trace::GivenUp::Unknown) {
+        asked->request.known = false;
+    } else {
+        asked->request.error = OperationTimeout;
+        asked->request.withdrawn = gaveUp.outcome;
+    }
+    finish(std::move(*asked), record.at, out);
+    waiting.erase(asked);
+}
+
+void RequestLedger::finish(Asked asked, VirtualTime at, Answers& out) {
+    asked.request.at = at;
+    m_history.update(asked.number, asked.request);
+    if (!asked.outside) out.push_back(std::move(asked.request));
+}
+
+}  // namespace qs::app

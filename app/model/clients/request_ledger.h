@@ -1,0 +1,138 @@
+// Ledger of the requests that the program's own clients were told to send. It finds the server's answer to each request
+// in the trace records alone. So a refusal can be shown where the write was made, and a session gets the name of its
+// client. No record names the client of a connection: the ledger deduces it from the first call of each session.
+// Requests of outside clients are kept in the history, as far as the records tell of them.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "app/model/clients/request_history.h"
+#include "app/model/store/applied_txns.h"
+#include "engine/trace/record/batch.h"
+
+namespace qs::app {
+
+/// A session that a leader ended, because it was silent for too long.
+struct LostSession {
+    SessionId session;
+    VirtualTime at;
+};
+
+/// A client of this program, from its start to the end of its session.
+struct OwnClient {
+    std::string chroot;  ///< prefix of its paths; may be empty
+    NodeId home;         ///< the only node that it connects to; none: it goes to any of several
+    NodeId first;        ///< the node that it tries first; none: not known
+    VirtualTime from;
+    std::uint64_t command = 0;              ///< seq of the command that started it
+    VirtualTime to = VirtualTime::never();  ///< never(): it has not closed its session
+    std::uint64_t asked = 0;                ///< number of its requests so far
+    bool leaves = false;                    ///< it was told to close its session, and takes no further request
+    std::vector<LostSession> lost = {};     ///< its expired sessions, in order; it opens a new one after each
+};
+
+/// The verb of the command that makes such a call; none: a call that a client makes by itself, like setWatches.
+std::optional<command::ClientVerb> verbOf(std::int32_t opcode);
+
+class RequestLedger {
+public:
+    /// Returns the answers in the batch, in order, without those to outside clients. A request that gets no answer,
+    /// because its connection was lost, is among them with `known` false. Requires: `tables` hold the batch's entries.
+    std::vector<RequestAnswer> observe(const trace::Batch& batch, const trace::Tables& tables);
+    /// Whether a command in the trace has started this client.
+    bool hasStarted(const std::string& client) const { return m_clients.contains(client); }
+    /// All clients that commands have started, by name.
+    const std::map<std::string, OwnClient>& clients() const { return m_clients; }
+    const RequestHistory& history() const { return m_history; }
+    /// Name of the session's client; empty: an outside client, or not known yet. Until the client asks something, the
+    /// name is that of a client that can have opened the session.
+    const std::string& clientOf(SessionId session) const;
+    /// Name of an outside session in the history, such as "client 1"; empty: none of its requests is kept.
+    const std::string& outsideName(SessionId session) const;
+    /// The name by which commands know the session's client, be it one of this program or not; empty: it has none.
+    const std::string& nameOf(SessionId session) const;
+    /// The present name of the client that had this name at the record `seq`. The window shows no other name.
+    std::string presentName(std::string client, std::uint64_t seq) const;
+    /// The reverse: the name under which the records up to `seq` have the faults of the client.
+    std::string nameAt(std::string client, std::uint64_t seq) const;
+    /// Number of times that a client was given another name.
+    std::size_t renamings() const { return m_renamings.size(); }
+
+private:
+    struct Asked {
+        std::uint64_t number = 0;
+        RequestAnswer request;
+        trace::TextRef path = {};  ///< path of the call, with the client's chroot
+        bool outside = false;
+    };
+    using Answers = std::vector<RequestAnswer>;
+
+    void onNamed(const trace::Record& record, const command::NameClient& named);
+    void nameOutside(SessionId session, const std::string& name);
+    void renameOutside(SessionId session, const std::string& name);
+    void onOpened(const trace::Record& record, const trace::SessionOpened& opened);
+    void onExpired(SessionId session, VirtualTime at);
+    void nameOwn(SessionId session, const std::string& client);
+    /// Names of the clients of this program that have a connection; they point into this ledger.
+    std::set<std::string_view> connectedClients() const;
+    /// Place of a client among those that can have opened a session: one that never had a session comes before one that
+    /// can return to an earlier one, and else the one that started earlier.
+    std::pair<bool, std::uint64_t> rankOf(const std::string& client) const;
+    void onCommand(const trace::Record& record, const std::string& text);
+    void onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path, Answers& out);
+    void onOutsideCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);
+    void onReturn(const trace::Record& record, const trace::ClientReturn& answer, const trace::Tables& tables,
+                  Answers& out);
+    void onDisconnect(const trace::Record& record, ConnectionId connection, Answers& out);
+    void onKilled(const trace::Record& record, Answers& out);
+    void onGivenUp(const trace::Record& record, const trace::RequestGivenUp& gaveUp, const std::string& client,
+                   Answers& out);
+    void onTree(const trace::Record& record, const trace::Tables& tables);
+    void lose(Asked& asked, VirtualTime at, Answers& out);
+    void finish(Asked asked, VirtualTime at, Answers& out);
+    std::optional<std::string> callerOf(const trace::Record& record, const trace::ClientCall& call,
+                                        const std::string& path);
+    std::vector<std::string> possibleCallers(const trace::Record& record, const trace::ClientCall& call,
+                                             const std::string& path) const;
+    bool fits(const Asked& asked, const trace::ClientCall& call, const std::string& path) const;
+
+    struct Connection {
+        NodeId node;
+        bool outside = false;
+        SessionId session;    ///< none: the handshake has not ended yet
+        std::string name;     ///< name that a command gave to the outside client before; empty: none
+        bool isOver = false;  ///< the session has expired: the client has left, and the node does not know it yet
+    };
+
+    struct Renaming {
+        std::uint64_t seq = 0;  ///< the record of the command
+        std::string from;
+        std::string to;
+    };
+
+    std::map<ConnectionId, Connection> m_connections;
+    std::vector<Renaming> m_renamings;           ///< in order
+    std::map<SessionId, std::string> m_names;    ///< names that a call has shown
+    std::map<SessionId, std::string> m_guesses;  ///< names of sessions without a call
+    std::set<std::string> m_hadSession;          ///< all names that have been in m_names
+    std::map<SessionId, std::string> m_outsideNames;
+    std::map<std::string, int> m_earlier;      ///< number of sessions that had the name before
+    std::map<std::string, SessionId> m_named;  ///< sessions that have not ended, by the names that commands gave them
+    std::map<std::string, OwnClient> m_clients;
+    std::map<std::string, std::deque<Asked>> m_waiting;  ///< requests that no server has received yet, by client's name
+    std::map<std::pair<ConnectionId, std::int32_t>, Asked> m_open;  ///< requests received by a server and not answered
+    RequestHistory m_history;
+    std::uint64_t m_outsideAsked = 0;  ///< number of requests of outside clients so far
+    AppliedTxns m_applied;
+    check::StoreGhost m_disks;  ///< those of an AP store; empty for other protocols
+    trace::TxnRef m_committed;  ///< newest committed transaction
+};
+
+}  // namespace qs::app

@@ -1,0 +1,89 @@
+// The activity of a run over time, from its start to the present, for the charts. Every record is folded once.
+// Memory is bounded: the last minutes are kept in buckets of 250 ms, and earlier times in buckets that grow wider.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <vector>
+
+#include "app/model/history/disturbances.h"
+#include "app/model/history/latency_histogram.h"
+#include "app/model/state/picture.h"
+#include "app/model/state/unanswered_writes.h"
+#include "app/model/store/history_places.h"
+
+namespace qs::app {
+
+inline constexpr VirtualTime BucketWidth = VirtualTime::ofMs(250);
+
+struct NodeActivity {
+    std::int32_t lag = 0;       ///< number of transactions that a leader has committed and the node has not applied
+    std::int32_t inFlight = 0;  ///< number of messages on their way to the node, without heartbeats
+};
+
+/// The activity within one span of virtual time. Lag, messages and open proposals are the highest values within the
+/// span.
+struct Bucket {
+    VirtualTime begin;
+    VirtualTime width;
+    std::int64_t committed = 0;       ///< number of Committed records
+    std::int32_t elections = 0;       ///< number of epochs established
+    LatencyHistogram writes;          ///< latency of writes, from the call at a replica to its answer
+    std::int32_t open = 0;            ///< number of proposals that are not committed yet
+    std::vector<NodeActivity> nodes;  ///< values of each node, in the order of Activity::nodes()
+
+    VirtualTime end() const { return begin + width; }
+    /// Extends this bucket by `later`. Requires: `later` begins where this bucket ends.
+    void merge(const Bucket& later);
+};
+
+class Activity {
+public:
+    explicit Activity(const Membership& membership);
+
+    /// Takes in the next record. `before`: the picture before it. Requires: `tables` hold what the record refers to.
+    void fold(const trace::Record& r, const Picture& before, const trace::Tables& tables);
+    /// Extends the activity up to `moment`, without further records.
+    void advance(VirtualTime moment);
+
+    const std::vector<NodeId>& nodes() const { return m_nodes; }
+    const Disturbances& disturbances() const { return m_disturbances; }
+    /// The end of the newest bucket, which is the only one that may still change.
+    VirtualTime end() const;
+    /// The buckets that overlap the span, merged until each but the last is at least `narrowest` wide and there are no
+    /// more than `most` + 1. They begin at whole multiples of their width, so that a moving span does not make them
+    /// flicker. Requires: most > 0.
+    std::vector<Bucket> between(VirtualTime from, VirtualTime to, VirtualTime narrowest, int most) const;
+    /// Number of epochs established before `moment`, with the precision of a bucket.
+    std::int64_t electionsBefore(VirtualTime moment) const;
+
+    static constexpr std::size_t MaxRecent = 1200;
+    static constexpr std::size_t MaxOld = 1200;
+
+private:
+    Bucket& grown(VirtualTime at);
+    void retire();
+    void foldQueues(const trace::Record& r, const Picture& before);
+    void foldHistory(const trace::Record& r, const trace::Tables& tables);
+    void foldCalls(const trace::Record& r);
+    void countOnTheWay(VirtualTime at, NodeId to, int change);
+    void setOpen(VirtualTime at, NodeId leader, int open);
+    void setLags(VirtualTime at);
+
+    std::vector<NodeId> m_nodes;
+    std::map<NodeId, std::size_t> m_indexOf;
+    Disturbances m_disturbances;
+    UnansweredWrites m_unanswered;
+    HistoryPlaces m_places;
+    std::vector<HistoryPlace> m_applied;  ///< last transaction applied by each node, in the order of m_nodes
+    HistoryPlace m_decided;               ///< last transaction that a leader has committed
+    std::map<NodeId, int> m_openOf;       ///< number of undecided proposals, by leader
+    std::vector<NodeActivity> m_levels;   ///< present values of each node, in the order of m_nodes
+    std::int32_t m_open = 0;
+
+    std::vector<Bucket> m_old;  ///< buckets before m_recent, each m_oldWidth wide; the last one may be narrower
+    std::deque<Bucket> m_recent;
+    VirtualTime m_oldWidth = BucketWidth;
+};
+
+}  // namespace qs::app

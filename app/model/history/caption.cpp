@@ -1,0 +1,508 @@
+#include "app/model/history/caption.h"
+
+#include <limits>
+
+#include "app/model/state/fault_fold.h"
+#include "engine/base/overload.h"
+#include "engine/trace/command/command.h"
+#include "engine/zookeeper/codec/client_protocol.h"
+
+namespace qs::app {
+
+using trace::Phase;
+using trace::Role;
+
+namespace {
+
+GiveUp afterTimer(trace::TimerKind timer, Role was) {
+    switch (timer) {
+        case trace::TimerKind::LearnerSilence:
+            return GiveUp::LeaderSilent;
+        case trace::TimerKind::Init:
+            return was == Role::Leading ? GiveUp::NoFollowers : GiveUp::NotSynchronised;
+        case trace::TimerKind::LeaderTick:
+            return GiveUp::NoQuorumHeard;
+        default:
+            return GiveUp::Unknown;
+    }
+}
+
+}  // namespace
+
+GiveUp giveUpOf(const trace::Record& r, const NodeView& before, const RecordStore& records) {
+    const trace::Record* cause = records.contains(r.cause) ? &records.at(r.cause) : nullptr;
+    const auto endedWithLeader = [&](const trace::Record& earlier) {
+        const auto* closed = trace::as<trace::ConnectionClosed>(earlier);
+        return closed && earlier.node == r.node && closed->channel == trace::Channel::Quorum &&
+               closed->peer == before.zab.leader;
+    };
+    if (cause && endedWithLeader(*cause)) return GiveUp::ConnectionLost;
+    // A refused connection leaves no record. The cause of `r` is then the record that led to the attempt, one round
+    // trip earlier.
+    const bool atOnce = cause && cause->at == r.at;
+    const auto* fired = atOnce ? trace::as<trace::TimerFired>(*cause) : nullptr;
+    if (fired) return afterTimer(fired->timer, before.zab.role);
+    if (before.zab.role == Role::Leading) {
+        // A leader steps down before it uses the last counter: the zxid after that would run over into the next epoch.
+        const bool used = before.logged.counter() + 1 == std::numeric_limits<std::uint32_t>::max();
+        return used ? GiveUp::CounterUsedUp : GiveUp::Unknown;
+    }
+    if (atOnce && !trace::as<trace::CommandIssued>(*cause)) return GiveUp::Unknown;
+    // A command that breaks connections is the cause of their ConnectionClosed records and of `r`, shortly after them.
+    for (std::uint64_t seq = r.seq - 1; records.contains(seq); --seq) {
+        const trace::Record& earlier = records.at(seq);
+        if (earlier.at != r.at || earlier.cause != r.cause) break;
+        if (endedWithLeader(earlier)) return GiveUp::ConnectionLost;
+    }
+    return atOnce || before.serving ? GiveUp::Unknown : GiveUp::NoConnection;
+}
+
+NodeSet linkedWith(NodeId node, const Picture& picture, const std::set<Link>& cuts) {
+    NodeSet out;
+    for (const auto& [id, each] : picture.nodes()) {
+        if (!each.voter || !each.alive || each.frozen) continue;
+        if (id == node || (!cuts.contains({node, id}) && !cuts.contains({id, node}))) out.insert(id);
+    }
+    return out;
+}
+
+namespace {
+
+/// `rival`: becomes the proposer whose client wants another value than the chosen one, if there is one.
+PaxosFacts paxosFactsOf(const trace::Record& r, const Picture& before, NodeId& rival) {
+    const PaxosPicture& paxos = before.paxos();
+    const PaxosNodeView& node = paxos.node(r.node);
+    PaxosFacts out;
+    out.hasLostVotes = paxos.hasLostVotes();
+    out.hasLearned = node.learned.index != 0;
+    const auto missing = [&](Ballot ballot, NodeSet BallotView::*role) {
+        const auto known = paxos.ballots().find(ballot);
+        NodeSet nodes = known == paxos.ballots().end() ? NodeSet() : known->second.*role;
+        nodes.insert(r.node);
+        for (const NodeId each : nodes.nodes())
+            if (role == &BallotView::promised && paxos.node(each).isFaulty) nodes.erase(each);
+        return paxos.missingTo(nodes);
+    };
+    if (const auto* promised = trace::as<trace::BallotPromised>(r)) {
+        out.value = node.accepted;
+        out.ballot = node.acceptedIn;
+        out.isFaulty = node.isFaulty;
+        out.missing = missing(promised->ballot, &BallotView::promised);
+    } else if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) {
+        out.missing = missing(accepted->ballot, &BallotView::accepted);
+    } else if (const auto* proposed = trace::as<trace::ValueProposed>(r)) {
+        out.value = node.wants;
+        out.isReportedByQuorum = paxos.isReportedByQuorum(r.node, proposed->from);
+    } else if (trace::as<trace::BallotAbandoned>(r)) {
+        out.value = node.wants;
+        out.inVain = paxos.inVain() + 1;
+    } else if (const auto* chosen = trace::as<trace::ValueChosen>(r)) {
+        if (!paxos.chosen().empty()) out.earlier = paxos.chosen().back().value;
+        for (const NodeId proposer : paxos.rules().proposers.nodes()) {
+            const trace::TextRef wants = paxos.node(proposer).wants;
+            if (wants.index == 0 || wants == chosen->value || !before.node(proposer).alive) continue;
+            out.value = wants;
+            rival = proposer;
+        }
+    }
+    return out;
+}
+
+class Finder {
+public:
+    Finder(const trace::Record& r, const CaptionContext& context)
+        : m_r(r), m_before(context.before), m_context(context) {}
+
+    std::optional<Caption> find() const {
+        return std::visit(
+            overload{
+                [&](const trace::RoleChanged& e) { return role(e); },
+                [&](const trace::VoteChanged& e) { return vote(e); },
+                [&](const trace::EpochEstablished& e) { return established(e); },
+                [&](const trace::SyncChosen& e) { return sync(e); },
+                [&](const trace::Proposed& e) { return proposed(e); },
+                [&](const trace::Committed& e) { return committed(e); },
+                [&](const trace::SessionOpened& e) { return opened(e); },
+                [&](const trace::SessionExpired& e) {
+                    return expired(CaptionKind::SessionExpired, e.session, m_r.cause);
+                },
+                [&](const trace::WatchFired& e) { return ofClient(CaptionKind::WatchFired, e.session); },
+                [&](const trace::NodeStarted& e) { return e.incarnation > 1 ? plain(CaptionKind::Restarted) : none(); },
+                [&](const trace::NodeKilled&) { return ended(CaptionKind::Killed); },
+                [&](const trace::NodeFrozen&) { return ended(CaptionKind::Frozen); },
+                [&](const trace::NodeThawed&) { return plain(CaptionKind::Thawed); },
+                [&](const trace::LinkChanged& e) { return link(e); },
+                [&](const trace::HoldChanged& e) {
+                    return onLink(e.on ? CaptionKind::Held : CaptionKind::HoldEnded, {e.from, e.to});
+                },
+                [&](const trace::LinkDelayed& e) {
+                    return onLink(e.by.us != 0 ? CaptionKind::Slowed : CaptionKind::Mended, {e.from, e.to});
+                },
+                [&](const trace::LinkClogged& e) {
+                    return onLink(e.until > m_r.at ? CaptionKind::Slowed : CaptionKind::Mended, {e.from, e.to});
+                },
+                [&](const trace::NodeSlowed& e) {
+                    return plain(e.cost.us != 0 ? CaptionKind::Slowed : CaptionKind::Mended);
+                },
+                [&](const trace::ClockChanged& e) {
+                    const bool right = e.ahead.us == 0 && e.perMille == 1000;
+                    return plain(right ? CaptionKind::Mended : CaptionKind::Slowed);
+                },
+                [&](const trace::DiskChanged& e) {
+                    return plain(e.state == trace::DiskState::Ok ? CaptionKind::Mended : CaptionKind::DiskFault);
+                },
+                [&](const trace::DiskFailed&) { return ended(CaptionKind::DiskEnded); },
+                [&](const trace::DiskLost&) { return plain(CaptionKind::DiskChangedHands); },
+                [&](const trace::DiskDamaged&) { return plain(CaptionKind::DiskChangedHands); },
+                [&](const trace::ReadOnlyChanged& e) { return e.on ? plain(CaptionKind::ReadOnly) : none(); },
+                [](const trace::CommandIssued&) { return none(); },
+                [](const trace::MessageSent&) { return none(); },
+                [](const trace::MessageHeld&) { return none(); },
+                [](const trace::MessageReleased&) { return none(); },
+                [&](const trace::MessageReceived& e) { return refused(e); },
+                [&](const trace::MessageDropped& e) {
+                    return e.reason == trace::DropReason::Lost ? message(CaptionKind::MessageLost, e.sent) : none();
+                },
+                [](const trace::ConnectionOpened&) { return none(); },
+                [](const trace::ConnectionClosed&) { return none(); },
+                [](const trace::TimerSet&) { return none(); },
+                [](const trace::TimerFired&) { return none(); },
+                [](const trace::TxnLogged&) { return none(); },
+                [](const trace::Persisted&) { return none(); },
+                [](const trace::EpochProposed&) { return none(); },
+                [](const trace::ProposalAcked&) { return none(); },
+                [](const trace::Applied&) { return none(); },
+                [](const trace::TreeReset&) { return none(); },
+                [&](const trace::ServingStarted&) { return serving(); },
+                [](const trace::ServingStopped&) { return none(); },
+                [&](const trace::ClientConnected&) { return placed(); },
+                [&](const trace::ClientDisconnected& e) { return disconnected(e); },
+                [](const trace::ClientCall&) { return none(); },
+                [&](const trace::ClientReturn& e) { return answered(e); },
+                [](const trace::UnsupportedOpcode&) { return none(); },
+                [](const trace::WatchSet&) { return none(); },
+                [](const trace::WatchRemoved&) { return none(); },
+                [](const trace::AnswerArrived&) { return none(); },
+                [&](const trace::RequestGivenUp&) { return givenUp(); },
+                [&](const trace::ValueOffered&) {
+                    return m_before.paxos().node(m_r.node).isBusy ? paxosStep() : none();  // else a ballot begins
+                },
+                [&](const trace::VotesRead& e) { return e.isFaulty ? paxosStep() : none(); },
+                [&](const trace::Of<trace::PaxosEvents> auto&) { return paxosStep(); },
+                [](const trace::SessionNamed&) { return none(); },
+                [](const trace::RecipeChanged&) { return none(); },
+                [&](const trace::ClientLearned&) { return plain(CaptionKind::RecipeStep); },
+                [&](const trace::LockBelieved& e) {
+                    return e.token != Zxid{} ? plain(CaptionKind::RecipeStep) : none();
+                },
+                [&](const trace::FileWritten& e) { return isLate(e) ? plain(CaptionKind::RecipeStep) : none(); },
+                [&](const trace::ClientChanged&) { return plain(CaptionKind::RecipeStep); },
+                [&](const trace::ClientLinkChanged&) {
+                    return isOfRenaming(m_r, m_context.records) ? none() : plain(CaptionKind::RecipeStep);
+                },
+                [](const trace::Of<trace::StoreEvents> auto&) { return none(); },
+                [](const trace::Noted&) { return none(); },
+                [](const trace::DiskRead&) { return none(); },
+                [](const trace::SnapshotBegun&) { return none(); },
+                [](const trace::PacketRefused&) { return none(); },
+                [](const trace::Authenticated&) { return none(); },
+                [](const trace::WatchRestored&) { return none(); },
+                [&](const trace::TimersHeld& e) { return plain(e.on ? CaptionKind::Slowed : CaptionKind::Mended); },
+                [&](const trace::MessageRepeated& e) { return message(CaptionKind::MessageRepeated, e.sent); },
+            },
+            m_r.event);
+    }
+
+private:
+    static std::optional<Caption> none() { return std::nullopt; }
+
+    std::optional<Caption> plain(CaptionKind kind) const {
+        Caption out;
+        out.kind = kind;
+        out.record = m_r;
+        out.first = m_r.seq;
+        out.firstAt = m_r.at;
+        out.last = m_r.seq;
+        out.lastAt = m_r.at;
+        out.node = m_r.node;
+        if (m_r.node) out.nodes.insert(m_r.node);
+        return out;
+    }
+
+    /// Whether the client writes although it has lost the lock.
+    bool isLate(const trace::FileWritten& e) const {
+        const auto client = m_before.recipes().clients().find(m_context.records.tables().text(e.client));
+        return e.token < e.highest || (client != m_before.recipes().clients().end() && client->second.hasExpired);
+    }
+
+    std::optional<Caption> ofClient(CaptionKind kind, SessionId session) const {
+        std::optional<Caption> out = plain(kind);
+        out->clients = {session};
+        return out;
+    }
+
+    /// `cause`: seq of the record that caused the expiry.
+    std::optional<Caption> expired(CaptionKind kind, SessionId session, std::uint64_t cause) const {
+        std::optional<Caption> out = ofClient(kind, session);
+        out->expired = true;
+        const bool ordered =
+            m_context.records.contains(cause) && trace::as<trace::CommandIssued>(m_context.records.at(cause));
+        if (ordered) out->silence = Silence::Ordered;
+        const SessionPlaces::Place* place = m_context.places.of(session);
+        if (!place) return out;
+        out->about = place->node;
+        if (ordered) return out;
+        const NodeView& node = m_before.node(place->node);
+        const auto cut = [&](NodeId from, NodeId to) { return m_before.cuts().contains({from, to}); };
+        if (!node.alive) {
+            out->silence = Silence::NodeDown;
+        } else if (node.frozen) {
+            out->silence = Silence::NodeFrozen;
+        } else if (cut(m_r.node, place->node) || cut(place->node, m_r.node)) {
+            out->silence = Silence::NodeCut;
+        }
+        return out;
+    }
+
+    std::optional<Caption> paxosStep() const {
+        std::optional<Caption> out = plain(CaptionKind::PaxosStep);
+        out->paxos = paxosFactsOf(m_r, m_before, out->about);
+        return out;
+    }
+
+    /// A caption if an acceptor of Paxos refuses the value in the message, because it has promised a higher ballot.
+    std::optional<Caption> refused(const trace::MessageReceived& e) const {
+        if (e.kind != trace::MessageKind::Accept || !m_context.records.contains(e.sent)) return none();
+        const auto& sent = std::get<trace::MessageSent>(m_context.records.at(e.sent).event);
+        const bool isLate = sent.ballot()->ballot < m_before.paxos().node(m_r.node).bound();
+        return isLate ? paxosStep() : none();
+    }
+
+    /// The caption for a node that stops running.
+    std::optional<Caption> ended(CaptionKind kind) const {
+        std::optional<Caption> out = plain(kind);
+        out->was = m_before.node(m_r.node).zab.role;
+        out->open = m_before.zab().undecidedOf(m_r.node);
+        out->unanswered = m_context.unanswered.at(m_r.node);
+        return out;
+    }
+
+    std::optional<Caption> opened(const trace::SessionOpened& e) const {
+        if (!e.resumed) return none();
+        const SessionPlaces::Place* place = m_context.places.of(e.session);
+        const bool stayed = place && place->node == m_r.node;
+        if (stayed && place->unanswered == 0) return none();
+        std::optional<Caption> out = ofClient(CaptionKind::SessionMoved, e.session);
+        if (place) out->about = place->node;
+        if (place) out->unanswered = place->unanswered;
+        return out;
+    }
+
+    /// The command by which the user caused the record directly; null: it has another cause.
+    const trace::CommandIssued* deed() const {
+        if (!m_context.records.contains(m_r.cause)) return nullptr;
+        const auto* issued = trace::as<trace::CommandIssued>(m_context.records.at(m_r.cause));
+        return issued && issued->source == trace::CommandSource::User ? issued : nullptr;
+    }
+
+    /// A caption if the user has put a client at the node. A request that it was given at once has captions of its own,
+    /// and a client that was sent away comes back again and again.
+    std::optional<Caption> placed() const {
+        const trace::Tables& tables = m_context.records.tables();
+        const trace::CommandIssued* deed = this->deed();
+        const auto command = deed ? command::parse(tables.text(deed->text)) : command::Command();
+        const auto* start = command ? std::get_if<command::ClientStart>(&*command) : nullptr;
+        if (!start) return none();
+        for (std::uint64_t seq = m_r.seq - 1; seq > m_r.cause; --seq) {
+            const trace::Record& earlier = m_context.records.at(seq);
+            const auto* issued = trace::as<trace::CommandIssued>(earlier);
+            const bool isAsked = issued && tables.text(issued->text).starts_with("client " + start->name + ": ");
+            if (isAsked || (earlier.cause == m_r.cause && trace::as<trace::ClientConnected>(earlier))) return none();
+        }
+        std::optional<Caption> out = plain(CaptionKind::ClientPlaced);
+        out->text = deed->text;
+        return out;
+    }
+
+    /// A caption if the answer is that to a getData by a client of this program.
+    std::optional<Caption> answered(const trace::ClientReturn& e) const {
+        if (e.opcode != static_cast<std::int32_t>(codec::Opcode::GetData)) return none();
+        if (m_before.recipes().clientOf(e.session)) return none();
+        if (m_before.isLeaderless()) return none();  // the picture has no data of an AP store, and would say so
+        const auto client = m_before.clients().find(e.connection);
+        if (client == m_before.clients().end() || client->second.outside) return none();
+        constexpr std::uint64_t SearchBack = 256;
+        for (std::uint64_t seq = m_r.seq - 1; m_context.records.contains(seq) && seq + SearchBack > m_r.seq; --seq) {
+            const auto* call = trace::as<trace::ClientCall>(m_context.records.at(seq));
+            if (!call || call->connection != e.connection || call->xid != e.xid) continue;
+            std::optional<Caption> out = plain(CaptionKind::Answered);
+            out->text = call->path;
+            const auto* znode = m_before.node(m_r.node).tree.find(m_context.records.tables().text(call->path));
+            if (znode) out->data = znode->data;
+            return out;
+        }
+        return none();
+    }
+
+    std::optional<Caption> givenUp() const {
+        std::optional<Caption> out = plain(CaptionKind::GivenUp);
+        out->nodes = linkedWith(m_r.node, m_before, m_before.cuts());
+        return out;
+    }
+
+    std::optional<Caption> disconnected(const trace::ClientDisconnected& e) const {
+        std::optional<Caption> out = plain(CaptionKind::AnswersLost);
+        out->unanswered = m_context.unanswered.of(e.connection);
+        if (out->unanswered > 0) return out;
+        const trace::CommandIssued* deed = this->deed();
+        const std::string text = deed ? m_context.records.tables().text(deed->text) : std::string();
+        const bool isReset = text.starts_with("reset client ") || text.starts_with("conn ");
+        return isReset && e.session ? ofClient(CaptionKind::ClientReset, e.session) : none();
+    }
+
+    std::optional<Caption> onLink(CaptionKind kind, const Link& link) const {
+        std::optional<Caption> out = plain(kind);
+        out->links = {link};
+        return out;
+    }
+
+    std::optional<Caption> message(CaptionKind kind, std::uint64_t sent) const {
+        const trace::Record& send = m_context.records.at(sent);
+        const auto& message = std::get<trace::MessageSent>(send.event);
+        std::optional<Caption> out = onLink(kind, {send.node, message.to});
+        out->message = message.kind;
+        return out;
+    }
+
+    std::optional<Caption> link(const trace::LinkChanged& e) const {
+        const bool cut = e.state == trace::LinkState::Cut;
+        std::set<Link> cuts = m_before.cuts();
+        if (cut) {
+            cuts.insert({e.from, e.to});
+        } else {
+            cuts.erase({e.from, e.to});
+        }
+        std::optional<Caption> out = plain(cut ? CaptionKind::LinksCut : CaptionKind::LinksHealed);
+        out->links = {{e.from, e.to}};
+        // For LinksHealed, `quorum` means that no link is cut any more.
+        out->quorum = cuts.empty();
+        return out;
+    }
+
+    std::optional<Caption> role(const trace::RoleChanged& e) const {
+        const NodeView& node = m_before.node(m_r.node);
+        if (e.role == Role::Looking) {
+            if (node.zab.role == Role::Looking) return none();
+            std::optional<Caption> out = plain(CaptionKind::ElectionBegun);
+            out->was = node.zab.role;
+            out->about = node.zab.leader;
+            out->why = giveUpOf(m_r, node, m_context.records);
+            out->open = m_before.zab().undecidedOf(m_r.node);
+            return out;
+        }
+        if (e.role == Role::Leading && e.phase == Phase::Discovery && node.zab.role == Role::Looking) return elected();
+        return none();
+    }
+
+    std::optional<Caption> serving() const {
+        const NodeView& node = m_before.node(m_r.node);
+        if (node.zab.role != Role::Following && node.zab.role != Role::Observing) return none();
+        std::optional<Caption> out = plain(CaptionKind::Joined);
+        out->was = node.zab.role;
+        out->about = node.zab.leader;
+        return out;
+    }
+
+    std::optional<Caption> elected() const {
+        std::optional<Caption> out = plain(CaptionKind::LeaderElected);
+        for (const auto& [peer, heard] : m_before.node(m_r.node).zab.heard) {
+            if (heard.leader == m_r.node && m_context.membership.voters.contains(peer)) out->nodes.insert(peer);
+        }
+        out->quorum = m_context.membership.isQuorum(out->nodes);
+        return out;
+    }
+
+    /// A caption if the replica changes its vote to another replica. Its first vote and votes for itself get no
+    /// caption.
+    std::optional<Caption> vote(const trace::VoteChanged& e) const {
+        const VoteView& vote = m_before.node(m_r.node).zab.vote;
+        if (!e.voteFor || e.voteFor == m_r.node || !vote.leader || vote.leader == e.voteFor) return none();
+        std::optional<Caption> out = plain(CaptionKind::VotesChanged);
+        out->about = e.voteFor;
+        return out;
+    }
+
+    std::optional<Caption> established(const trace::EpochEstablished& e) const {
+        std::optional<Caption> out = plain(CaptionKind::EpochEstablished);
+        out->nodes = NodeSet{e.acks};
+        out->quorum = m_context.membership.isQuorum(out->nodes);
+        const auto fate = m_context.undecided.fateUnder(e.epoch, e.txn, m_context.records.tables());
+        out->open = fate.kept;
+        out->dropped = fate.dropped;
+        return out;
+    }
+
+    std::optional<Caption> sync(const trace::SyncChosen& e) const {
+        std::optional<Caption> out = plain(CaptionKind::SyncChosen);
+        out->nodes = NodeSet{};
+        out->nodes.insert(e.learner);
+        return out;
+    }
+
+    /// Whether the transaction only records that a request was refused.
+    bool isRefusal(trace::TxnRef txn) const {
+        const tree::TxnBody& body = m_context.records.tables().txn(txn)->body;
+        const auto* multi = std::get_if<tree::MultiTxn>(&body);
+        return std::holds_alternative<tree::ErrorTxn>(body) || (multi && multi->failed());
+    }
+
+    std::optional<Caption> proposed(const trace::Proposed& e) const {
+        if (opensSession(e.txn, m_context.records.tables()) || isRefusal(e.txn)) return none();
+        const NodeSet linked = linkedWith(m_r.node, m_before, m_before.cuts());
+        const bool reaches = m_context.membership.isQuorum(linked);
+        if (reaches && isOfRecipe(e.txn)) return none();
+        std::optional<Caption> out = plain(reaches ? CaptionKind::FirstProposal : CaptionKind::Stranded);
+        out->nodes = linked;
+        out->open = m_before.zab().undecidedOf(m_r.node) + 1;
+        out->own = isOwn(e.txn);
+        return out;
+    }
+
+    std::optional<Caption> committed(const trace::Committed& e) const {
+        if (opensSession(e.txn, m_context.records.tables())) return none();
+        const tree::Txn& txn = *m_context.records.tables().txn(e.txn);
+        const bool closed = std::holds_alternative<tree::CloseSessionTxn>(txn.body);
+        if (!closed && isOfRecipe(e.txn)) return none();
+        const SessionPlaces::Place* place = m_context.places.of(txn.session);
+        std::optional<Caption> out = closed && place && place->expired
+                                         ? expired(CaptionKind::SessionClosed, txn.session, place->endedBy)
+                                         : plain(closed ? CaptionKind::SessionClosed : CaptionKind::Committed);
+        out->nodes = NodeSet{e.acks};
+        out->quorum = m_context.membership.isQuorum(out->nodes);
+        out->own = isOwn(e.txn);
+        return out;
+    }
+
+    /// Whether a client asked for the transaction that runs a recipe. Its steps have captions of their own.
+    bool isOfRecipe(trace::TxnRef txn) const {
+        return m_before.recipes().clientOf(m_context.records.tables().txn(txn)->session) != nullptr;
+    }
+
+    /// Whether a client of this program asked for the transaction.
+    bool isOwn(trace::TxnRef txn) const {
+        const SessionPlaces::Place* place = m_context.places.of(m_context.records.tables().txn(txn)->session);
+        return place && place->own;
+    }
+
+    const trace::Record& m_r;
+    const Picture& m_before;
+    const CaptionContext& m_context;
+};
+
+}  // namespace
+
+std::optional<Caption> captionOf(const trace::Record& r, const CaptionContext& context) {
+    return Finder(r, context).find();
+}
+
+}  // namespace qs::app

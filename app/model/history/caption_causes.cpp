@@ -1,0 +1,244 @@
+#include "app/model/history/caption_causes.h"
+
+#include <algorithm>
+
+namespace qs::app {
+
+namespace {
+
+/// Number of links of the trace that are followed at most.
+constexpr int LongestChain = 4096;
+
+/// Whether the timer runs out because nothing was heard for too long.
+bool endsSilence(trace::TimerKind timer) {
+    return timer == trace::TimerKind::LearnerSilence || timer == trace::TimerKind::LeaderTick ||
+           timer == trace::TimerKind::Init || timer == trace::TimerKind::SessionTick;
+}
+
+class Causes {
+public:
+    Causes(const Caption& caption, const CaptionLog& log, const RecordStore& records)
+        : m_caption(caption), m_log(log), m_records(records) {}
+
+    std::uint64_t find() const {
+        if (m_caption.expired) return silencedSession();
+        const auto* gaveUp = trace::as<trace::RequestGivenUp>(m_caption.record);
+        if (gaveUp && gaveUp->outcome != trace::GivenUp::Unknown) return refusedBy(gaveUp->outcome);
+        const auto* proposed = trace::as<trace::ValueProposed>(m_caption.record);
+        if (proposed && proposed->reporter) return toldOfValue(*proposed);
+        // Nodes may learn a value of several ballots. The sentence names the last one.
+        const bool isLearned = trace::as<trace::ValueLearned>(m_caption.record) != nullptr;
+        const trace::Record& first = isLearned ? m_caption.record : m_records.at(m_caption.first);
+        if (m_caption.kind == CaptionKind::PaxosStep) {
+            if (const std::uint64_t told = toldBefore(first)) return told;
+        }
+        std::uint64_t seq = first.cause;
+        for (int steps = 0; m_records.contains(seq) && steps < LongestChain; ++steps) {
+            const trace::Record& r = m_records.at(seq);
+            if (trace::as<trace::CommandIssued>(r)) return seq;
+            if (const std::uint64_t told = toldAt(r)) return told;
+            if (const auto* sent = trace::as<trace::MessageSent>(r); sent && sent->ballot()) {
+                if (const std::uint64_t told = toldBefore(r)) return told;
+            }
+            if (const auto* fired = trace::as<trace::TimerFired>(r); fired && endsSilence(fired->timer))
+                return silencedBy(r);
+            if (const auto* received = trace::as<trace::MessageReceived>(r)) {
+                if (const std::uint64_t healed = healedFor(r, *received)) return healed;
+            }
+            seq = r.cause;
+        }
+        return 0;
+    }
+
+private:
+    bool isEarlier(const Caption& other) const { return other.record.seq < m_caption.record.seq; }
+
+    /// The first caption whose newest record is `seq` or a later one.
+    std::deque<Caption>::const_iterator firstFrom(std::uint64_t seq) const {
+        return std::partition_point(m_log.captions().begin(), m_log.captions().end(),
+                                    [seq](const Caption& each) { return each.record.seq < seq; });
+    }
+
+    /// Record of the earlier caption that covers `r`; 0: there is none.
+    std::uint64_t toldAt(const trace::Record& r) const {
+        for (auto it = firstFrom(r.seq);
+             it != m_log.captions().end() && isEarlier(*it) && it->firstAt - r.at < CaptionLog::LongestSpan; ++it) {
+            const bool covers = it->first <= r.seq && it->record.event.index() == r.event.index();
+            if (covers && (!r.node || it->nodes.contains(r.node) || it->node == r.node)) return it->record.seq;
+        }
+        return 0;
+    }
+
+    /// Record of the earlier caption on the step of Paxos in which the node came to `r`, such as the proposal for an
+    /// ACCEPT; 0: there is none. Records of one step have one cause, so none of them leads to another.
+    std::uint64_t toldBefore(const trace::Record& r) const {
+        for (std::uint64_t seq = r.seq - 1; m_records.contains(seq); --seq) {
+            const trace::Record& other = m_records.at(seq);
+            if (other.cause != r.cause || other.node != r.node) break;
+            if (const std::uint64_t told = toldAt(other)) return told;
+        }
+        return 0;
+    }
+
+    /// The sentence on the promise that told the proposer of its value, or the message if there is no such sentence.
+    std::uint64_t toldOfValue(const trace::ValueProposed& proposed) const {
+        std::uint64_t message = 0;
+        std::uint64_t seq = m_caption.first;
+        for (int steps = 0; m_records.contains(seq) && steps < LongestChain; ++steps, --seq) {
+            const trace::Record& r = m_records.at(seq);
+            if (r.node != proposed.reporter) continue;
+            const auto* sent = trace::as<trace::MessageSent>(r);
+            if (sent && sent->kind == trace::MessageKind::Promise && sent->to == m_caption.node &&
+                sent->ballot()->ballot == proposed.ballot)
+                message = seq;
+            const auto* promised = trace::as<trace::BallotPromised>(r);
+            if (!promised || promised->ballot != proposed.ballot) continue;
+            const std::uint64_t told = toldAt(r);
+            return told ? told : message;
+        }
+        return message;
+    }
+
+    /// The newest fault in force that can have kept messages from the node of `timer`, the record of an expired timer
+    /// or of a refusal; 0: there is none.
+    std::uint64_t silencedBy(const trace::Record& timer) const {
+        NodeSet back;              // nodes that run again
+        std::set<Link> connected;  // links that are whole again
+        const auto hasLink = [&](const Caption& each) {
+            return std::ranges::any_of(each.links, [&](const Link& link) {
+                return (link.first == timer.node || link.second == timer.node) && !connected.contains(link);
+            });
+        };
+        for (auto it = firstFrom(timer.seq); it != m_log.captions().begin();) {
+            --it;
+            switch (it->kind) {
+                case CaptionKind::Restarted:
+                case CaptionKind::Thawed:
+                    back.insert(it->node);
+                    break;
+                case CaptionKind::LinksHealed:
+                case CaptionKind::HoldEnded:
+                case CaptionKind::Mended:
+                    connected.insert(it->links.begin(), it->links.end());
+                    break;
+                case CaptionKind::Killed:
+                case CaptionKind::Frozen:
+                case CaptionKind::DiskEnded:
+                    if (it->node != timer.node && !back.contains(it->node)) return it->record.seq;
+                    break;
+                case CaptionKind::LinksCut:
+                case CaptionKind::Held:
+                case CaptionKind::Slowed:
+                    if (hasLink(*it)) return it->record.seq;
+                    break;
+                default:
+                    break;
+            }
+        }
+        return 0;
+    }
+
+    /// The fault that kept the node from taking the request; 0: there is none in force.
+    std::uint64_t refusedBy(trace::GivenUp outcome) const {
+        if (outcome != trace::GivenUp::NoServer) return silencedBy(m_caption.record);
+        return newestBefore([this](const Caption& each) {
+            const bool ends = each.kind == CaptionKind::Killed || each.kind == CaptionKind::Frozen ||
+                              each.kind == CaptionKind::DiskEnded;
+            return ends && each.node == m_caption.node;
+        });
+    }
+
+    /// Record of the newest earlier caption for which `f` is true; 0: there is none.
+    template <class F>
+    std::uint64_t newestBefore(const F& f) const {
+        for (auto it = firstFrom(m_caption.first); it != m_log.captions().begin();)
+            if (f(*--it)) return it->record.seq;
+        return 0;
+    }
+
+    /// The fault that kept the caption's session from the leader, or the order to end it; 0: the client itself was
+    /// silent.
+    std::uint64_t silencedSession() const {
+        if (m_caption.silence == Silence::Ordered && m_caption.kind == CaptionKind::SessionExpired)
+            return m_caption.record.cause;
+        const auto touches = [this](const Link& link) {
+            return link.first == m_caption.about || link.second == m_caption.about;
+        };
+        const auto silences = [&](const Caption& each) {
+            switch (m_caption.silence) {
+                case Silence::Client:
+                    return false;
+                case Silence::NodeDown:
+                    return (each.kind == CaptionKind::Killed || each.kind == CaptionKind::DiskEnded) &&
+                           each.node == m_caption.about;
+                case Silence::Ordered:
+                    return each.kind == CaptionKind::SessionExpired && each.silence == Silence::Ordered;
+                case Silence::NodeFrozen:
+                    return each.kind == CaptionKind::Frozen && each.node == m_caption.about;
+                case Silence::NodeCut:
+                    return each.kind == CaptionKind::LinksCut && std::ranges::any_of(each.links, touches);
+            }
+            return false;
+        };
+        return newestBefore(silences);
+    }
+
+    /// The healing that let a message go on; 0: the message did not wait at a cut link.
+    std::uint64_t healedFor(const trace::Record& r, const trace::MessageReceived& received) const {
+        if (!m_records.contains(received.sent)) return 0;
+        const VirtualTime sent = m_records.at(received.sent).at;
+        for (auto it = firstFrom(r.seq); it != m_log.captions().begin();) {
+            --it;
+            if (it->record.at < sent) break;
+            if (it->kind == CaptionKind::LinksHealed && std::ranges::count(it->links, Link{received.from, r.node}) > 0)
+                return it->record.seq;
+        }
+        return 0;
+    }
+
+    const Caption& m_caption;
+    const CaptionLog& m_log;
+    const RecordStore& m_records;
+};
+
+}  // namespace
+
+std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore& records, std::uint64_t upTo) {
+    const trace::Record& event = caption.record;
+    if (const auto* refused = trace::as<trace::MessageReceived>(event);
+        refused && caption.kind == CaptionKind::PaxosStep)
+        return {refused->sent};
+    const auto* begun = trace::as<trace::BallotBegun>(event);
+    const auto* promised = trace::as<trace::BallotPromised>(event);
+    const auto* proposed = trace::as<trace::ValueProposed>(event);
+    const auto* abandoned = trace::as<trace::BallotAbandoned>(event);
+    const auto isOfThem = [&](const trace::Record& r) {
+        const auto* sent = trace::as<trace::MessageSent>(r);
+        if (!sent || !sent->ballot()) return false;
+        const Ballot ballot = sent->ballot()->ballot;
+        if (begun) return sent->kind == MessageKind::Prepare && ballot == begun->ballot;
+        if (promised)
+            return sent->kind == MessageKind::Promise && ballot == promised->ballot && caption.nodes.contains(r.node);
+        if (proposed)
+            return sent->kind == MessageKind::Promise && ballot == proposed->ballot && r.node == proposed->reporter;
+        return sent->kind == MessageKind::Reject && ballot == abandoned->ballot && r.node == abandoned->by;
+    };
+    if (!begun && !promised && !abandoned && !(proposed && proposed->reporter)) return {};
+    std::vector<std::uint64_t> out;
+    // The answers to a ballot were sent before the event that they led to, all else at it or after it.
+    const bool isAnswered = proposed || abandoned;
+    std::uint64_t seq = isAnswered ? event.seq : upTo;
+    for (int steps = 0; records.contains(seq) && steps < LongestChain && (isAnswered || seq >= caption.first);
+         ++steps, --seq) {
+        if (!isOfThem(records.at(seq))) continue;
+        out.push_back(seq);
+        if (isAnswered) break;
+    }
+    return out;
+}
+
+std::uint64_t causeOf(const Caption& caption, const CaptionLog& log, const RecordStore& records) {
+    return Causes(caption, log, records).find();
+}
+
+}  // namespace qs::app

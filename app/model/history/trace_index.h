@@ -1,0 +1,93 @@
+// The trace of a run in the window: all records, and the picture at the moment that the window shows, which is the
+// newest moment or one of the past. Lives on the GUI thread, and learns of the engine only through batches.
+#pragma once
+
+#include <QObject>
+#include <QString>
+#include <deque>
+#include <optional>
+#include <vector>
+
+#include "app/model/history/activity.h"
+#include "app/model/history/caption_log.h"
+#include "app/model/state/picture.h"
+#include "app/model/store/record_store.h"
+
+namespace qs::app {
+
+class TraceIndex : public QObject {
+    Q_OBJECT
+public:
+    explicit TraceIndex(const trace::Setting& setting, QObject* parent = nullptr);
+
+    /// Takes in a batch. If the window shows a moment of the past, it stays there. To be followed by tell().
+    void take(const trace::Batch& batch);
+    /// Emits updated().
+    void tell() { emit updated(); }
+    /// Both, for an index that no other model goes with.
+    void append(const trace::Batch& batch) {
+        take(batch);
+        tell();
+    }
+
+    /// Shows the past: everything up to `moment`. A moment at or after the newest one shows the newest.
+    void showMoment(VirtualTime moment);
+    /// Shows the moment right after the record `seq`. Requires: records().contains(seq).
+    void showRecord(std::uint64_t seq);
+    /// Shows the newest moment, and follows it.
+    void showLive();
+    /// True: the newest moment is shown.
+    bool isLive() const { return !m_past; }
+
+    const trace::Setting& setting() const { return m_setting; }
+    const Membership& membership() const { return m_setting.membership; }
+    const RecordStore& records() const { return m_records; }
+    const trace::Tables& tables() const { return m_records.tables(); }
+    /// The picture at the moment shown; valid until the next call of append() or a show function.
+    const Picture& shown() const { return m_past ? *m_past : m_live; }
+    const Picture& live() const { return m_live; }
+
+    VirtualTime now() const { return shown().now(); }
+    const std::map<NodeId, NodeView>& nodes() const { return shown().nodes(); }
+    const NodeView& node(NodeId id) const { return shown().node(id); }
+    bool linkCut(NodeId from, NodeId to) const { return shown().cuts().contains({from, to}); }
+    const std::set<std::pair<NodeId, NodeId>>& cuts() const { return shown().cuts(); }
+    const std::vector<HoldView>& holds() const { return shown().holds(); }
+    const std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed>& delays() const { return shown().delays(); }
+    const std::map<std::pair<NodeId, NodeId>, VirtualTime>& clogs() const { return shown().clogs(); }
+    const std::map<std::uint64_t, FlightView>& flights() const { return shown().flights(); }
+    const std::deque<ProposalView>& proposals() const { return shown().zab().proposals(); }
+    const std::map<ConnectionId, ClientView>& clients() const { return shown().clients(); }
+    NodeId leader() const { return shown().leader(); }
+    /// The tree at the end of that history.
+    tree::Tree treeAfter(trace::TxnRef txn) const { return m_histories.at(txn, tables()); }
+
+    /// Checks and findings at the newest moment, even while the past is shown.
+    const std::vector<trace::CheckStatus>& checks() const { return m_checks; }
+    const std::vector<trace::Finding>& findings() const { return m_findings; }
+    const Activity& activity() const { return m_activity; }
+    const CaptionLog& captions() const { return m_captions; }
+
+signals:
+    /// A batch was taken in.
+    void updated();
+    /// Another moment is shown. Views must replace everything that they show.
+    void momentChanged();
+
+private:
+    /// Shows `moment`, whose last record is `seq`. Folds from the nearest keyframe, or on from the picture shown.
+    void show(std::uint64_t seq, VirtualTime moment);
+
+    trace::Setting m_setting;
+    RecordStore m_records;
+    mutable TreeHistories m_histories;  ///< a cache: asking it changes nothing that can be seen
+    Picture m_live;
+    std::deque<Picture> m_keyframes;  ///< Copies of earlier states, ordered by seq().
+    std::optional<Picture> m_past;
+    Activity m_activity;
+    CaptionLog m_captions;
+    std::vector<trace::CheckStatus> m_checks;
+    std::vector<trace::Finding> m_findings;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,57 @@
+#include "app/model/recipes/config_picture.h"
+
+#include <algorithm>
+
+#include "app/model/recipes/beliefs.h"
+#include "app/model/store/history_walk.h"
+#include "app/model/store/znode_text.h"
+
+namespace qs::app {
+
+namespace {
+
+/// The newest values, oldest first.
+std::vector<ConfigValue> valuesOf(const std::string& path, const NodeView& node, const TraceIndex& index,
+                                  const ClientFacts& clients) {
+    std::vector<ConfigValue> out;
+    const auto add = [&](const tree::Txn& txn, std::int32_t version, const tree::Data& data) {
+        out.push_back({version, txn.zxid, contentPreview(data), nameForCard(txn.session, clients.requests)});
+    };
+    walkBack(node.history, index.tables(), [&](const tree::Txn& txn, const tree::TxnBody& body) {
+        const auto* set = std::get_if<tree::SetDataTxn>(&body);
+        const auto* create = std::get_if<tree::CreateTxn>(&body);
+        if (set && set->path == path) add(txn, set->version, set->data);
+        const bool isFirst = create && create->path == path;
+        if (isFirst) add(txn, 0, create->data);
+        return !isFirst && out.size() < ConfigPicture::MostValues;
+    });
+    std::ranges::reverse(out);
+    return out;
+}
+
+/// Index of the value that a server showed which had applied the history up to `seen`.
+std::optional<std::size_t> valueAt(trace::TxnRef seen, const std::vector<ConfigValue>& values,
+                                   const trace::Tables& tables) {
+    const auto after = std::ranges::upper_bound(values, tables.zxid(seen), {}, &ConfigValue::zxid);
+    if (after == values.begin()) return {};
+    return static_cast<std::size_t>(after - values.begin()) - 1;
+}
+
+}  // namespace
+
+ConfigPicture configPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {
+    ConfigPicture out;
+    out.path = path;
+    const NodeView* node = newestNode(index);
+    if (!node || !node->tree.find(path)) return out;
+    out.values = valuesOf(path, *node, index, clients);
+    for (const Belief& belief : beliefsAbout(path, tree::WatchKind::DataWatch, index, clients)) {
+        for (const trace::TxnRef seen : belief.readings)
+            if (const auto value = valueAt(seen, out.values, index.tables())) out.values[*value].isSeen = true;
+        out.readers.push_back(
+            {belief.who, valueAt(belief.readings.front(), out.values, index.tables()), belief.isFrozen});
+    }
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,209 @@
+#include "app/model/recipes/lock_picture.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "app/model/recipes/beliefs.h"
+#include "app/model/state/recipe_ledger.h"
+#include "app/model/store/znode_text.h"
+#include "engine/client/recipes/contender.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Number of newest watches of a client that are looked at. A client of a lock has one.
+constexpr std::ptrdiff_t MostWatches = 32;
+constexpr std::size_t MostLost = 8;
+
+struct LossWords {
+    Q_DECLARE_TR_FUNCTIONS(LossWords)
+};
+
+struct Found {
+    std::int64_t number = 0;
+    std::string name;
+    const tree::Znode* znode = nullptr;
+    recipe::Contender::Kind kind{};
+    recipe::Contender::Family family{};
+};
+
+std::vector<Found> contendersIn(const tree::Tree& tree, const std::string& path) {
+    std::vector<Found> out;
+    tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {
+        const auto contender = recipe::contenderOf(name);
+        if (contender && znode.kind == tree::ZnodeKind::Ephemeral)
+            out.push_back({contender->number, std::string(name), &znode, contender->kind, contender->family});
+        return true;
+    });
+    std::ranges::sort(out, {}, &Found::number);
+    return out;
+}
+
+/// Counts the events of the last znode that went from the lock. Looks at the newest events alone, as each client has
+/// few.
+int toldOf(const std::string& path, const TraceIndex& index, const SessionLedger& ledger) {
+    constexpr VirtualTime ShownFor = VirtualTime::ofMs(15'000);
+    constexpr std::ptrdiff_t MostEvents = 1000;
+    const std::vector<WatchEvent>& fired = ledger.fired();
+    const auto end = std::ranges::upper_bound(fired, index.now(), {}, &WatchEvent::at);
+    const auto begin = end - std::min(MostEvents, end - fired.begin());
+    const std::string* gone = nullptr;
+    int out = 0;
+    for (auto event = end; event != begin;) {
+        --event;
+        if (index.now() - event->at > ShownFor) break;
+        const std::string& each = index.tables().text(event->path);
+        if (event->type != tree::WatchEventType::NodeDeleted || tree::parentPath(each) != path) continue;
+        if (!gone) gone = &each;
+        if (*gone == each) ++out;
+    }
+    return out;
+}
+
+/// Finds the place that the client at `place` watches, and notes whether the end of the first place wakes it.
+void findWatch(LockPicture& picture, std::size_t place, const std::map<std::string_view, std::size_t>& places,
+               const TraceIndex& index, const SessionLedger& ledger) {
+    const VirtualTime now = index.now();
+    LockPlace& own = picture.queue[place];
+    const ConnectionSpan* span = ledger.connectionOf(own.session, now);
+    if (!span) return;
+    const auto newest = std::min(MostWatches, std::ssize(span->watches));
+    bool ofParent = false;
+    for (auto watch = span->watches.end() - newest; watch != span->watches.end(); ++watch) {
+        const auto tables = watch->at(now);
+        if (!tables) continue;
+        const std::string& path = index.tables().text(watch->path);
+        if (path == picture.path) ofParent = ofParent || *tables != tree::WatcherType::DataWatches;
+        if (tree::parentPath(path) != picture.path) continue;
+        const auto watched = places.find(tree::baseName(path));
+        // One session can have several places, with a watch for each.
+        if (watched == places.end() || watched->second >= place) continue;
+        own.watches = std::max(own.watches.value_or(0), watched->second);
+    }
+    if (!ofParent && own.watches != std::size_t{0}) return;
+    ++picture.woken;
+    picture.isHerd = picture.woken > 1 && (picture.isHerd || !own.reads);
+}
+
+QString timeInWords(VirtualTime at) {
+    return LossWords::tr("%1 s").arg(static_cast<double>(at.ms()) / 1000, 0, 'f', 1);
+}
+
+/// The news that the client has of its loss, and how long it may have worked.
+QString newsInWords(const LostPlace& lost) {
+    using enum ExpiryNews::Kind;
+    const bool mayWork = lost.worksUntil.isNever();
+    const QString until = mayWork ? QString() : timeInWords(lost.worksUntil);
+    if (lost.worksUntil <= lost.at && lost.worksUntil < lost.news.at)
+        return LossWords::tr("It had closed its connection at %1: the program has probably ended.").arg(until);
+    if (mayWork)
+        return lost.news.kind == None ? LossWords::tr("It has not been told, and may still be working.")
+                                      : LossWords::tr("It may not know, and may still be working.");
+    if (lost.news.at > lost.worksUntil) return LossWords::tr("It may have worked until %1.").arg(until);
+    return lost.news.kind == Told ? LossWords::tr("It was told at %1, and has to stop by itself.").arg(until)
+                                  : LossWords::tr("It came back with a new session at %1.").arg(until);
+}
+
+}  // namespace
+
+QString holderOf(const Tenure& tenure, const RequestLedger& requests) {
+    return nameForCard(tenure.session, requests);
+}
+
+QString dataInWords(const tree::Data& written, const QString& who) {
+    const QString text = isPlainText(*written) ? contentPreview(written) : QString();
+    return text.isEmpty() || text == who ? QString() : LossWords::tr("data \"%1\"", "of a znode").arg(text);
+}
+
+VirtualTime workEndOf(const Tenure& lost, const ClientFacts& clients) {
+    const VirtualTime news = clients.expiries.newsOf(lost.session, VirtualTime::never()).at;
+    return std::min({lost.givenBack, clients.expiries.endOf(lost.session), news});
+}
+
+std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {
+    const VirtualTime now = index.now();
+    const std::vector<Tenure>& tenures = clients.locks.tenures();
+    // The session of an ended program moves up in the queue, too, but nobody takes the lock for theirs.
+    const auto isKnown = [&clients](const Tenure& each) { return each.from <= clients.expiries.endOf(each.session); };
+    std::vector<LostPlace> out;
+    for (auto each = tenures.rbegin(); each != tenures.rend() && out.size() < MostLost; ++each) {
+        if (!each->isLost || each->until > now || now - each->until > ExpiryLedger::AwaitedFor || !isKnown(*each))
+            continue;
+        if ((!path.empty() && each->path != path) || index.shown().recipes().clientOf(each->session)) continue;
+        const VirtualTime workEnd = workEndOf(*each, clients);
+        LostPlace lost{
+            each->path,  holderOf(*each, clients.requests),           each->token,
+            each->until, clients.expiries.newsOf(each->session, now), workEnd <= now ? workEnd : VirtualTime::never()};
+        lost.isLock = each->isLock;
+        const auto next = std::find_if(each.base(), tenures.end(), [&](const Tenure& later) {
+            return later.path == lost.path && later.from >= lost.at && later.session != each->session && isKnown(later);
+        });
+        if (next != tenures.end() && next->from <= now && (next->from == lost.at || next->from < workEnd)) {
+            lost.next = holderOf(*next, clients.requests);
+            lost.nextFrom = next->from;
+            if (next->from == lost.at) lost.nextToken = next->token;
+        }
+        out.push_back(std::move(lost));
+    }
+    std::ranges::stable_sort(out, std::greater{}, &LostPlace::at);
+    return out;
+}
+
+QString lossInWords(const LostPlace& lost) {
+    const QString story = LossWords::tr("Its session expired at %1. %2").arg(timeInWords(lost.at), newsInWords(lost));
+    if (lost.next.isEmpty()) return story;
+    if (lost.worksUntil.isNever() || lost.worksUntil <= lost.nextFrom)
+        return LossWords::tr("%1 Meanwhile %2 took over.").arg(story, lost.next);
+    return LossWords::tr("%1 By then it may have worked for %2 after %3 took over.")
+        .arg(story, timeInWords(lost.worksUntil - lost.nextFrom), lost.next);
+}
+
+LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {
+    LockPicture out;
+    out.path = path;
+    const NodeView* node = newestNode(index);
+    if (!node) return out;
+    const tree::Tree* tree = &node->tree;
+    const std::vector<Found> contenders = contendersIn(*tree, path);
+    out.length = contenders.size();
+    std::map<std::string_view, std::size_t> places;
+    /// The clients of one library that stand in the queue so far.
+    struct Before {
+        bool isNobody = true;
+        std::set<SessionId> writers = {};
+    };
+    std::map<recipe::Contender::Family, Before> families;
+    for (const Found& each : contenders) {
+        if (out.queue.size() == LockPicture::MostPlaces) break;
+        const QString who = nameForCard(each.znode->owner, clients.requests);
+        LockPlace place{each.name, each.znode->owner, each.znode->czxid, who, dataInWords(each.znode->data, who)};
+        place.reads = each.kind == recipe::Contender::Kind::Reader;
+        // A client that holds the lock as a writer may read besides.
+        auto& [isNobody, writers] = families[each.family];
+        const bool isFree = writers.empty() || (writers.size() == 1 && writers.contains(place.session));
+        place.holds = place.reads ? isFree : isNobody;
+        isNobody = false;
+        const tree::SessionInfo* session = tree->sessions().find(place.session);
+        place.timeoutMs = session ? session->timeoutMs : 0;
+        place.life = lifeOf(place.session, place.timeoutMs, index, clients);
+        if (!place.reads) writers.insert(place.session);
+        out.isLock = out.isLock || each.kind != recipe::Contender::Kind::Unknown;
+        places.emplace(each.name, out.queue.size());
+        out.queue.push_back(std::move(place));
+    }
+    out.isSplit =
+        families.contains(recipe::Contender::Family::Kazoo) && families.contains(recipe::Contender::Family::Curator);
+    for (std::size_t i = 1; i < out.queue.size(); ++i)
+        findWatch(out, i, places, index, clients.sessions);
+    out.isLock =
+        out.isLock || std::ranges::any_of(out.queue, [](const auto& place) { return place.watches.has_value(); });
+    out.told = toldOf(path, index, clients.sessions);
+    out.lost = lostPlacesOf(path, index, clients);
+    out.isLock = out.isLock || std::ranges::any_of(out.lost, &LostPlace::isLock);
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,39 @@
+#include "app/model/recipes/names_picture.h"
+
+#include <map>
+
+#include "app/model/recipes/beliefs.h"
+#include "app/model/store/history_walk.h"
+#include "app/model/store/text.h"
+#include "engine/client/recipes/contender.h"
+
+namespace qs::app {
+
+NamesPicture namesPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {
+    NamesPicture out;
+    out.path = path;
+    const NodeView* node = newestNode(index);
+    if (!node) return out;
+    const tree::Znode* parent = node->tree.find(path);
+    out.isThere = parent != nullptr;
+    if (parent) out.next = parent->cversion;
+    std::map<std::int64_t, std::size_t> newest;  // index in out.names of the newest name with each number
+    walkBack(node->history, index.tables(), [&](const tree::Txn& txn, const tree::TxnBody& body) {
+        const auto* create = std::get_if<tree::CreateTxn>(&body);
+        if (!create || create->kind == tree::ZnodeKind::Ephemeral || tree::parentPath(create->path) != path)
+            return true;
+        const std::string_view name = tree::baseName(create->path);
+        const auto numbered = recipe::contenderOf(name);
+        if (!numbered) return true;
+        const auto [later, isNew] = newest.emplace(numbered->number, out.names.size());
+        if (!isNew) out.names[later->second].isTwice = true;
+        const tree::Znode* now = node->tree.find(create->path);
+        const bool isGone = !now || now->czxid != txn.zxid;
+        out.names.push_back(
+            {numbered->number, spelt(name), nameForCard(txn.session, clients.requests), !isNew, isGone});
+        return out.names.size() < NamesPicture::MostNames;
+    });
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,32 @@
+// The picture of unique names, from sequential znodes that stay: which client got which number. Numbers are unique only
+// while their parent lives, and go on below zero after 2^31 - 1.
+#pragma once
+
+#include <QString>
+#include <string>
+#include <vector>
+
+#include "app/model/clients/client_facts.h"
+
+namespace qs::app {
+
+struct GivenName {
+    std::int64_t number = 0;
+    QString znode;
+    QString who;           ///< client that has got the name
+    bool isTwice = false;  ///< the number was given before, below an earlier parent of the same path
+    bool isGone = false;   ///< the znode was deleted
+};
+
+struct NamesPicture {
+    static constexpr std::size_t MostNames = 200;
+
+    std::string path;
+    std::vector<GivenName> names;  ///< the newest MostNames ones, newest first, those of deleted znodes included
+    std::int64_t next = 0;         ///< number of the next sequential znode, if no other child comes before it
+    bool isThere = false;          ///< the parent exists
+};
+
+NamesPicture namesPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients);
+
+}  // namespace qs::app

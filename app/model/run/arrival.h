@@ -1,0 +1,42 @@
+// Delivery by hand: what comes next, and the command that lets one message arrive at once and no other.
+#pragma once
+
+#include <algorithm>
+#include <optional>
+
+#include "app/model/run/live_facts.h"
+#include "app/model/state/picture.h"
+#include "engine/trace/command/command.h"
+#include "engine/trace/record/record.h"
+
+namespace qs::app {
+
+/// `sent`: seq of the MessageSent record `message`.
+inline command::Deliver arrivalOf(NodeId from, const trace::MessageSent& message, std::uint64_t sent) {
+    command::MessageSelector out;
+    out.from = command::only(from);
+    out.to = command::only(message.to);
+    out.kind = message.kind;
+    out.sent = sent;
+    return {out};
+}
+
+/// The selected message or, if none is selected, the one that was sent first and is not held. Null: none is under way.
+/// `selected`: seq of the selected record.
+inline const FlightView* nextByHand(const Picture& picture, std::uint64_t selected) {
+    const auto& flights = picture.flights();
+    auto next = flights.find(selected);
+    if (next == flights.end()) next = std::ranges::find_if(flights, [](const auto& each) { return !each.second.held; });
+    return next == flights.end() ? nullptr : &next->second;
+}
+
+/// The step that comes next by hand: the one that a hint proposes or, without a hint, the delivery of nextByHand().
+/// Nullopt: no message is under way.
+inline std::optional<command::Command> nextStep(const Picture& picture, std::uint64_t selected, const LiveFacts& live) {
+    if (!live.hintedStep().isEmpty()) return command::parse(live.hintedStep().toStdString()).value();
+    const FlightView* next = nextByHand(picture, selected);
+    if (!next) return std::nullopt;
+    return arrivalOf(next->from, next->message, next->sent);
+}
+
+}  // namespace qs::app

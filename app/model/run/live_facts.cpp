@@ -1,0 +1,77 @@
+#include "app/model/run/live_facts.h"
+
+#include <utility>
+
+#include "app/model/store/command_sink.h"
+
+namespace qs::app {
+
+void LiveFacts::setPace(const Pace& pace) {
+    if (std::exchange(m_pace, pace) != pace) emit timeChanged();
+}
+
+void LiveFacts::setSpeed(const Speed& speed) {
+    if (std::exchange(m_speed, speed) != speed) emit timeChanged();
+}
+
+void LiveFacts::setRealTime(bool on) {
+    if (std::exchange(m_realTime, on) != on) emit timeChanged();
+}
+
+void LiveFacts::setRecording(bool on) {
+    if (std::exchange(m_recording, on) != on) emit timeChanged();
+}
+
+void LiveFacts::setOutsideWaits(bool waits) {
+    if (std::exchange(m_outsideWaits, waits) != waits) emit timeChanged();
+}
+
+void LiveFacts::setMoment(VirtualTime moment) {
+    if (std::exchange(m_moment, moment) != moment) emit momentChanged();
+}
+
+void LiveFacts::setEndpoints(const QList<Endpoint>& endpoints) {
+    if (std::exchange(m_endpoints, endpoints) != endpoints) emit outsideChanged();
+}
+
+void LiveFacts::setClients(const QList<OutsideClient>& clients) {
+    if (std::exchange(m_clients, clients) != clients) emit outsideChanged();
+}
+
+void LiveFacts::setUsage(const QList<ReplicaUsage>& usage) {
+    if (std::exchange(m_usage, usage) != usage) emit usageChanged();
+}
+
+void LiveFacts::setFailure(const QString& why) {
+    m_failure = why;
+    emit failed();
+}
+
+void LiveFacts::setLooks(const Looks& looks) {
+    m_looks = looks;
+    emit looksChanged();
+}
+
+void LiveFacts::setTrap(const QString& words) {
+    if (std::exchange(m_trap, words) != words) emit trapChanged();
+}
+
+void LiveFacts::setHintedStep(const QString& command) {
+    if (std::exchange(m_hintedStep, command) != command) emit hintChanged();
+}
+
+void LiveFacts::tell(const QString& line) {
+    if (m_lines.size() == MostLines) m_lines.pop_front();
+    m_lines.push_back(line);
+    ++m_told;
+    emit told();
+}
+
+void LiveFacts::answer(const QString& command, bool ok, const QString& text) {
+    tell((ok ? tr("%1    - %2") : tr("%1    - not done: %2")).arg(briefCommand(command), text));
+    emit answered(command, ok, text);
+}
+
+}  // namespace qs::app
+
+#include "moc_live_facts.cpp"

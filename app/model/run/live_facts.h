@@ -1,0 +1,130 @@
+// Facts about a live run that are in no trace: its pace, the outside of its ensemble, the answers to commands, and the
+// looks of the window. The session writes them, and views read them. Nothing is lost for a view that is made late.
+#pragma once
+
+#include <QList>
+#include <QObject>
+#include <deque>
+
+#include "app/common/challenge.h"
+#include "app/common/clients.h"
+#include "app/common/pace.h"
+#include "app/common/theme_colors.h"
+#include "app/common/usage.h"
+#include "engine/base/text.h"
+#include "engine/base/virtual_time.h"
+
+namespace qs::app {
+
+/// The speed at which a run goes.
+struct Speed {
+    double inForce = 1;   ///< virtual seconds per wall second; 0 while paused
+    Text why;             ///< reason for this speed, as the ensemble reports it
+    double records = 0;   ///< trace records per wall second
+    double realTime = 0;  ///< virtual seconds that really pass per wall second
+    bool operator==(const Speed&) const = default;
+};
+
+/// The looks that the user chose.
+struct Looks {
+    Theme theme = lightTheme();
+    bool reducedMotion = false;  ///< messages stand still and are counted; changes are not animated
+};
+
+class LiveFacts : public QObject {
+    Q_OBJECT
+public:
+    /// Number of lines that lines() keeps.
+    static constexpr std::size_t MostLines = 2000;
+
+    using QObject::QObject;
+
+    const Pace& pace() const { return m_pace; }
+    const Speed& speed() const { return m_speed; }
+    /// True: the ensemble runs in real time, which can be neither paused nor repeated.
+    bool isRealTime() const { return m_realTime; }
+    bool isRecording() const { return m_recording; }
+    /// True: a program outside waits for its answer, because the pace is slow.
+    bool outsideWaits() const { return m_outsideWaits; }
+    /// The virtual time that the picture shows between two batches of the trace.
+    VirtualTime moment() const { return m_moment; }
+    const QList<Endpoint>& endpoints() const { return m_endpoints; }
+    const QList<OutsideClient>& clients() const { return m_clients; }
+    const QList<ReplicaUsage>& usage() const { return m_usage; }
+    /// Reason for which the ensemble has ended, or could not start; empty while it runs.
+    const QString& failure() const { return m_failure; }
+    const Looks& looks() const { return m_looks; }
+    /// A fault that is arranged for a later moment, in words; empty: there is none.
+    const QString& trap() const { return m_trap; }
+    /// The step that a hint of a challenge proposes, as a command; empty: no hint is shown.
+    const QString& hintedStep() const { return m_hintedStep; }
+    /// The newest lines of the log of commands and answers, oldest first.
+    const std::deque<QString>& lines() const { return m_lines; }
+    /// Number of lines told so far, those included that lines() has dropped.
+    quint64 linesTold() const { return m_told; }
+
+    void setPace(const Pace& pace);
+    void setSpeed(const Speed& speed);
+    void setRealTime(bool on);
+    void setRecording(bool on);
+    void setOutsideWaits(bool waits);
+    void setMoment(VirtualTime moment);
+    void setEndpoints(const QList<Endpoint>& endpoints);
+    void setClients(const QList<OutsideClient>& clients);
+    void setUsage(const QList<ReplicaUsage>& usage);
+    void setFailure(const QString& why);
+    void setLooks(const Looks& looks);
+    void setTrap(const QString& words);
+    void setHintedStep(const QString& command);
+    /// Adds a line that is no answer to a command, such as a text of the scenario or trouble with a port.
+    void tell(const QString& line);
+    /// Adds a command with its answer. `ok`: the command was carried out.
+    void answer(const QString& command, bool ok, const QString& text);
+
+signals:
+    void timeChanged();  ///< pace, speed, recording, outsideWaits()
+    void momentChanged();
+    void outsideChanged();  ///< endpoints, clients
+    void usageChanged();
+    void failed();
+    void looksChanged();
+    void trapChanged();
+    void hintChanged();
+    /// The user wants messages to wait until they are delivered; or wants no more of that.
+    void byHandAsked(bool on);
+    /// The user wants the run to go on until there is something new to say, and to pause there.
+    void nextSentenceAsked();
+    /// The user wants to play, or to play again.
+    void challengeAsked(const qs::app::Challenge& challenge);
+    /// The user takes the last move of a challenge back.
+    void moveBackAsked();
+    /// The user takes the trap back.
+    void disarmAsked();
+    /// The user says a sentence to the audience, which becomes part of the run.
+    void sayAsked(const QString& sentence);
+    void told();
+    void answered(const QString& command, bool ok, const QString& text);
+    /// A sentence for the user that is about no event of the run. A view may emit it, too.
+    void noticed(const QString& sentence);
+    /// Views that refresh a few times a second must do so at once.
+    void refreshAsked();
+
+private:
+    Pace m_pace;
+    Speed m_speed;
+    bool m_realTime = false;
+    bool m_recording = false;
+    bool m_outsideWaits = false;
+    VirtualTime m_moment;
+    QList<Endpoint> m_endpoints;
+    QList<OutsideClient> m_clients;
+    QList<ReplicaUsage> m_usage;
+    QString m_failure;
+    Looks m_looks;
+    QString m_trap;
+    QString m_hintedStep;
+    std::deque<QString> m_lines;
+    quint64 m_told = 0;
+};
+
+}  // namespace qs::app

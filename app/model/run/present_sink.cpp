@@ -1,0 +1,59 @@
+#include "app/model/run/present_sink.h"
+
+#include <QGuiApplication>
+#include <QStyleHints>
+#include <algorithm>
+
+namespace qs::app {
+
+namespace {
+
+/// Whether the selection may mean other nodes a moment later.
+bool changes(const command::Selection& nodes) {
+    using Kind = command::NodeSelector::Kind;
+    const auto isRole = [](const auto& each) { return each.kind != Kind::Node && each.kind != Kind::All; };
+    return nodes.any || std::ranges::any_of(nodes.set, isRole) || std::ranges::any_of(nodes.except, isRole);
+}
+
+bool selectsByRole(const command::Command& command) {
+    if (const auto* act = std::get_if<command::ClientAct>(&command)) return act->client.empty();
+    return std::visit(
+        [](const auto& each) {
+            if constexpr (requires { each.nodes; }) {
+                return changes(each.nodes);
+            } else if constexpr (requires { each.from, each.to; }) {
+                return changes(each.from) || changes(each.to);
+            } else {
+                return false;
+            }
+        },
+        command);
+}
+
+}  // namespace
+
+bool PresentSink::isPresent() {
+    if (m_index.isLive()) return true;
+    emit refused(tr("This is the past: nothing can be changed in it. Return to the present (Ctrl+End) first."));
+    return false;
+}
+
+bool PresentSink::repeats(std::span<const command::Command> commands) {
+    const auto named = std::ranges::find_if(commands, selectsByRole);
+    if (named == commands.end()) return false;
+    // Buttons act when they are released, which may be later than the double click by the time they are held.
+    const int doubleClickMs = QGuiApplication::styleHints()->mouseDoubleClickInterval();
+    const bool soon = m_sinceLast.isValid() && !m_sinceLast.hasExpired(2 * doubleClickMs);
+    const bool again = soon && m_last == *named;
+    m_last = *named;
+    m_sinceLast.start();
+    return again;
+}
+
+QString PresentSink::whyNot(const command::Command& command) const {
+    return m_index.isLive() ? m_sink.whyNot(command) : tr("This is the past: nothing can be changed in it.");
+}
+
+}  // namespace qs::app
+
+#include "moc_present_sink.cpp"

@@ -1,0 +1,219 @@
+#include "app/model/state/paxos_picture.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "engine/base/overload.h"
+#include "engine/protocols/paxos/can_win.h"
+
+namespace qs::app {
+
+PaxosPicture::PaxosPicture(const PaxosRules& rules) : m_rules(rules) {
+    for (const NodeId node : rules.all().nodes())
+        m_nodes[node] = {};
+}
+
+void PaxosPicture::meet(trace::TextRef value) {
+    if (std::ranges::find(m_values, value) == m_values.end()) m_values.push_back(value);
+}
+
+int PaxosPicture::numberOf(trace::TextRef value) const {
+    return static_cast<int>(std::ranges::find(m_values, value) - m_values.begin());
+}
+
+void PaxosPicture::fold(const trace::Record& r) {
+    const auto found = m_nodes.find(r.node);
+    if (found == m_nodes.end()) return;
+    PaxosNodeView& node = found->second;
+    std::visit(overload{
+                   [&](const trace::ValueOffered& e) {
+                       node.wants = e.value;
+                       meet(e.value);
+                   },
+                   [&](const trace::BallotBegun& e) {
+                       node.ballot = e.ballot;
+                       node.isBusy = true;
+                       node.proposes = {};
+                       node.reports.clear();
+                       m_ballots[e.ballot];
+                       forgetOne();
+                   },
+                   [&](const trace::ValueProposed& e) {
+                       node.proposes = e.value;
+                       if (isReportedByQuorum(r.node, e.from)) {
+                           node.inferred = e.value;
+                           m_wasLearned = true;
+                       }
+                       const bool isForced = e.reporter && node.wants.index != 0 && node.wants != e.value;
+                       if (isForced) m_forced = {r.node, e.reporter, e.value};
+                       m_ballots[e.ballot].value = e.value;
+                       meet(e.value);
+                   },
+                   [&](const trace::BallotAbandoned&) {
+                       ++m_inVain;
+                       node.isBusy = false;
+                   },
+                   [&](const trace::BallotPromised& e) {
+                       node.promised = e.ballot;
+                       if (node.writes <= e.ballot) node.writes = {};
+                       m_ballots[e.ballot].promised.insert(r.node);
+                       // The trace has no message for the promise that a node makes to itself.
+                       if (e.ballot == node.ballot && !node.isFaulty) node.reports[r.node] = node.acceptedIn;
+                   },
+                   [&](const trace::ValueAccepted& e) {
+                       node.promised = std::max(node.promised, e.ballot);
+                       if (node.writes <= e.ballot) node.writes = {};
+                       node.accepted = e.value;
+                       node.acceptedIn = e.ballot;
+                       node.isFaulty = false;
+                       m_ballots[e.ballot].value = e.value;
+                       m_ballots[e.ballot].accepted.insert(r.node);
+                       meet(e.value);
+                   },
+                   [&](const trace::ValueChosen& e) {
+                       m_inVain = 0;
+                       m_chosen.push_back({e.value, e.ballot, NodeSet{e.acceptors}});
+                   },
+                   [&](const trace::ValueLearned& e) {
+                       node.learned = e.value;
+                       node.isBusy = false;
+                       m_wasLearned = true;
+                       meet(e.value);
+                   },
+                   [&](const trace::VotesRead& e) { readVotes(node, r.node, e); },
+                   [](const auto&) {},
+               },
+               r.event);
+}
+
+/// An acceptor refuses lower ballots as soon as it handles a message, and answers when its disk has the promise.
+void PaxosPicture::hear(NodeId id, NodeId sender, const trace::MessageSent& message) {
+    const auto found = m_nodes.find(id);
+    if (found == m_nodes.end()) return;
+    const Ballot ballot = message.ballot()->ballot;
+    if (message.kind == MessageKind::Promise && ballot == found->second.ballot && !message.ballot()->isFaulty)
+        found->second.reports[sender] = message.ballot()->other;
+    const bool asks = message.kind == MessageKind::Prepare || message.kind == MessageKind::Accept;
+    if (!asks || !m_rules.acceptors.contains(id)) return;
+    if (ballot > found->second.bound()) found->second.writes = ballot;
+}
+
+/// A starting acceptor has read its disk, which may hold less than the trace has told of.
+void PaxosPicture::readVotes(PaxosNodeView& node, NodeId id, const trace::VotesRead& e) {
+    const bool hasLost = e.promised < node.promised || (!e.isFaulty && e.accepted < node.acceptedIn);
+    m_hasLostVotes = m_hasLostVotes || hasLost;
+    m_lacksBallots = m_lacksBallots || (hasLost && m_hasForgotten);
+    node.promised = e.promised;
+    node.isFaulty = e.isFaulty;
+    if (e.isFaulty) return;
+    node.accepted = e.value;
+    node.acceptedIn = e.accepted;
+    for (auto it = m_ballots.upper_bound(e.accepted); it != m_ballots.end(); ++it)
+        it->second.accepted.erase(id);
+}
+
+void PaxosPicture::beginProcess(NodeId node) {
+    const auto found = m_nodes.find(node);
+    if (found == m_nodes.end()) return;
+    found->second.wants = {};
+    found->second.ballot = {};
+    found->second.proposes = {};
+    found->second.isBusy = false;
+}
+
+void PaxosPicture::endProcess(NodeId node) {
+    const auto found = m_nodes.find(node);
+    if (found == m_nodes.end()) return;
+    found->second.learned = {};
+    found->second.inferred = {};
+    found->second.writes = {};
+}
+
+void PaxosPicture::loseDisk(NodeId node) {
+    const auto found = m_nodes.find(node);
+    if (found == m_nodes.end()) return;
+    found->second.hasLostDisk = true;
+    readVotes(found->second, node, {});
+}
+
+NodeSet PaxosPicture::knowing(trace::TextRef value) const {
+    NodeSet out;
+    for (const auto& [id, node] : m_nodes)
+        if (node.learned == value || node.inferred == value) out.insert(id);
+    return out;
+}
+
+// --- Ballots -------------------------------------------------------------------------------------------------------
+
+Ballot PaxosPicture::leastPromise() const {
+    Ballot least{std::numeric_limits<std::uint64_t>::max()};
+    for (const NodeId acceptor : m_rules.acceptors.nodes())
+        least = std::min(least, m_nodes.at(acceptor).promised);
+    return least;
+}
+
+/// A ballot below all promises that nobody has accepted in can neither choose a value nor be reported to a later one.
+void PaxosPicture::forgetOne() {
+    if (m_ballots.size() <= MostBallots) return;
+    const Ballot least = leastPromise();
+    const auto isOver = [least](const auto& each) { return each.first < least && each.second.accepted.empty(); };
+    const auto isOpen = [this](const auto& each) {
+        return std::ranges::find(m_chosen, each.first, &ChosenValue::ballot) == m_chosen.end();
+    };
+    auto gone = std::ranges::find_if(m_ballots, isOver);
+    m_hasForgotten = true;
+    if (gone == m_ballots.end()) {
+        m_lacksBallots = true;
+        gone = std::ranges::find_if(m_ballots, isOpen);
+    }
+    if (gone != m_ballots.end()) m_ballots.erase(gone);
+}
+
+bool PaxosPicture::isReportedByQuorum(NodeId proposer, Ballot ballot) const {
+    NodeSet reporters;
+    for (const auto& [acceptor, reported] : m_nodes.at(proposer).reports)
+        if (ballot && reported == ballot) reporters.insert(acceptor);
+    return m_rules.isQuorum(reporters);
+}
+
+bool PaxosPicture::canChoose(Ballot ballot) const {
+    const auto found = m_ballots.find(ballot);
+    NodeSet voters = found == m_ballots.end() ? NodeSet() : found->second.accepted;
+    for (const NodeId acceptor : m_rules.acceptors.nodes())
+        if (m_nodes.at(acceptor).promised <= ballot) voters.insert(acceptor);
+    return m_rules.isQuorum(voters);
+}
+
+int PaxosPicture::missingTo(NodeSet nodes) const {
+    int missing = 0;
+    for (const NodeId acceptor : m_rules.acceptors.without(nodes).nodes()) {
+        if (m_rules.isQuorum(nodes)) break;
+        nodes.insert(acceptor);
+        ++missing;
+    }
+    return missing;
+}
+
+PaxosOutlook PaxosPicture::outlook(const trace::Tables& tables) const {
+    if (m_lacksBallots) return {};
+    std::map<NodeId, paxos::AcceptorPast> acceptors;
+    std::map<Ballot, paxos::Value> proposed;
+    for (const NodeId acceptor : m_rules.acceptors.nodes())
+        acceptors[acceptor].promised = m_nodes.at(acceptor).promised;
+    for (const auto& [ballot, view] : m_ballots) {
+        for (const NodeId node : view.promised.nodes())
+            acceptors[node].promises.insert(ballot);
+        if (view.value.index == 0) continue;
+        const std::string& value = tables.text(view.value);
+        proposed[ballot] = value;
+        for (const NodeId node : view.accepted.nodes())
+            acceptors[node].accepted[ballot] = value;
+    }
+    const paxos::Candidates found = canStillWin(m_rules, acceptors, proposed);
+    PaxosOutlook out{true, found.any};
+    for (const trace::TextRef value : m_values)
+        if (found.values.contains(tables.text(value))) out.values.push_back(value);
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,148 @@
+// The state of the ensemble at one moment, folded from trace records alone, for the views that show a moment:
+// processes, links, messages, clients and time. The state of each protocol is folded in a file of its own. Copies serve
+// as keyframes; they are cheap, because trees share the znodes that did not change.
+#pragma once
+
+#include <map>
+#include <set>
+#include <vector>
+
+#include "app/model/state/paxos_picture.h"
+#include "app/model/state/recipe_ledger.h"
+#include "app/model/state/zab_picture.h"
+#include "app/model/store/tree_histories.h"
+#include "engine/trace/record/disk_faults.h"
+#include "engine/trace/record/setting.h"
+#include "engine/zookeeper/tree/tree.h"
+
+namespace qs::app {
+
+/// A timer that was armed. The trace records neither re-arming nor cancelling, so the timer may fire later than `due`,
+/// or never.
+struct TimerView {
+    VirtualTime setAt;
+    VirtualTime due;
+};
+
+struct NodeView {
+    NodeId id;
+    bool voter = true;
+    bool started = false;  ///< the replica has been started at least once
+    bool alive = false;
+    bool frozen = false;
+    bool serving = false;
+    ZabNodeView zab;  ///< state in ZAB; as at first for other protocols
+    trace::DiskFaults disk;
+    VirtualTime cost;                    ///< time that the node spends on each event; 0: normal speed
+    VirtualTime ahead;                   ///< time by which the node's wall clock is ahead; may be negative
+    std::uint32_t clockPerMille = 1000;  ///< speed of the node's clocks; 1000 is the right speed
+    bool timersHeld = false;             ///< timers fire only by command
+    Zxid logged;                         ///< zxid of the last transaction in the log; 0 while the process is dead
+    trace::TxnRef log;                   ///< last transaction in the log; kept while the process is dead
+    Zxid applied;
+    trace::TxnRef history;  ///< last transaction applied to `tree`
+    std::map<trace::TimerKind, TimerView> timers;
+    tree::Tree tree;
+};
+
+/// A message between its send and its receipt.
+struct FlightView {
+    std::uint64_t sent = 0;  ///< seq of the message's MessageSent record
+    trace::MessageSent message{};
+    NodeId from;
+    bool held = false;         ///< a cut, a hold or a missing connection keeps the message where it is
+    double startFraction = 0;  ///< part of the way, 0 to 1, that is done at startAt or, while held, now
+    VirtualTime startAt;
+    VirtualTime endAt;
+    /// The part of the way that the message has done at `now`: 0 at the sender, 1 at the receiver.
+    double fraction(VirtualTime now) const;
+};
+
+/// A hold that is in force.
+struct HoldView : trace::HoldChanged {
+    /// A scenario ordered it, to show one message after the other: to the reader it is no fault.
+    bool isStaged = false;
+};
+
+struct ClientView {
+    ConnectionId connection;
+    NodeId node;
+    SessionId session;  ///< session of the client; none until the handshake has ended
+    bool outside = false;
+    std::int32_t timeoutMs = 0;
+    VirtualTime since;  ///< time at which the connection got its session
+};
+
+/// Whether the transaction opens a session. Nobody asks for that by itself, so it is no write to be told of.
+bool opensSession(trace::TxnRef txn, const trace::Tables& tables);
+
+class Picture {
+public:
+    explicit Picture(const trace::Setting& setting);
+
+    /// Takes in the next record. Requires: `tables` hold what the record refers to.
+    void fold(const trace::Record& r, const trace::Tables& tables, TreeHistories& histories);
+    /// Moves on to `moment` without further records. Removes committed proposals after 1.5 s, and the newest of all
+    /// only once its leader no longer leads.
+    void advance(VirtualTime moment);
+
+    VirtualTime now() const { return m_now; }
+    /// Seq of the last record folded; 0: none.
+    std::uint64_t seq() const { return m_seq; }
+    const std::map<NodeId, NodeView>& nodes() const { return m_nodes; }
+    const NodeView& node(NodeId id) const { return m_nodes.at(id); }
+    const std::set<std::pair<NodeId, NodeId>>& cuts() const { return m_cuts; }
+    /// Time of the newest cut, which may have been healed since.
+    VirtualTime cutAt() const { return m_cutAt; }
+    const std::vector<HoldView>& holds() const { return m_holds; }
+    const std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed>& delays() const { return m_delays; }
+    /// For each clogged link, the time until which nothing arrives; this time may have passed.
+    const std::map<std::pair<NodeId, NodeId>, VirtualTime>& clogs() const { return m_clogs; }
+    /// Clients between which and the nodes something is wrong, by name.
+    const std::map<std::string, trace::ClientLinkChanged>& clientFaults() const { return m_clientFaults; }
+    const std::map<std::uint64_t, FlightView>& flights() const { return m_flights; }
+    const std::map<ConnectionId, ClientView>& clients() const { return m_clients; }
+    /// Whether nobody ever leads, and every node that runs takes writes: in an AP store.
+    bool isLeaderless() const { return m_isLeaderless; }
+    /// Rules of an AP store, such as how many nodes take part in a request.
+    const StoreRules& store() const { return m_store; }
+    /// State of a Paxos ensemble; without nodes for other protocols.
+    const PaxosPicture& paxos() const { return m_paxos; }
+    /// Proposals of a ZAB ensemble; none for other protocols.
+    const ZabPicture& zab() const { return m_zab; }
+    /// The clients of this program that run recipes.
+    const RecipeLedger& recipes() const { return m_recipes; }
+    /// The leader that serves; see leaderOf().
+    NodeId leader() const { return leaderOf(m_nodes); }
+
+private:
+    void endProcess(NodeView& node);
+    void loseDisk(NodeView& node);
+    void hear(NodeView& node, const trace::MessageReceived& e);
+    void hold(std::uint64_t sent, VirtualTime at);
+    void release(const trace::MessageReleased& e, VirtualTime at);
+    void onCommand(const trace::CommandIssued& e, std::uint64_t seq);
+    bool isStaging(const trace::Record& r) const;
+    void onHold(const trace::HoldChanged& e, bool isStaged);
+
+    VirtualTime m_now;
+    std::uint64_t m_seq = 0;
+    std::map<NodeId, NodeView> m_nodes;
+    NodeView m_nobody;  ///< stands in for the node of records that name none
+    std::set<std::pair<NodeId, NodeId>> m_cuts;
+    VirtualTime m_cutAt;
+    std::vector<HoldView> m_holds;
+    std::uint64_t m_staged = 0;  ///< seq of the last command, if a scenario gave it; else 0
+    std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed> m_delays;
+    std::map<std::pair<NodeId, NodeId>, VirtualTime> m_clogs;
+    std::map<std::string, trace::ClientLinkChanged> m_clientFaults;
+    std::map<std::uint64_t, FlightView> m_flights;
+    std::map<ConnectionId, ClientView> m_clients;
+    PaxosPicture m_paxos;
+    ZabPicture m_zab;
+    RecipeLedger m_recipes;
+    bool m_isLeaderless;
+    StoreRules m_store;
+};
+
+}  // namespace qs::app

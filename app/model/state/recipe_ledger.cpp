@@ -1,0 +1,63 @@
+#include "app/model/state/recipe_ledger.h"
+
+#include <algorithm>
+
+namespace qs::app {
+
+void RecipeLedger::fold(const trace::Record& r, const trace::Tables& tables) {
+    if (const auto* group = trace::as<trace::RecipeChanged>(r)) {
+        m_groups.insert_or_assign(group->recipe, *group);
+    } else if (const auto* named = trace::as<trace::SessionNamed>(r)) {
+        const std::string& name = tables.text(named->client);
+        m_clients[name].session = named->session;
+        m_clients[name].recipe = named->recipe;
+        m_clients[name].hasExpired = false;
+        m_bySession[named->session] = name;
+    } else if (const auto* believed = trace::as<trace::LockBelieved>(r)) {
+        RecipeClient& client = m_clients[tables.text(believed->client)];
+        client.token = believed->token;
+        if (believed->token != Zxid{}) client.lastToken = believed->token;
+        client.heldSince = r.at;
+    } else if (const auto* changed = trace::as<trace::ClientChanged>(r)) {
+        RecipeClient& client = m_clients[tables.text(changed->client)];
+        client.state = changed->state;
+        client.since = r.at;
+        if (changed->state == trace::ClientState::Dead) client.token = {};
+    } else if (const auto* written = trace::as<trace::FileWritten>(r)) {
+        RecipeClient& client = m_clients[tables.text(written->client)];
+        client.wroteAt = r.at;
+        m_highest = std::max(written->highest, written->refused ? Zxid{} : written->token);
+        if (written->token < written->highest || client.hasExpired)
+            m_late = {tables.text(written->client), written->token, written->highest, written->refused, r.at};
+    }
+}
+
+void RecipeLedger::expire(SessionId session) {
+    const auto own = m_bySession.find(session);
+    if (own == m_bySession.end()) return;
+    RecipeClient& client = m_clients.at(own->second);
+    client.hasExpired = client.hasExpired || client.session == session;
+}
+
+const trace::RecipeChanged* RecipeLedger::group(command::Recipe recipe) const {
+    const auto group = m_groups.find(recipe);
+    return group == m_groups.end() ? nullptr : &group->second;
+}
+
+std::string RecipeLedger::holder(command::Recipe recipe) const {
+    std::string out;
+    Zxid newest;
+    for (const auto& [name, client] : m_clients) {
+        if (client.recipe != recipe || client.hasExpired || client.token <= newest) continue;
+        newest = client.token;
+        out = name;
+    }
+    return out;
+}
+
+const RecipeClient* RecipeLedger::clientOf(SessionId session) const {
+    const auto name = m_bySession.find(session);
+    return name == m_bySession.end() ? nullptr : &m_clients.at(name->second);
+}
+
+}  // namespace qs::app

@@ -1,0 +1,34 @@
+#include "app/model/state/role_timers.h"
+
+namespace qs::app {
+
+bool runsInRole(trace::TimerKind kind, const NodeView& node) {
+    using trace::Role;
+    using trace::TimerKind;
+    const bool learns = node.zab.role == Role::Following || node.zab.role == Role::Observing;
+    const bool joins = node.zab.phase == trace::Phase::Discovery || node.zab.phase == trace::Phase::Synchronization;
+    switch (kind) {
+        case TimerKind::Notification:
+        case TimerKind::FinalizeWait:
+        case TimerKind::ReadOnlyWait:
+            return node.zab.role == Role::Looking;
+        case TimerKind::Init:
+        case TimerKind::Redial:
+            return joins;
+        case TimerKind::LeaderTick:
+        case TimerKind::ContainerTick:
+            return node.zab.role == Role::Leading;
+        case TimerKind::SessionTick:
+            return node.zab.role == Role::Leading || node.zab.readOnly;
+        case TimerKind::LearnerSilence:
+            return learns;
+        case TimerKind::Repeat:
+        case TimerKind::Backoff:
+        case TimerKind::Ask:
+        case TimerKind::Compare:
+            return true;  // nodes of Paxos and of the AP store set them as they need them
+    }
+    return false;
+}
+
+}  // namespace qs::app

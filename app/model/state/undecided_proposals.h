@@ -1,0 +1,27 @@
+// The proposals that no leader has committed yet, across epochs. When an epoch begins, all proposals of older epochs
+// are decided: those in the history of the epoch's leader are kept, the others are dropped.
+#pragma once
+
+#include <map>
+
+#include "engine/trace/record/tables.h"
+
+namespace qs::app {
+
+class UndecidedProposals {
+public:
+    void fold(const trace::Record& r);
+
+    struct Fate {
+        int kept = 0;
+        int dropped = 0;
+    };
+    /// Counts the proposals of older epochs that are kept and dropped when `epoch` begins with the history up to `txn`.
+    /// The opening of a session does not count.
+    Fate fateUnder(Epoch epoch, trace::TxnRef txn, const trace::Tables& tables) const;
+
+private:
+    std::map<std::uint32_t, Zxid> m_open;  ///< zxids of the undecided proposals, by TxnRef::index
+};
+
+}  // namespace qs::app

@@ -1,0 +1,177 @@
+#include "app/model/state/zab_picture.h"
+
+#include <algorithm>
+
+#include "app/model/state/picture.h"
+#include "engine/base/overload.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr VirtualTime KeepCommitted = VirtualTime::ofMs(1500);
+
+/// An event that ZabPicture leaves to others.
+template <class E>
+concept Foreign = !trace::Of<E, trace::LogEvents> && !trace::Of<E, trace::ZabEvents>;
+
+void resetTree(NodeView& node, trace::TxnRef txn, const trace::Tables& tables, TreeHistories& histories) {
+    node.tree = histories.at(txn, tables);
+    node.history = txn;
+    node.applied = tables.zxid(txn);
+}
+
+void apply(NodeView& node, trace::TxnRef txn, const trace::Tables& tables, TreeHistories& histories) {
+    if (tables.previous(txn) != node.history) {
+        resetTree(node, txn, tables, histories);
+        return;
+    }
+    node.tree.apply(*tables.txn(txn));
+    node.history = txn;
+    node.applied = tables.zxid(txn);
+    histories.note(txn, node.tree);
+}
+
+}  // namespace
+
+NodeId leaderOf(const std::map<NodeId, NodeView>& nodes) {
+    const NodeView* best = nullptr;
+    for (const auto& [id, node] : nodes) {
+        if (!node.serving || node.zab.role != trace::Role::Leading) continue;
+        if (!best || node.zab.epoch > best->zab.epoch) best = &node;
+    }
+    return best ? best->id : NodeId{};
+}
+
+// --- Proposals -----------------------------------------------------------------------------------------------------
+
+ProposalView* ZabPicture::proposal(trace::TxnRef txn) {
+    const auto it = std::find_if(m_proposals.rbegin(), m_proposals.rend(), [&](const auto& p) { return p.txn == txn; });
+    return it == m_proposals.rend() ? nullptr : &*it;
+}
+
+ProposalView* ZabPicture::proposal(Zxid zxid, NodeId leader) {
+    const auto it = std::find_if(m_proposals.rbegin(), m_proposals.rend(),
+                                 [&](const auto& p) { return p.zxid == zxid && p.leader == leader; });
+    return it == m_proposals.rend() ? nullptr : &*it;
+}
+
+void ZabPicture::advance(VirtualTime now) {
+    if (m_proposals.empty()) return;
+    const trace::TxnRef newest = m_proposals.back().txn;
+    std::erase_if(m_proposals, [&](const ProposalView& p) {
+        return p.committed && (p.isOver || p.txn != newest) && now - p.committedAt > KeepCommitted;
+    });
+}
+
+void ZabPicture::endReign(NodeId leader) {
+    m_undecided.erase(leader);
+    std::erase_if(m_proposals, [&](const ProposalView& p) { return p.leader == leader && !p.committed; });
+    for (ProposalView& p : m_proposals)
+        p.isOver = p.isOver || p.leader == leader;
+}
+
+void ZabPicture::hearAck(NodeId leader, NodeId from, Zxid zxid) {
+    for (ProposalView& p : m_proposals) {
+        if (p.leader != leader) continue;
+        if (p.zxid == zxid || (zxid.counter() == 0 && p.durable.contains(from))) p.acked.insert(from);
+    }
+}
+
+void ZabPicture::changeRole(NodeView& node, const trace::RoleChanged& e) {
+    ZabNodeView& zab = node.zab;
+    if (zab.role == trace::Role::Leading && (e.role != trace::Role::Leading || e.epoch != zab.epoch)) endReign(node.id);
+    if (e.role == trace::Role::Looking && zab.role != trace::Role::Looking) zab.heard.clear();
+    zab.role = e.role;
+    zab.phase = e.phase;
+    zab.leader = e.leader;
+    zab.epoch = e.epoch;
+    node.logged = e.lastZxid;
+}
+
+void ZabPicture::loseDisk(NodeId node) {
+    for (ProposalView& p : m_proposals)
+        p.durable.erase(node);
+}
+
+int ZabPicture::undecidedOf(NodeId leader) const {
+    const auto it = m_undecided.find(leader);
+    return it == m_undecided.end() ? 0 : it->second;
+}
+
+void ZabPicture::onProposed(const trace::Proposed& e, const trace::Record& r, const trace::Tables& tables) {
+    if (opensSession(e.txn, tables)) return;
+    ProposalView p;
+    p.zxid = e.zxid;
+    p.txn = e.txn;
+    p.leader = r.node;
+    p.proposedAt = r.at;
+    p.endsSession = std::holds_alternative<tree::CloseSessionTxn>(tables.txn(e.txn)->body);
+    p.logged.insert(r.node);
+    m_proposals.push_back(p);
+    ++m_undecided[r.node];
+}
+
+void ZabPicture::onPersisted(NodeView& node, const trace::Persisted& e, const trace::Tables& tables) {
+    switch (e.what) {
+        case trace::DurableKind::Txn:
+            // A starting process may find a transaction on its disk that no TxnLogged record announced.
+            if (tables.zxid(e.txn) > tables.zxid(node.log)) node.log = e.txn;
+            if (ProposalView* p = proposal(e.txn)) p->durable.insert(node.id);
+            break;
+        case trace::DurableKind::Truncation:
+        case trace::DurableKind::Snapshot:
+            node.logged = e.zxid;
+            node.log = e.txn;
+            for (ProposalView& p : m_proposals)
+                if (p.zxid <= e.zxid) p.durable.insert(node.id);
+            break;
+        case trace::DurableKind::AcceptedEpoch:
+        case trace::DurableKind::CurrentEpoch:
+            break;
+    }
+}
+
+void ZabPicture::onCommitted(const trace::Committed& e, VirtualTime at) {
+    ProposalView* p = proposal(e.txn);
+    if (!p) return;
+    if (!p->committed) --m_undecided[p->leader];
+    p->committed = true;
+    p->committedAt = at;
+}
+
+// --- The fold ------------------------------------------------------------------------------------------------------
+
+void ZabPicture::fold(const trace::Record& r, NodeView& node, const trace::Tables& tables, TreeHistories& histories) {
+    std::visit(overload{
+                   [](const Foreign auto&) {},
+                   [&](const trace::TxnLogged& e) {
+                       node.logged = e.zxid;
+                       node.log = e.txn;
+                       if (ProposalView* p = proposal(e.txn)) p->logged.insert(r.node);
+                   },
+                   [&](const trace::Persisted& e) { onPersisted(node, e, tables); },
+                   [](const trace::SnapshotBegun&) {},
+                   [&](const trace::Proposed& e) { onProposed(e, r, tables); },
+                   [&](const trace::Committed& e) { onCommitted(e, r.at); },
+                   [&](const trace::Applied& e) { apply(node, e.txn, tables, histories); },
+                   [&](const trace::TreeReset& e) { resetTree(node, e.txn, tables, histories); },
+                   [&](const trace::ServingStarted&) { node.serving = true; },
+                   [&](const trace::ServingStopped&) { node.serving = false; },
+                   [&](const trace::RoleChanged& e) { changeRole(node, e); },
+                   [&](const trace::VoteChanged& e) {
+                       node.zab.vote = {e.voteFor, e.zxid, e.peerEpoch, e.round};
+                   },
+                   [](const trace::EpochProposed&) {},
+                   [](const trace::EpochEstablished&) {},
+                   [](const trace::SyncChosen&) {},
+                   [&](const trace::ProposalAcked& e) {
+                       if (ProposalView* p = proposal(e.zxid, r.node)) p->acked.insert(e.by);
+                   },
+                   [](const trace::PacketRefused&) {},
+                   [&](const trace::ReadOnlyChanged& e) { node.zab.readOnly = e.on; },
+               },
+               r.event);
+}
+
+}  // namespace qs::app

@@ -1,0 +1,70 @@
+#include "app/model/store/text.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+#include <QStringList>
+
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+QString inWindowLanguage(const BilingualText& words) {
+    return spelt(QLocale().name() == QStringLiteral("zh_CN") ? words.forChinese() : words.text);
+}
+
+QString inWindowLanguage(const Text& text) {
+    if (text.phrase == Phrase::None) return spelt(text.english);
+    std::vector<QString> parts;
+    for (const Text& part : text.parts)
+        parts.push_back(inWindowLanguage(part));
+    return filled(QCoreApplication::translate("Phrases", englishOf(text.phrase)), parts);
+}
+
+QString inWindowLanguage(const Error& error) {
+    if (error.place.empty()) return inWindowLanguage(error.text);
+    return QCoreApplication::translate("Text", "%1: %2")
+        .arg(inWindowLanguage(error.place), inWindowLanguage(error.text));
+}
+
+QString filled(const QString& words, const std::vector<QString>& parts) {
+    QString out;
+    for (qsizetype i = 0; i < words.size(); ++i) {
+        const int number = words[i] == u'%' && i + 1 < words.size() ? words[i + 1].digitValue() : -1;
+        if (number < 1 || static_cast<std::size_t>(number) > parts.size()) {
+            out += words[i];
+            continue;
+        }
+        out += parts[static_cast<std::size_t>(number) - 1];
+        ++i;
+    }
+    return out;
+}
+
+QString listed(NodeSet nodes) {
+    QStringList out;
+    for (const NodeId id : nodes.nodes())
+        out << spelt(id);
+    return out.join(QCoreApplication::translate("Text", ", ", "between the numbers of nodes"));
+}
+
+QString spoken(NodeSet nodes) {
+    const std::vector<NodeId> ids = nodes.nodes();
+    if (ids.size() < 2) return listed(nodes);
+    const NodeId last = ids.back();
+    nodes.erase(last);
+    return QCoreApplication::translate("Text", "%1 and %2", "the last two numbers of nodes")
+        .arg(listed(nodes), spelt(last));
+}
+
+QString asSentence(const QString& text) {
+    QString out = text.trimmed();
+    if (out.isEmpty()) return out;
+    if (!out.section(u' ', 0, 0).contains(u'.')) out[0] = out.at(0).toUpper();  // the name of a file stays as it is
+    const QString ends = QStringLiteral(".?!:\u2026\u201d\u3002\uff1f\uff01\uff1a");
+    const bool endsWithPath = out.section(u' ', -1).contains(u'/');  // a stop would pass for a part of it
+    if (!endsWithPath && !ends.contains(out.back()))
+        out += QCoreApplication::translate("Text", ".", "at the end of a sentence");
+    return out;
+}
+
+}  // namespace qs::app

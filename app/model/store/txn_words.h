@@ -1,0 +1,52 @@
+// Puts transactions into words in the language of the window, as tree::describe does in English.
+#pragma once
+
+#include <QCoreApplication>
+#include <QString>
+#include <optional>
+#include <string>
+
+#include "engine/trace/record/tables.h"
+
+namespace qs::app {
+
+class TxnWords {
+    Q_DECLARE_TR_FUNCTIONS(TxnWords)
+public:
+    /// The transaction in words: "create /a (3 bytes, ephemeral)".
+    static QString describe(const tree::TxnBody& body);
+    /// The transaction in words, with its zxid: "1:5 create /a (3 bytes)"; "the empty history" for TxnRef 0.
+    static QString describe(trace::TxnRef txn, const trace::Tables& tables);
+
+    // For sentences: a path or data that are too long for one are cut or counted.
+
+    /// The aim of the transaction: "/a = "x"", "delete /a".
+    static QString brief(const tree::TxnBody& body);
+    /// The state after the transaction: "/a is "x"", "/a is gone".
+    static QString outcome(const tree::TxnBody& body);
+    /// The data at the path: "/a is "x"", "/a has 300 bytes".
+    static QString value(const QString& path, const tree::Data& data);
+    static QString shortened(const std::string& path);
+
+private:
+    struct Change {
+        const std::string& path;
+        const tree::Data& data;
+    };
+    /// The path and its new data, if the transaction writes data at one path.
+    static std::optional<Change> changeOf(const tree::TxnBody& body);
+    static QString together(const tree::MultiTxn& txn);
+    static QString words(const tree::CreateTxn& txn);
+    static QString words(const tree::DeleteTxn& txn);
+    static QString words(const tree::SetDataTxn& txn);
+    static QString words(const tree::SetAclTxn& txn);
+    static QString words(const tree::CheckTxn& txn);
+    static QString words(const tree::MultiTxn& txn);
+    static QString words(const tree::CreateSessionTxn& txn);
+    static QString words(const tree::CloseSessionTxn& txn);
+    static QString words(const tree::ErrorTxn& txn);
+    static QString words(const tree::ReconfigTxn& txn);
+    static QString size(const tree::Data& data);
+};
+
+}  // namespace qs::app

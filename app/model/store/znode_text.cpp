@@ -1,0 +1,224 @@
+#include "app/model/store/znode_text.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+#include <QLocale>
+#include <algorithm>
+#include <array>
+
+#include "app/common/plain_text.h"
+#include "engine/zookeeper/tree/acl_text.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int PreviewLength = 60;
+constexpr qsizetype MaxAclLength = 2000;
+
+/// A link in rich text, like <a href="zxid:1:5">1:5</a>.
+QString linked(const QString& kind, const QString& text) {
+    return u"<a href=\"%1:%2\">%2</a>"_s.arg(kind, text);
+}
+
+struct ZnodeWords {
+    Q_DECLARE_TR_FUNCTIONS(ZnodeText)
+};
+
+QString by(Zxid zxid) {
+    if (zxid == Zxid{}) return ZnodeWords::tr("the empty tree");
+    return ZnodeWords::tr("zxid %1").arg(linked(u"zxid"_s, toText(zxid)));
+}
+
+QString nameOfSession(SessionId session) {
+    return linked(u"session"_s, toText(session));
+}
+
+}  // namespace
+
+QString toText(Zxid zxid) {
+    return QString::fromStdString(toString(zxid));
+}
+QString toText(SessionId session) {
+    return QString::fromStdString(toString(session));
+}
+
+QString instantText(std::int64_t ms, bool asEpoch) {
+    if (ms == 0) return ZnodeWords::tr("before the first transaction");
+    if (asEpoch) return ZnodeWords::tr("%1 ms since 1970").arg(ms);
+    return QDateTime::fromMSecsSinceEpoch(ms, Qt::UTC).toString(u"yyyy-MM-dd HH:mm:ss.zzz 'UTC'"_s);
+}
+
+bool isPlainText(std::string_view bytes) {
+    using namespace std::string_view_literals;
+    static_assert(LinePieceMark == QChar(0xfff8));
+    // The editor returns these characters as line feeds or spaces, or not at all, so they would not survive an edit.
+    constexpr std::array Lost{"\u00a0"sv, "\u2028"sv, "\u2029"sv, "\ufdd0"sv, "\ufdd1"sv, "\ufff8"sv};
+    for (std::size_t at = 0; at < bytes.size(); ++at) {
+        const auto u = static_cast<unsigned char>(bytes[at]);
+        if ((u < 0x20 && u != '\n' && u != '\t') || u == 0x7f) return false;
+        const auto isHere = [&](std::string_view lost) { return bytes.substr(at).starts_with(lost); };
+        if ((u == 0xc2 || u == 0xe2 || u == 0xef) && std::ranges::any_of(Lost, isHere)) return false;
+    }
+    return !bytes.starts_with("\ufeff") && QByteArrayView(bytes).isValidUtf8();
+}
+
+QString nameWithKind(const QString& name, tree::ZnodeKind kind) {
+    switch (kind) {
+        case tree::ZnodeKind::Persistent:
+            return name;
+        case tree::ZnodeKind::Ephemeral:
+            return ZnodeWords::tr("%1  (ephemeral)").arg(name);
+        case tree::ZnodeKind::Container:
+            return ZnodeWords::tr("%1  (container)").arg(name);
+        case tree::ZnodeKind::Ttl:
+            return ZnodeWords::tr("%1  (TTL)").arg(name);
+    }
+    return name;
+}
+
+QString contentPreview(const tree::Data& data) {
+    if (data.size() == 0) return {};
+    if (!isPlainText(*data)) return ZnodeWords::tr("%n byte(s)", nullptr, int(data.size()));
+    const QString begin = QString::fromUtf8((*data).substr(0, PreviewLength * 4)).left(PreviewLength);
+    const std::string_view rest = (*data).substr(static_cast<std::size_t>(begin.toUtf8().size()));
+    const bool isAll = rest.find_first_not_of(" \t\n") == std::string_view::npos;
+    return isAll ? begin.simplified() : begin.simplified() + u"…"_s;
+}
+
+QString toHexText(const std::string& bytes) {
+    constexpr std::size_t Line = 16;  // bytes
+    constexpr std::string_view Digits = "0123456789abcdef";
+    QString out(static_cast<qsizetype>(3 * bytes.size()), Qt::Uninitialized);
+    QChar* next = out.data();
+    for (std::size_t i = 0; i < bytes.size(); ++i) {
+        const auto byte = static_cast<unsigned char>(bytes[i]);
+        *next++ = QLatin1Char(Digits[byte / 16U]);
+        *next++ = QLatin1Char(Digits[byte % 16U]);
+        *next++ = i % Line == Line - 1 ? u'\n' : u' ';
+    }
+    out.chop(1);
+    return out;
+}
+
+std::optional<std::string> fromHexText(const QString& text) {
+    const auto isGap = [](QChar c) { return c == u' ' || c == u'\n' || c == u'\t'; };
+    const auto hexDigit = [](QChar c) {
+        const int letter = c.unicode() | 0x20;
+        return c >= u'0' && c <= u'9' ? c.unicode() - '0' : letter >= 'a' && letter <= 'f' ? letter - 'a' + 10 : -1;
+    };
+    std::string out(static_cast<std::size_t>(text.size() / 2), '\0');
+    char* next = out.data();
+    for (const QChar* at = text.begin(); at != text.end(); ++at) {
+        if (isGap(*at)) continue;
+        const int high = hexDigit(*at);
+        for (++at; at != text.end() && isGap(*at);)
+            ++at;
+        const int low = at == text.end() ? -1 : hexDigit(*at);
+        if (high < 0 || low < 0) return std::nullopt;
+        *next++ = static_cast<char>(high * 16 + low);
+    }
+    out.resize(static_cast<std::size_t>(next - out.data()));
+    return out;
+}
+
+namespace {
+
+/// `acl` is null if the server did not return it. A long ACL has one entry on each line.
+QString aclAsRichText(const tree::AclList& acl) {
+    if (!acl) return ZnodeWords::tr("unknown", "an ACL");
+    QString text = QString::fromStdString(tree::formatAcl(*acl));
+    if (text.size() > MaxNameLength) text = wrappable(text.replace(u',', u'\n'), MaxAclLength);
+    return text.toHtmlEscaped().replace(u'\n', u"<br>"_s);
+}
+
+/// Lifetime of a znode.
+QString lifeInWords(const tree::Znode& znode, const QString& owner) {
+    switch (znode.kind) {
+        case tree::ZnodeKind::Persistent:
+            return ZnodeWords::tr("until it is deleted (persistent)");
+        case tree::ZnodeKind::Ephemeral:
+            if (owner.isEmpty())
+                return ZnodeWords::tr("until session %1 ends (ephemeral)").arg(nameOfSession(znode.owner));
+            return ZnodeWords::tr("until session %1 of %2 ends (ephemeral)")
+                .arg(nameOfSession(znode.owner), abbreviated(owner).toHtmlEscaped());
+        case tree::ZnodeKind::Container:
+            return ZnodeWords::tr("until its last child is gone (container)");
+        case tree::ZnodeKind::Ttl:
+            return ZnodeWords::tr("until it has no children and %1 ms have passed since its last change (TTL)")
+                .arg(QLocale::c().toString(static_cast<qlonglong>(znode.ttlMs())));
+    }
+    return {};
+}
+
+}  // namespace
+
+QList<StatLine> statInWords(const tree::Znode& znode, bool epochTimes, const QString& owner) {
+    const tree::Stat stat = tree::statOf(znode);
+    const QLocale locale = QLocale::c();
+    const auto number = [&locale](std::int32_t n) { return locale.toString(n); };
+    QList<StatLine> lines;
+    lines.append({ZnodeWords::tr("Data"),
+                  ZnodeWords::tr("%n byte(s), version %1", nullptr, stat.dataLength).arg(number(stat.version))});
+    lines.append({ZnodeWords::tr("Created"),
+                  ZnodeWords::tr("%1 by %2").arg(instantText(stat.ctimeMs, epochTimes), by(stat.czxid))});
+    lines.append({ZnodeWords::tr("Modified"),
+                  ZnodeWords::tr("%1 by %2").arg(instantText(stat.mtimeMs, epochTimes), by(stat.mzxid))});
+    const QString children = ZnodeWords::tr("%1, changed %n time(s), last by %2", nullptr, stat.cversion)
+                                 .arg(number(stat.numChildren), by(stat.pzxid));
+    // The root has a child from the beginning, and its cversion begins at -1.
+    const QString unchanged = stat.numChildren == 0 ? ZnodeWords::tr("none", "children") : number(stat.numChildren);
+    lines.append({ZnodeWords::tr("Children"), stat.cversion > 0 ? children : unchanged});
+    lines.append(
+        {ZnodeWords::tr("ACL"), ZnodeWords::tr("%1, version %2").arg(aclAsRichText(znode.acl), number(stat.aversion))});
+    lines.append({ZnodeWords::tr("Lives"), lifeInWords(znode, owner)});
+    return lines;
+}
+
+QString reasonInWords(tree::ErrorCode error) {
+    switch (error) {
+        case tree::ErrorCode::BadVersion:
+            return ZnodeWords::tr("the znode has another version by now");
+        case tree::ErrorCode::NoNode:
+            return ZnodeWords::tr("there is no such znode");
+        case tree::ErrorCode::NodeExists:
+            return ZnodeWords::tr("it exists already");
+        case tree::ErrorCode::NotEmpty:
+            return ZnodeWords::tr("the znode has children");
+        case tree::ErrorCode::NoChildrenForEphemerals:
+            return ZnodeWords::tr("an ephemeral znode cannot have children");
+        case tree::ErrorCode::SessionExpired:
+            return ZnodeWords::tr("the session of this window expired");
+        case tree::ErrorCode::NoAuth:
+            return ZnodeWords::tr("the ACL does not permit it to this client");
+        case tree::ErrorCode::InvalidAcl:
+            return ZnodeWords::tr("the ACL has an unknown scheme or an invalid identity");
+        case tree::ErrorCode::NoWatcher:
+            return ZnodeWords::tr("this client has no watch there");
+        default:
+            return QString::fromStdString(tree::toString(error));
+    }
+}
+
+QString watchInWords(tree::WatchKind kind, tree::WatcherType tables) {
+    switch (kind) {
+        case tree::WatchKind::DataWatch:
+            return ZnodeWords::tr("data, once");
+        case tree::WatchKind::ExistsWatch:
+            return ZnodeWords::tr("existence, once");
+        case tree::WatchKind::ChildWatch:
+            return ZnodeWords::tr("children, once");
+        case tree::WatchKind::Persistent:
+            if (tables == tree::WatcherType::DataWatches) return ZnodeWords::tr("data, for good");
+            if (tables == tree::WatcherType::ChildWatches) return ZnodeWords::tr("children, for good");
+            return ZnodeWords::tr("data and children, for good");
+        case tree::WatchKind::PersistentRecursive:
+            if (tables == tree::WatcherType::ChildWatches) return ZnodeWords::tr("deletions below, for good");
+            return ZnodeWords::tr("all below, for good");
+    }
+    return {};
+}
+
+}  // namespace qs::app

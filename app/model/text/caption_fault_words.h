@@ -1,0 +1,13 @@
+// The words for captions about faults: of nodes, disks, clocks, links and messages.
+#pragma once
+
+#include "app/model/text/caption_words.h"
+
+namespace qs::app {
+
+/// The links of the caption on which a fault lasts at the moment of the picture.
+std::vector<Link> disturbedLinks(const Caption& caption, const Picture& picture);
+/// Requires: the caption is about a fault.
+CaptionText faultWordsOf(const Caption& caption, const TraceIndex& index);
+
+}  // namespace qs::app

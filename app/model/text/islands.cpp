@@ -1,0 +1,233 @@
+#include "app/model/text/islands.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+
+#include "app/model/history/caption.h"
+#include "app/model/store/text.h"
+
+namespace qs::app {
+
+namespace {
+
+struct IslandWords {
+    Q_DECLARE_TR_FUNCTIONS(IslandWords)
+};
+
+bool answers(const NodeView& node) {
+    return node.alive && !node.frozen;
+}
+
+/// The sides of `nodes`; empty if the cuts make none.
+std::vector<NodeSet> sidesOf(const std::set<std::pair<NodeId, NodeId>>& cuts, const std::vector<NodeId>& nodes) {
+    if (cuts.empty()) return {};
+    std::vector<NodeSet> sides;
+    for (const NodeId node : nodes) {
+        const auto own = std::find_if(sides.begin(), sides.end(), [&](const NodeSet& side) {
+            return !cuts.contains({node, side.nodes().front()});
+        });
+        if (own == sides.end()) {
+            sides.emplace_back();
+            sides.back().insert(node);
+        } else {
+            own->insert(node);
+        }
+    }
+    for (const NodeId from : nodes) {
+        const auto side =
+            std::find_if(sides.begin(), sides.end(), [&](const NodeSet& each) { return each.contains(from); });
+        for (const NodeId to : nodes)
+            if (from != to && cuts.contains({from, to}) == side->contains(to)) return {};
+    }
+    std::stable_sort(sides.begin(), sides.end(),
+                     [](const NodeSet& a, const NodeSet& b) { return a.size() > b.size(); });
+    return sides;
+}
+
+/// The sides of the ensemble. If only nodes that do not answer keep it together, they stand apart.
+std::vector<NodeSet> sidesOf(const Picture& picture, const Membership& membership) {
+    const std::vector<NodeId> all = membership.all().nodes();
+    std::vector<NodeSet> sides = sidesOf(picture.cuts(), all);
+    if (!sides.empty()) return sides;
+    std::vector<NodeId> running;
+    NodeSet others;
+    for (const NodeId node : all) {
+        if (answers(picture.node(node))) {
+            running.push_back(node);
+        } else {
+            others.insert(node);
+        }
+    }
+    sides = sidesOf(picture.cuts(), running);
+    if (sides.size() < 2) return {};
+    sides.push_back(others);
+    return sides;
+}
+
+/// Whether a serving leader of the island is followed by a quorum. Without leaders, enough servers for a write must
+/// run.
+bool canWrite(const Island& island, const Picture& picture, const Membership& membership) {
+    if (picture.isLeaderless()) return island.voting.size() >= picture.store().writes;
+    for (const NodeId leader : island.voting.nodes()) {
+        const NodeView& view = picture.node(leader);
+        if (view.zab.role != trace::Role::Leading || !view.serving) continue;
+        NodeSet followers;
+        for (const NodeId node : island.voting.nodes())
+            if (picture.node(node).zab.leader == leader) followers.insert(node);
+        if (membership.isQuorum(followers)) return true;
+    }
+    return false;
+}
+
+IslandState stateOf(const Island& island, const Picture& picture, const Membership& membership) {
+    if (canWrite(island, picture, membership)) return IslandState::CanWrite;
+    if (picture.isLeaderless())
+        return island.voting.empty()                           ? IslandState::Refuses
+               : island.voting.size() >= picture.store().reads ? IslandState::ReadsOnly
+                                                               : IslandState::Unconfirmed;
+    const auto isServing = [&](NodeId node) { return answers(picture.node(node)) && picture.node(node).serving; };
+    const std::vector<NodeId> voting = island.voting.nodes();
+    if (membership.isQuorum(island.voting)) {
+        const bool noticed = !std::all_of(voting.begin(), voting.end(), isServing);
+        return noticed ? IslandState::Electing : IslandState::LostLeader;
+    }
+    const std::vector<NodeId> nodes = island.nodes.nodes();
+    if (std::any_of(nodes.begin(), nodes.end(), isServing)) return IslandState::CannotCommit;
+    const bool reads = std::any_of(nodes.begin(), nodes.end(), [&](NodeId node) {
+        return answers(picture.node(node)) && picture.node(node).zab.readOnly;
+    });
+    return reads ? IslandState::ReadsOnly : IslandState::Refuses;
+}
+
+std::uint64_t weightOf(NodeSet voters, const Membership& membership) {
+    std::uint64_t sum = 0;
+    for (const NodeId voter : voters.nodes())
+        sum += membership.weightOf(voter);
+    return sum;
+}
+
+/// Number of groups in which `voters` have a majority.
+std::ptrdiff_t groupsOf(NodeSet voters, const Membership& membership) {
+    return std::count_if(membership.groups.begin(), membership.groups.end(), [&](const NodeSet& group) {
+        return Membership{group, {}, membership.weights, {}}.isQuorum(voters);
+    });
+}
+
+QString reachTitle(const Picture& picture, const Membership& membership) {
+    const std::set<Link>& cuts = picture.cuts();
+    const auto [from, to] = *cuts.begin();
+    if (cuts.size() == 1) return IslandWords::tr("Node %1 does not hear node %2").arg(to.value).arg(from.value);
+    if (cuts.size() == 2 && cuts.contains({to, from}))
+        return IslandWords::tr("Nodes %1 and %2 do not reach each other").arg(from.value).arg(to.value);
+    NodeSet whole;
+    for (const NodeId node : membership.all().nodes())
+        if (answers(picture.node(node))) whole.insert(node);
+    for (const auto& [a, b] : cuts) {
+        whole.erase(a);
+        whole.erase(b);
+    }
+    if (whole.empty()) return IslandWords::tr("No node reaches all others");
+    return (whole.size() == 1 ? IslandWords::tr("Only node %1 reaches all others")
+                              : IslandWords::tr("Only nodes %1 reach all others"))
+        .arg(spoken(whole));
+}
+
+/// Without leaders, a server needs others only to have enough of them for a request.
+QString whoAnswers(const Picture& picture, const Membership& membership) {
+    const StoreRules& rules = picture.store();
+    if (rules.isAlone()) return IslandWords::tr("Each node answers without asking another one.");
+    NodeSet running;
+    NodeSet able;
+    for (const NodeId node : membership.voters.nodes()) {
+        if (!answers(picture.node(node))) continue;
+        running.insert(node);
+        if (linkedWith(node, picture, picture.cuts()).size() >= std::max(rules.reads, rules.writes)) able.insert(node);
+    }
+    if (able.empty()) return IslandWords::tr("No node reaches enough others to answer.");
+    if (able == running) return IslandWords::tr("Each node still reaches enough others to answer.");
+    return IslandWords::tr("Only these nodes reach enough others to answer: %1.").arg(spoken(able));
+}
+
+}  // namespace
+
+std::optional<Reach> reachOf(const Picture& picture, const Membership& membership) {
+    const std::set<Link>& cuts = picture.cuts();
+    if (cuts.empty() || !sidesOf(picture, membership).empty()) return std::nullopt;
+    if (picture.isLeaderless()) return Reach{reachTitle(picture, membership), whoAnswers(picture, membership)};
+    NodeSet running;
+    NodeSet able;
+    for (const NodeId voter : membership.voters.nodes()) {
+        if (!answers(picture.node(voter))) continue;
+        running.insert(voter);
+        if (membership.isQuorum(linkedWith(voter, picture, cuts))) able.insert(voter);
+    }
+    Reach out{reachTitle(picture, membership), {}};
+    if (able.empty()) {
+        out.whoLeads = IslandWords::tr("No node reaches a quorum: nobody can lead.");
+    } else if (able == running) {
+        out.whoLeads = membership.observers.empty()
+                           ? IslandWords::tr("Each node still reaches a quorum, and could lead.")
+                           : IslandWords::tr("Each voter still reaches a quorum, and could lead.");
+    } else {
+        out.whoLeads = (able.size() == 1 ? IslandWords::tr("Only node %1 reaches a quorum, and could lead.")
+                                         : IslandWords::tr("Only nodes %1 reach a quorum, and could lead."))
+                           .arg(spoken(able));
+    }
+    return out;
+}
+
+std::vector<Island> islandsOf(const Picture& picture, const Membership& membership) {
+    std::vector<Island> islands;
+    if (!picture.paxos().rules().all().empty()) return islands;  // the roles of Paxos have places of their own
+    for (const NodeSet& side : sidesOf(picture, membership)) {
+        Island island{side, {}, {}};
+        for (const NodeId voter : side.intersect(membership.voters).nodes())
+            if (answers(picture.node(voter))) island.voting.insert(voter);
+        island.state = stateOf(island, picture, membership);
+        islands.push_back(island);
+    }
+    return islands;
+}
+
+QString islandShare(const Island& island, const Membership& membership) {
+    const NodeSet all = membership.voters;
+    if (!membership.groups.empty()) {
+        return IslandWords::tr("%1 of %2 groups")
+            .arg(groupsOf(island.voting, membership))
+            .arg(groupsOf(all, membership));
+    }
+    if (!membership.weights.empty()) {
+        return IslandWords::tr("%1 of %2 votes")
+            .arg(weightOf(island.voting, membership))
+            .arg(weightOf(all, membership));
+    }
+    return (membership.observers.empty() ? IslandWords::tr("%1 of %2") : IslandWords::tr("%1 of %2 voters"))
+        .arg(island.voting.size())
+        .arg(all.size());
+}
+
+QString islandWords(IslandState state) {
+    switch (state) {
+        case IslandState::CanWrite:
+            return IslandWords::tr("can write");
+        case IslandState::Electing:
+            return IslandWords::tr("electing");
+        case IslandState::LostLeader:
+            return IslandWords::tr("lost its leader");
+        case IslandState::CannotCommit:
+            return IslandWords::tr("cannot commit");
+        case IslandState::ReadsOnly:
+            return IslandWords::tr("reads only");
+        case IslandState::Unconfirmed:
+            return IslandWords::tr("confirms nothing");
+        case IslandState::Refuses:
+            return IslandWords::tr("refuses");
+    }
+    return {};
+}
+
+QString islandTitle(const Island& island, const Membership& membership) {
+    return IslandWords::tr("%1: %2").arg(islandShare(island, membership), islandWords(island.state));
+}
+
+}  // namespace qs::app

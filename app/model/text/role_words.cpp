@@ -1,0 +1,56 @@
+#include "app/model/text/role_words.h"
+
+#include <QCoreApplication>
+
+namespace qs::app {
+
+namespace {
+
+class RoleWords {
+    Q_DECLARE_TR_FUNCTIONS(Role)
+public:
+    static QString words(const NodeView& node, const StoreRules& store) {
+        if (!node.alive) return node.started ? tr("Crashed") : tr("Not started");
+        if (node.frozen) return tr("Frozen");
+        switch (node.zab.role) {
+            case trace::Role::Looking:
+                return node.voter ? tr("Electing") : tr("No leader");
+            case trace::Role::Following:
+                if (node.zab.leader) return tr("Following");
+                return store.isAlone() ? tr("Answers alone") : tr("Answers with others");
+            case trace::Role::Leading:
+                return node.serving ? tr("Leading") : tr("Elected");
+            case trace::Role::Observing:
+                return tr("Observing");
+            case trace::Role::Down:
+                break;
+        }
+        return tr("Starting");
+    }
+};
+
+}  // namespace
+
+QString roleWords(const NodeView& node, const StoreRules& store) {
+    return RoleWords::words(node, store);
+}
+
+QStringList allRoleWords() {
+    using enum trace::Role;
+    NodeView node;
+    QStringList out{roleWords(node)};
+    node.started = true;
+    out << roleWords(node);
+    node.alive = true;
+    for (const trace::Role role : {Down, Looking, Following, Leading, Observing}) {
+        node.zab.role = role;
+        out << roleWords(node);
+    }
+    node.zab.role = Leading;
+    node.serving = true;
+    out << roleWords(node);
+    node.frozen = true;
+    return out << roleWords(node);
+}
+
+}  // namespace qs::app

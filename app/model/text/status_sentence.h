@@ -1,0 +1,15 @@
+// One sentence that says who leads, and which nodes can write.
+#pragma once
+
+#include <QString>
+
+#include "app/model/state/picture.h"
+
+namespace qs::app {
+
+QString statusSentence(const Picture& picture, const Membership& membership);
+
+/// Part of the voters, like "2 of 5 nodes (a quorum is 3)". With weights or groups it names no number for a quorum.
+QString shortOfQuorum(NodeSet nodes, const Membership& membership);
+
+}  // namespace qs::app

@@ -1,0 +1,50 @@
+#include "app/ui/frame/button_row.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QPainter>
+
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/elided_label.h"
+#include "app/ui/widgets/large_button.h"
+
+namespace qs::app {
+
+ButtonRow::ButtonRow(QWidget* parent) : QWidget(parent), m_row(new QHBoxLayout(this)), m_words(new ElidedLabel(this)) {
+    m_row->setContentsMargins(16, 0, 16, 0);
+    m_row->setSpacing(12);
+    m_words->setObjectName(QStringLiteral("rowWords"));
+    m_words->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_words->setForegroundRole(QPalette::PlaceholderText);
+    m_words->setFont(typeFont(Type::Text));
+    m_row->addWidget(m_words, 1);
+}
+
+LargeButton* ButtonRow::add(Icon icon, const QString& name, const QString& text) {
+    auto* button = new LargeButton(icon, text, this);
+    button->setObjectName(name);
+    m_row->insertWidget(m_row->count() - 1, button);
+    return button;
+}
+
+void ButtonRow::setPossible(LargeButton& button, const QString& why, const QString& tip) {
+    button.setEnabled(why.isEmpty());
+    button.setToolTip(why.isEmpty() ? tip : why);
+}
+
+void ButtonRow::setWords(const QString& words) {
+    if (m_words->text() != words) m_words->setText(words);
+}
+
+void ButtonRow::paintEvent(QPaintEvent*) {
+    QPainter(this).fillRect(0, 0, width(), 1, palette().color(QPalette::Mid));
+}
+
+void ButtonRow::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange) m_words->setFont(typeFont(Type::Text));
+}
+
+}  // namespace qs::app
+
+#include "moc_button_row.cpp"

@@ -1,0 +1,134 @@
+#include "app/ui/frame/notice_bar.h"
+
+#include <QAccessible>
+#include <QEvent>
+#include <QHelpEvent>
+#include <QPainter>
+#include <QToolButton>
+#include <QToolTip>
+#include <algorithm>
+
+#include "app/ui/style/flat_style.h"
+#include "app/ui/style/icons.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/style/type.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int PlateHeight = 32;
+constexpr int HighPlate = 36;  ///< height with two lines
+constexpr int PlateMargin = 12;
+constexpr int CloseSide = 24;
+constexpr int LongestLine = 400;  ///< a longer notice has two lines
+constexpr int LastWord = 60;      ///< room that the first of two lines may leave free
+
+QFont noticeFont() {
+    return typeFont(Type::Small);
+}
+
+/// The text, or as much of its begin as two lines of this width hold.
+QString inTwoLines(const QString& text, int width) {
+    const QFontMetrics metrics(noticeFont());
+    const auto heightOf = [&](const QString& words, int room) {
+        return metrics.boundingRect(QRect(0, 0, room, 10'000), Qt::TextWordWrap, words).height();
+    };
+    const int line = heightOf(text, 100'000);  // more than the font says if the text is Chinese
+    const auto fits = [&](const QString& words) { return heightOf(words, width) <= 2 * line; };
+    QString out = text;
+    for (int room = 2 * width; !fits(out) && room > 0; room -= width / 16 + 1)
+        out = metrics.elidedText(text, Qt::ElideRight, room);
+    return out;
+}
+
+}  // namespace
+
+NoticeBar::NoticeBar(QWidget* parent) : QWidget(parent), m_close(new QToolButton(this)) {
+    setObjectName(u"notice"_s);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_close->setObjectName(u"noticeClose"_s);
+    m_close->setIcon(lineIcon(Icon::Close));
+    m_close->setAutoRaise(true);
+    m_close->setFocusPolicy(Qt::TabFocus);
+    m_close->setToolTip(tr("Close the notice (Esc)"));
+    m_close->setAccessibleName(tr("Close the notice"));
+    m_close->hide();
+    connect(m_close, &QToolButton::clicked, this, &NoticeBar::closeAsked);
+}
+
+void NoticeBar::setNotice(const QString& sentence) {
+    if (sentence == m_sentence) return;
+    m_sentence = sentence;
+    setAccessibleName(sentence);
+    m_close->setVisible(!sentence.isEmpty());
+    layOut();
+    if (sentence.isEmpty()) return;
+    QAccessibleEvent alert(this, QAccessible::Alert);
+    QAccessible::updateAccessibility(&alert);
+}
+
+int NoticeBar::wordsWidth() const {
+    const int whole = QFontMetrics(noticeFont()).horizontalAdvance(m_sentence) + 1;
+    return whole <= scaled(LongestLine) ? whole : whole / 2 + scaled(LastWord);
+}
+
+int NoticeBar::wantedWidth() const {
+    return m_sentence.isEmpty() ? 0 : wordsWidth() + scaled(2 * PlateMargin + CloseSide);
+}
+
+QRect NoticeBar::plate() const {
+    const int wide = std::min(width(), wantedWidth());
+    const bool isLong =
+        wide < wantedWidth() || QFontMetrics(noticeFont()).horizontalAdvance(m_sentence) >= wordsWidth();
+    const int high = scaled(isLong ? HighPlate : PlateHeight);
+    return {width() - wide, (height() - high) / 2, wide, high};
+}
+
+QSize NoticeBar::minimumSizeHint() const {
+    return {0, scaled(HighPlate)};
+}
+
+void NoticeBar::layOut() {
+    const QRect around = plate();
+    const int side = scaled(CloseSide);
+    m_close->setIconSize({scaled(14), scaled(14)});
+    m_close->setGeometry(around.right() + 1 - side - scaled(6), around.center().y() - side / 2 + 1, side, side);
+    update();
+}
+
+void NoticeBar::paintEvent(QPaintEvent*) {
+    if (m_sentence.isEmpty()) return;
+    QPainter p(this);
+    const Theme theme = themeOf(palette());
+    const QRect around = plate();
+    paintPlate(p, around, theme.surface, theme.muted);
+    p.setFont(noticeFont());
+    p.setPen(theme.text);
+    const QRect words = around.adjusted(scaled(PlateMargin), 0, -scaled(PlateMargin + CloseSide), 0);
+    p.drawText(words, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip, inTwoLines(m_sentence, words.width()));
+}
+
+void NoticeBar::resizeEvent(QResizeEvent*) {
+    layOut();
+}
+
+void NoticeBar::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() != QEvent::FontChange) return;
+    updateGeometry();
+    layOut();
+}
+
+bool NoticeBar::event(QEvent* event) {
+    if (event->type() != QEvent::ToolTip) return QWidget::event(event);
+    const auto* help = static_cast<QHelpEvent*>(event);
+    if (plate().contains(help->pos())) QToolTip::showText(help->globalPos(), m_sentence, this);
+    return true;
+}
+
+}  // namespace qs::app
+
+#include "moc_notice_bar.cpp"

@@ -1,0 +1,170 @@
+#include "app/ui/frame/panel_column.h"
+
+#include <QPainter>
+#include <QSplitter>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "app/ui/frame/panel_frame.h"
+
+namespace qs::app {
+
+PanelColumn::PanelColumn(QWidget* parent) : QWidget(parent), m_split(new QSplitter(Qt::Vertical, this)) {
+    setObjectName(QStringLiteral("panelColumn"));
+    m_split->setChildrenCollapsible(false);
+    m_split->setHandleWidth(1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(m_split);
+    hide();
+}
+
+PanelFrame* PanelColumn::frameOf(const QString& name) const {
+    const auto it = std::find_if(m_frames.begin(), m_frames.end(), [&](auto* each) { return each->name() == name; });
+    return it == m_frames.end() ? nullptr : *it;
+}
+
+PanelFrame* PanelColumn::made(const QString& name) {
+    if (PanelFrame* frame = frameOf(name)) return frame;
+    const auto panel = std::find_if(m_panels.begin(), m_panels.end(), [&](const Panel& p) { return p.name == name; });
+    if (panel == m_panels.end()) qFatal("there is no panel %s", qPrintable(name));
+    auto* frame = new PanelFrame(name, panel->title, panel->make());
+    frame->setParent(this);
+    frame->hide();
+    m_frames.append(frame);
+    connect(frame, &PanelFrame::left, this, &PanelColumn::left);
+    connect(frame, &PanelFrame::closeAsked, this, [this, frame] {
+        const bool wasWindow = frame->isWindow();
+        frame->setOwnWindow(false, this);
+        QStringList rest = openPanels();
+        rest.removeAll(frame->name());
+        openOnly(rest);
+        if (!wasWindow) emit left();
+    });
+    connect(frame, &PanelFrame::windowAsked, this, [this, frame] {
+        QStringList rest = openPanels();
+        rest.removeAll(frame->name());
+        openOnly(rest);
+        frame->setOwnWindow(true, this);
+        emit windowOpened(frame);
+    });
+    return frame;
+}
+
+bool PanelColumn::offers(const QString& name) const {
+    return std::any_of(m_panels.begin(), m_panels.end(),
+                       [&](const Panel& each) { return each.name == name && each.whyNot.isEmpty(); });
+}
+
+QWidget* PanelColumn::panel(const QString& name) {
+    return made(name)->content();
+}
+
+QWidget* PanelColumn::lend(const QString& name) {
+    QStringList rest = openPanels();
+    if (rest.removeAll(name) > 0) openOnly(rest);
+    PanelFrame* frame = made(name);
+    frame->setOwnWindow(false, this);
+    frame->hide();
+    return frame->lend();
+}
+
+QStringList PanelColumn::openPanels() const {
+    QStringList out;
+    for (int i = 0; i < m_split->count(); ++i)
+        out << static_cast<PanelFrame*>(m_split->widget(i))->name();
+    return out;
+}
+
+void PanelColumn::openOnly(const QStringList& names) {
+    const QStringList before = openPanels();
+    const bool leavesFocus = hidesFocus(names);
+    for (PanelFrame* frame : m_frames) {
+        if (names.contains(frame->name()) || frame->isWindow()) continue;
+        frame->setParent(this);
+        frame->hide();
+    }
+    for (int i = 0; i < names.size(); ++i) {
+        PanelFrame* frame = made(names.at(i));
+        frame->setOwnWindow(false, this);
+        frame->takeBack();
+        m_split->insertWidget(i, frame);
+        frame->show();
+    }
+    shareHeight();
+    setVisible(!names.isEmpty());
+    emit changed();
+    if (!leavesFocus) return;
+    if (names.isEmpty()) {
+        emit left();
+    } else {
+        const auto isNew = [&](const QString& name) { return !before.contains(name); };
+        const auto opened = std::find_if(names.begin(), names.end(), isNew);
+        focusPanel(opened == names.end() ? names.first() : *opened);
+    }
+}
+
+/// Gives each panel the height that it needs, and more in proportion. If there is too little for two, the one that
+/// needs less has all it needs, up to half, and the list of the other one scrolls.
+void PanelColumn::shareHeight() {
+    QList<int> heights;
+    for (int i = 0; i < m_split->count(); ++i)
+        heights << static_cast<PanelFrame*>(m_split->widget(i))->neededHeight();
+    if (heights.size() == 2 && heights[0] + heights[1] > height()) {
+        const int less = heights[0] < heights[1] ? 0 : 1;
+        heights[less] = std::min(heights[less], height() / 2);
+        heights[1 - less] = height() - heights[less];
+    }
+    m_split->setSizes(heights);
+}
+
+/// Whether the keyboard is in a panel of the column that is not among `names`.
+bool PanelColumn::hidesFocus(const QStringList& names) const {
+    const QWidget* focused = window()->focusWidget();
+    return std::any_of(m_frames.begin(), m_frames.end(), [&](const PanelFrame* frame) {
+        return !frame->isWindow() && !names.contains(frame->name()) && frame->isAncestorOf(focused);
+    });
+}
+
+void PanelColumn::open(const QString& name, bool focus) {
+    if (!offers(name)) return;
+    if (openPanels() != QStringList{name}) openOnly({name});
+    if (focus) focusPanel(name);
+}
+
+/// Gives the keyboard to the first part of the panel that takes it. Fields for text come last: Space pauses the run
+/// everywhere else.
+void PanelColumn::focusPanel(const QString& name) {
+    QWidget* content = panel(name);
+    QWidget* other = made(name);
+    for (QWidget* each : QList<QWidget*>{content} + content->findChildren<QWidget*>()) {
+        if (!(each->focusPolicy() & Qt::TabFocus) || !each->isVisible() || !each->isEnabled()) continue;
+        if (!each->testAttribute(Qt::WA_InputMethodEnabled)) return each->setFocus(Qt::ShortcutFocusReason);
+        if (other == made(name)) other = each;
+    }
+    other->setFocus(Qt::ShortcutFocusReason);
+}
+
+void PanelColumn::toggle(const QString& name, bool second) {
+    QStringList names = openPanels();
+    const bool isOpen = names.contains(name);
+    if (!second) return openOnly(isOpen && names.size() == 1 ? QStringList() : QStringList{name});
+    if (isOpen) {
+        names.removeAll(name);
+    } else {
+        names = names.mid(0, 1) << name;
+    }
+    openOnly(names);
+}
+
+void PanelColumn::closeAll() {
+    openOnly({});
+}
+
+void PanelColumn::paintEvent(QPaintEvent*) {
+    QPainter(this).fillRect(rect(), palette().color(QPalette::Window));
+}
+
+}  // namespace qs::app
+
+#include "moc_panel_column.cpp"

@@ -1,0 +1,128 @@
+#include "app/ui/frame/panel_frame.h"
+
+#include <QCloseEvent>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QScrollArea>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include "app/ui/style/icons.h"
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/elided_label.h"
+#include "app/ui/widgets/screen_room.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int HeadHeight = 40;
+constexpr int ButtonSide = 28;
+constexpr QSize WindowSize{640, 520};
+
+QToolButton* headButton(Icon icon, const QString& name, const QString& tip, QWidget* parent) {
+    auto* button = new QToolButton(parent);
+    button->setObjectName(name);
+    button->setIcon(lineIcon(icon));
+    button->setIconSize({16, 16});
+    button->setAutoRaise(true);
+    button->setFocusPolicy(Qt::TabFocus);
+    button->setToolTip(tip);
+    button->setAccessibleName(tip);
+    return button;
+}
+
+}  // namespace
+
+PanelFrame::PanelFrame(const QString& name, const QString& title, QWidget* content)
+    : m_name(name),
+      m_head(new QWidget(this)),
+      m_title(new ElidedLabel(m_head)),
+      m_window(headButton(Icon::OwnWindow, u"panelWindow"_s, tr("A window of its own"), m_head)),
+      m_close(headButton(Icon::Close, u"panelClose"_s, tr("Close (Esc returns to the picture)"), m_head)),
+      m_scroll(new QScrollArea(this)),
+      m_content(content) {
+    setObjectName(u"panel_"_s + name);
+    setWindowTitle(title);
+    static_cast<ElidedLabel*>(m_title)->setText(title);
+    auto* row = new QHBoxLayout(m_head);
+    row->setContentsMargins(16, 0, 8, 0);
+    row->setSpacing(0);
+    row->addWidget(m_title, 1);
+    row->addWidget(m_window);
+    row->addWidget(m_close);
+    // A low or narrow column shows a part of the panel, and does not squeeze it.
+    m_scroll->setFrameShape(QFrame::NoFrame);
+    m_scroll->setFocusPolicy(Qt::NoFocus);
+    m_scroll->setWidgetResizable(true);
+    m_scroll->setWidget(content);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_head);
+    column->addWidget(m_scroll, 1);
+    dress();
+    connect(m_window, &QAbstractButton::clicked, this, &PanelFrame::windowAsked);
+    connect(m_close, &QAbstractButton::clicked, this, &PanelFrame::closeAsked);
+}
+
+QWidget* PanelFrame::lend() {
+    m_scroll->takeWidget();
+    return m_content;
+}
+
+bool PanelFrame::isLent() const {
+    return !m_scroll->widget();
+}
+
+void PanelFrame::takeBack() {
+    if (!isLent()) return;
+    m_scroll->setWidget(m_content);
+    m_content->show();
+}
+
+void PanelFrame::dress() {
+    m_head->setFixedHeight(scaled(HeadHeight));
+    m_title->setFont(typeFont(Type::Text, true));
+    for (QAbstractButton* button : {m_window, m_close})
+        button->setFixedSize(scaled(ButtonSide), scaled(ButtonSide));
+}
+
+void PanelFrame::setOwnWindow(bool on, QWidget* home) {
+    if (isWindow() == on) return;
+    for (QWidget* button : {m_window, m_close})
+        button->setVisible(!on);  // a window has its own
+    const QRect beside = home->window()->frameGeometry();
+    setParent(home, on ? Qt::Window : Qt::Widget);
+    if (!on) return;
+    const QRect screen = home->screen()->availableGeometry();
+    const QSize room = roomOnScreen(*this);
+    resize(WindowSize.boundedTo(room));
+    const QSize border(2 * WindowBorder, screen.height() - room.height() + WindowBorder);
+    move(placeBeside(size() + border, beside, screen));
+    show();
+    m_content->setFocus(Qt::OtherFocusReason);
+}
+
+void PanelFrame::keyPressEvent(QKeyEvent* event) {
+    if (event->key() != Qt::Key_Escape) return QWidget::keyPressEvent(event);
+    if (isWindow() && parentWidget()) parentWidget()->window()->activateWindow();
+    emit left();
+}
+
+/// A panel in its own window is not deleted with that window: it can be opened in the rail again.
+void PanelFrame::closeEvent(QCloseEvent* event) {
+    event->accept();
+    emit closeAsked();
+}
+
+void PanelFrame::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange) dress();
+}
+
+}  // namespace qs::app
+
+#include "moc_panel_frame.cpp"

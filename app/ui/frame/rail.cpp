@@ -1,0 +1,171 @@
+#include "app/ui/frame/rail.h"
+
+#include <QAbstractButton>
+#include <QApplication>
+#include <QButtonGroup>
+#include <algorithm>
+
+#include "app/ui/style/theme.h"
+#include "app/ui/style/type.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int MostPitch = 60;
+constexpr int RailMargin = 8;
+constexpr int IconSide = 20;
+constexpr int MarkWidth = 3;  ///< of the line beside an open panel
+constexpr int BadgeRadius = 9;
+
+}  // namespace
+
+class RailButton : public QAbstractButton {
+public:
+    RailButton(const Panel& panel, QWidget* parent) : QAbstractButton(parent), m_icon(panel.icon) {
+        setObjectName(QStringLiteral("rail_") + panel.name);
+        setText(panel.title);
+        setToolTip(panel.whyNot.isEmpty() ? panel.tip : panel.whyNot);
+        setEnabled(panel.whyNot.isEmpty());
+        setCheckable(true);
+        setFocusPolicy(Qt::TabFocus);
+        setAttribute(Qt::WA_Hover);
+    }
+    void setBadge(int number) {
+        if (std::exchange(m_badge, number) == number) return;
+        setAccessibleDescription(number == 0 ? QString() : QString::number(number));
+        update();
+    }
+    void setWords(bool words) {
+        m_words = words;
+        update();
+    }
+    QSize sizeHint() const override {
+        const int words = m_words ? QFontMetrics(typeFont(Type::Small)).horizontalAdvance(text()) : 0;
+        return {std::max(words, scaled(IconSide)), scaled(IconSide)};
+    }
+
+protected:
+    /// The rail decides which panels are open.
+    void nextCheckState() override {}
+    void paintEvent(QPaintEvent*) override {
+        QPainter p(this);
+        const Theme theme = themeOf(palette());
+        if (isChecked()) {
+            p.fillRect(rect(), theme.soft);
+            p.fillRect(0, 0, scaled(MarkWidth), height(), theme.accent);
+        } else if (underMouse() && isEnabled()) {
+            p.fillRect(rect(), theme.surface);
+        }
+        const QColor ink = isChecked() ? theme.text : isEnabled() ? theme.muted : theme.edge;
+        const QFont font = typeFont(Type::Small);
+        const int line = QFontMetrics(font).height();
+        const bool hasWords = m_words && height() >= scaled(IconSide) + line;
+        const int words = hasWords ? line : 0;
+        const int side = std::min(scaled(IconSide), height() - 2);
+        const int gap = hasWords ? std::clamp((height() - side - words) / 3, 0, scaled(5)) : 0;
+        const int top = (height() - side - gap - words) / 2;
+        const QRectF icon((width() - side) / 2.0, top, side, side);
+        paintIcon(p, m_icon, icon, ink);
+        p.setFont(font);
+        p.setPen(ink);
+        if (hasWords) p.drawText(QRect(0, top + side + gap, width(), words), Qt::AlignCenter, text());
+        if (m_badge > 0) paintBadge(p, icon.topRight() + QPointF(scaled(3), scaled(3)), theme);
+        if (!hasFocus()) return;
+        p.setPen(QPen(theme.accent, 2));
+        p.setBrush(Qt::NoBrush);
+        p.drawRect(rect().adjusted(1, 1, -1, -1));
+    }
+
+private:
+    void paintBadge(QPainter& p, QPointF centre, const Theme& theme) const {
+        const qreal radius = scaled(BadgeRadius);
+        centre.setY(std::max(centre.y(), radius + 1));
+        p.setRenderHint(QPainter::Antialiasing);
+        p.setPen(Qt::NoPen);
+        p.setBrush(theme.bad);
+        p.drawEllipse(centre, radius, radius);
+        p.setFont(typeFont(Type::Small, true));
+        p.setPen(theme.surface);
+        const QRectF box(centre.x() - 2 * radius, centre.y() - radius, 4 * radius, 2 * radius);
+        p.drawText(box, Qt::AlignCenter, m_badge > 9 ? QStringLiteral("9+") : QString::number(m_badge));
+    }
+
+    const Icon m_icon;
+    bool m_words = true;
+    int m_badge = 0;
+};
+
+Rail::Rail(QWidget* parent) : QWidget(parent), m_group(new QButtonGroup(this)) {
+    setObjectName(QStringLiteral("rail"));
+    m_group->setExclusive(false);
+}
+
+void Rail::setPanels(const QList<Panel>& panels) {
+    m_panels = panels;
+    for (const Panel& panel : panels) {
+        auto* button = new RailButton(panel, this);
+        m_group->addButton(button);
+        m_buttons.append(button);
+        connect(button, &QAbstractButton::clicked, this, [this, name = panel.name] {
+            emit chosen(name, QApplication::keyboardModifiers().testFlag(Qt::ShiftModifier));
+        });
+    }
+    refreshBadges();
+    layOut();
+}
+
+void Rail::setOpen(const QStringList& names) {
+    for (qsizetype i = 0; i < m_panels.size(); ++i)
+        m_buttons[i]->setChecked(names.contains(m_panels[i].name));
+}
+
+void Rail::refreshBadges() {
+    for (qsizetype i = 0; i < m_panels.size(); ++i)
+        if (m_panels[i].badge) m_buttons[i]->setBadge(m_panels[i].badge());
+}
+
+void Rail::setWords(bool words) {
+    if (std::exchange(m_words, words) == words) return;
+    for (RailButton* button : m_buttons)
+        button->setWords(words);
+}
+
+int Rail::wantedWidth() const {
+    return scaled(m_words ? Width : NarrowWidth);
+}
+
+/// Stands the buttons close together if the rail is low.
+void Rail::layOut() {
+    if (m_buttons.isEmpty()) return;
+    const int room = height() - 2 * RailMargin;
+    const int pitch = std::min<int>(scaled(MostPitch), room / static_cast<int>(m_buttons.size()));
+    const int top =
+        pitch < scaled(MostPitch) ? (height() - pitch * static_cast<int>(m_buttons.size())) / 2 : RailMargin;
+    for (int i = 0; i < m_buttons.size(); ++i)
+        m_buttons[i]->setGeometry(1, top + i * pitch, width() - 1, pitch);
+}
+
+void Rail::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    p.fillRect(rect(), palette().color(QPalette::Window));
+    p.fillRect(0, 0, 1, height(), palette().color(QPalette::Mid));
+}
+
+void Rail::resizeEvent(QResizeEvent*) {
+    layOut();
+}
+
+/// While it was hidden, the type may have changed.
+void Rail::showEvent(QShowEvent*) {
+    layOut();
+}
+
+void Rail::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange) layOut();
+}
+
+}  // namespace qs::app
+
+#include "moc_rail.cpp"

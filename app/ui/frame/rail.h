@@ -1,0 +1,52 @@
+// The rail at the right edge of the window: a button with icon and word for each panel, and a badge where something
+// waits.
+#pragma once
+
+#include <QList>
+#include <QWidget>
+
+#include "app/ui/frame/panel.h"
+
+class QButtonGroup;
+
+namespace qs::app {
+
+class RailButton;
+
+class Rail : public QWidget {
+    Q_OBJECT
+public:
+    static constexpr int Width = 76;        ///< in pixels, to be scaled
+    static constexpr int NarrowWidth = 48;  ///< width without the words
+
+    explicit Rail(QWidget* parent);
+
+    void setPanels(const QList<Panel>& panels);
+    /// Marks the panels that are open.
+    void setOpen(const QStringList& names);
+    /// Asks every panel for its badge.
+    void refreshBadges();
+    /// `words`: the buttons show their titles, if they are high enough; otherwise only their icons.
+    void setWords(bool words);
+    int wantedWidth() const;
+
+signals:
+    /// `second`: the panel is wanted below the one that is open.
+    void chosen(const QString& name, bool second);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void showEvent(QShowEvent* event) override;
+    void changeEvent(QEvent* event) override;
+
+private:
+    void layOut();
+
+    QList<Panel> m_panels;
+    QList<RailButton*> m_buttons;
+    QButtonGroup* m_group;
+    bool m_words = true;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,113 @@
+#include "app/ui/frame/tab_strip.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QPainter>
+#include <QPushButton>
+#include <QSignalBlocker>
+
+#include "app/ui/frame/notice_bar.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/style/type.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int TabMargin = 16;  ///< beside the title of a tab, and at both ends of the strip
+constexpr int LineHeight = 3;
+
+/// Tabs without frames: the current one has a bold title and a line below it.
+class Tabs : public QTabBar {
+public:
+    explicit Tabs(QWidget* parent) : QTabBar(parent) {
+        setDrawBase(false);
+        setExpanding(false);
+        setUsesScrollButtons(false);
+        setFocusPolicy(Qt::TabFocus);
+        setMouseTracking(true);
+    }
+
+protected:
+    /// The width has room for the bold title, so that the tabs stay where they are.
+    QSize tabSizeHint(int index) const override {
+        const int words = QFontMetrics(typeFont(Type::Text, true)).horizontalAdvance(tabText(index));
+        return {words + 2 * scaled(TabMargin), scaled(TabStrip::Height)};
+    }
+    QSize minimumTabSizeHint(int index) const override { return tabSizeHint(index); }
+    void paintEvent(QPaintEvent*) override {
+        QPainter p(this);
+        const Theme theme = themeOf(palette());
+        for (int i = 0; i < count(); ++i) {
+            const QRect tab = tabRect(i);
+            const bool current = i == currentIndex();
+            p.setFont(typeFont(Type::Text, current));
+            p.setPen(current ? theme.text : theme.muted);
+            p.drawText(tab, Qt::AlignCenter, tabText(i));
+            const int line = scaled(LineHeight);
+            if (current) p.fillRect(tab.left(), tab.bottom() + 1 - line, tab.width(), line, theme.accent);
+            if (!current || !hasFocus()) continue;
+            p.setPen(QPen(theme.accent, 2));
+            p.drawRoundedRect(QRectF(tab).adjusted(5, 7, -5, -8), 4, 4);
+        }
+    }
+};
+
+}  // namespace
+
+TabStrip::TabStrip(QWidget* parent)
+    : QWidget(parent),
+      m_tabs(new Tabs(this)),
+      m_row(new QHBoxLayout(this)),
+      m_notice(new NoticeBar(this)),
+      m_leave(new QPushButton(tr("Leave"), this)) {
+    m_tabs->setObjectName(QStringLiteral("workspaces"));
+    m_tabs->setAccessibleName(tr("Workspaces"));
+    m_row->setContentsMargins(TabMargin, 0, TabMargin, 0);
+    m_row->addWidget(m_tabs, 0, Qt::AlignBottom);
+    m_row->addWidget(m_notice, 1, Qt::AlignVCenter);
+    m_row->addWidget(m_leave, 0, Qt::AlignVCenter);
+    m_leave->setObjectName(QStringLiteral("leaveStage"));
+    m_leave->setToolTip(tr("Leave presenter mode (Esc)"));
+    m_leave->setFocusPolicy(Qt::TabFocus);
+    m_leave->hide();
+    connect(m_leave, &QPushButton::clicked, this, &TabStrip::leaveAsked);
+    setFixedHeight(scaled(Height));
+    connect(m_tabs, &QTabBar::currentChanged, this, &TabStrip::chosen);
+}
+
+void TabStrip::add(const QString& title, const QString& tip) {
+    const QSignalBlocker quiet(m_tabs);  // Qt chooses the first tab by itself
+    m_tabs->setTabToolTip(m_tabs->addTab(title), tip);
+    m_tabs->updateGeometry();
+}
+
+void TabStrip::setCorner(QWidget* corner) {
+    m_corner = corner;
+    m_row->addWidget(corner, 0, Qt::AlignVCenter);
+}
+
+void TabStrip::setCornerShown(bool shown) {
+    if (m_corner) m_corner->setVisible(shown);
+}
+
+void TabStrip::setOnStage(bool on) {
+    m_tabs->setVisible(!on);
+    m_leave->setVisible(on);
+    if (on) setCornerShown(false);
+}
+
+void TabStrip::paintEvent(QPaintEvent*) {
+    if (m_tabs->isHidden()) return;
+    QPainter p(this);
+    p.fillRect(0, height() - 1, width(), 1, palette().color(QPalette::Mid));
+}
+
+void TabStrip::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange) setFixedHeight(scaled(Height));
+}
+
+}  // namespace qs::app
+
+#include "moc_tab_strip.cpp"

@@ -1,0 +1,97 @@
+// The frame of the window: tabs, picture, rail and panels, and below them always in the same places the sentence, the
+// large buttons and the time. It knows no ensemble and no trace: the shell fills it.
+#pragma once
+
+#include <QList>
+#include <QWidget>
+
+#include "app/ui/frame/frame_body.h"
+#include "app/ui/frame/sentence_bar.h"
+#include "app/ui/frame/workspace.h"
+
+class QVBoxLayout;
+
+namespace qs::app {
+
+class TabStrip;
+
+class WindowFrame : public QWidget {
+    Q_OBJECT
+public:
+    static constexpr int TimeHeight = 88;  ///< height of the row with the time, in pixels, to be scaled
+    static constexpr int LowTimeHeight = 72;
+    static constexpr int LowWindow = 800;   ///< a window of less height has lower bars
+    static constexpr int LeastLanes = 160;  ///< least height of the lanes, and their height at first
+    static constexpr int UsualLanes = 240;
+
+    /// Takes its children: `sentence`; `time`, the row with the time; and `lanes`, which opens above that row.
+    WindowFrame(SentenceBar* sentence, QWidget* lanes, QWidget* time, QWidget* parent = nullptr);
+
+    void setPanels(const QList<Panel>& panels) { m_body->setPanels(panels); }
+    void addWorkspace(const Workspace& workspace);
+    void setCorner(QWidget* corner);
+
+    const QList<Workspace>& workspaces() const { return m_workspaces; }
+    /// Opens the workspace, and makes its picture at the first time.
+    void open(int workspace);
+    /// Requires: there is a workspace of that name.
+    void open(const QString& name) { open(indexOf(name)); }
+    int current() const { return m_current; }
+    /// The picture of the open workspace.
+    QWidget* currentPicture() const { return m_pictures.at(m_current); }
+    /// The picture of the workspace of that name, which is made if it was never open. Requires: there is such a
+    /// workspace.
+    QWidget* picture(const QString& name);
+    PanelColumn& panels() { return m_body->panels(); }
+    FrameBody& body() { return *m_body; }
+    Rail& rail() { return m_body->rail(); }
+
+    /// Height of the lanes in pixels, which the user drags at their upper edge; 0: they are closed.
+    int lanesHeight() const { return m_lanesHeight; }
+    /// Less than half the least height closes them. They never take more than the picture can spare.
+    void setLanesHeight(int pixels);
+    void toggleLanes() { setLanesHeight(m_lanesHeight > 0 ? 0 : scaledLanes()); }
+    /// `on`: the window is shown to an audience, without tabs, rail and panels. Notices, and a button that leaves the
+    /// stage, stand in the place of the tabs.
+    void setOnStage(bool on);
+    /// Shows a sentence that is about no event of the run; empty: there is none.
+    void setNotice(const QString& sentence);
+
+signals:
+    void lanesToggled(bool open);
+    void opened(const qs::app::Workspace& workspace);
+    void leaveStageAsked();
+    void noticeCloseAsked();
+
+protected:
+    bool event(QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void changeEvent(QEvent* event) override;
+
+private:
+    int indexOf(const QString& name) const;
+    void make(int workspace);
+    /// The Tab key goes from the picture to the large buttons, the sentence, the time, the rail and the open panels.
+    void orderTabs();
+    void setBarHeights();
+    void showBars();
+    static int scaledLanes();
+
+    QVBoxLayout* m_column;
+    TabStrip* m_tabs;
+    FrameBody* m_body;
+    SentenceBar* m_sentence;
+    QWidget* m_large;  ///< holds the rows of large buttons, of which one is shown
+    Grip* m_edge;
+    QWidget* m_lanes;
+    QWidget* m_time;
+    QList<Workspace> m_workspaces;
+    QList<QWidget*> m_pictures;
+    QList<QWidget*> m_rows;  ///< row of large buttons of each workspace; null: none, or not made yet
+    int m_current = -1;
+    int m_lanesHeight = 0;
+    int m_dragged = 0;  ///< height of the lanes as the mouse wants it
+    bool m_onStage = false;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,509 @@
+#include "app/ui/style/flat_style.h"
+
+#include <QAbstractItemView>
+#include <QAbstractSpinBox>
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QPainter>
+#include <QPainterPath>
+#include <QScreen>
+#include <QStyleOption>
+#include <QTabBar>
+#include <algorithm>
+
+#include "app/common/plain_text.h"
+#include "app/ui/style/icons.h"
+#include "app/ui/style/type.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int MaxToolTipWidth = 520;
+constexpr int MaxToolTipLines = 24;
+constexpr qsizetype MaxToolTipLength = 1200;
+constexpr qsizetype MaxMessageLength = 720;
+constexpr int MaxMenuItemWidth = 720;
+constexpr int MaxComboBoxWidth = 440;
+constexpr qreal Radius = 6;
+constexpr int ControlHeight = 32;
+constexpr int MenuHeight = 28;
+constexpr int MenuInset = 4;    ///< between the frame of a menu and its entries
+constexpr int MenuGap = 20;     ///< between the words of the menu bar
+constexpr int MenuMargin = 16;  ///< before the first of them
+constexpr int FieldInset = 8;   ///< between the frame of a field and its text
+constexpr int UsualInset = 2;   ///< Qt's own part of FieldInset
+constexpr int CellInset = 6;    ///< between the edge of a cell in a list or table and its text
+constexpr int RowAir = 4;       ///< room above and below the text of a row together
+constexpr int LeastSlider = 24;
+constexpr int ArrowSide = 12;  ///< side of the arrow that says that a menu opens
+constexpr int LabelGap = 8;
+
+QColor lineOf(const QStyleOption& option) {
+    if (!(option.state & QStyle::State_Enabled)) return option.palette.color(QPalette::Mid);
+    return option.palette.color(option.state & QStyle::State_HasFocus ? QPalette::Highlight : QPalette::Dark);
+}
+
+void paintButton(QPainter& painter, const QStyleOption& option) {
+    const bool down = option.state & (QStyle::State_Sunken | QStyle::State_On);
+    const bool over = (option.state & QStyle::State_MouseOver) && (option.state & QStyle::State_Enabled);
+    const auto* button = qstyleoption_cast<const QStyleOptionButton*>(&option);
+    const bool usual = button && button->features.testFlag(QStyleOptionButton::DefaultButton);
+    const QPalette& colours = option.palette;
+    const auto fill = down ? QPalette::Midlight : over ? QPalette::AlternateBase : QPalette::Base;
+    const QColor line =
+        usual && (option.state & QStyle::State_Enabled) ? colours.color(QPalette::Highlight) : lineOf(option);
+    const bool focused = option.state & QStyle::State_HasFocus;
+    paintPlate(painter, option.rect, colours.color(fill), line, usual || focused ? 2 : 1);
+}
+
+/// A tool button without a frame of its own shows a plate only while it is pressed, checked or under the mouse.
+void paintToolButton(QPainter& painter, const QStyleOption& option) {
+    const bool enabled = option.state & QStyle::State_Enabled;
+    const bool active = option.state & (QStyle::State_Sunken | QStyle::State_On);
+    const bool over = (option.state & QStyle::State_MouseOver) && enabled;
+    const bool focused = option.state & QStyle::State_HasFocus;
+    if (!(option.state & QStyle::State_AutoRaise)) return paintButton(painter, option);
+    if (!active && !over && !focused) return;
+    const QColor fill = option.palette.color(active ? QPalette::Midlight : QPalette::AlternateBase);
+    paintPlate(painter, option.rect, fill, focused ? option.palette.color(QPalette::Highlight) : fill, focused ? 2 : 1);
+}
+
+/// Gives check boxes and radio buttons a visible frame on a dark window, where Fusion's own is too dark.
+void outlineBox(QPainter& painter, const QStyleOption& option, bool round) {
+    if (option.palette.color(QPalette::Window).lightness() >= 128) return;
+    const QColor line =
+        option.palette.color(option.state & QStyle::State_Enabled ? QPalette::PlaceholderText : QPalette::Mid);
+    const QRectF frame = QRectF(option.rect).adjusted(0.5, 0.5, -0.5, -0.5);
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setBrush(Qt::NoBrush);
+    painter.setPen(QPen(line, 1));
+    if (round) {
+        painter.drawEllipse(frame);
+    } else {
+        painter.drawRoundedRect(frame, 1.5, 1.5);
+    }
+    painter.restore();
+}
+
+void paintTab(QPainter& painter, const QStyleOption& option) {
+    const bool chosen = option.state & QStyle::State_Selected;
+    const bool over = (option.state & QStyle::State_MouseOver) && !chosen;
+    if (over) painter.fillRect(option.rect, option.palette.color(QPalette::AlternateBase));
+    QRect line = option.rect;
+    line.setTop(line.bottom() - 1);
+    if (chosen) painter.fillRect(line, option.palette.color(QPalette::Highlight));
+}
+
+void paintMenuBarItem(QPainter& painter, const QStyleOptionMenuItem& item, const QStyle& style) {
+    painter.fillRect(item.rect, item.palette.color(QPalette::Window));
+    const bool chosen = item.state & (QStyle::State_Selected | QStyle::State_Sunken);
+    const QRect plate = item.rect.adjusted(0, 3, 0, -3);
+    if (chosen)
+        paintPlate(painter, plate, item.palette.color(QPalette::Midlight), item.palette.color(QPalette::Midlight));
+    style.drawItemText(&painter, item.rect, Qt::AlignCenter | Qt::TextShowMnemonic | Qt::TextSingleLine, item.palette,
+                       item.state & QStyle::State_Enabled, item.text, QPalette::WindowText);
+}
+
+/// The area of a rounded popup.
+QRegion rounded(const QRect& rect) {
+    QPainterPath path;
+    path.addRoundedRect(rect, Radius, Radius);
+    return QRegion(path.toFillPolygon().toPolygon());
+}
+
+void paintComboBox(QPainter& painter, const QStyleOptionComboBox& box, const QRect& arrow) {
+    if (box.editable) {
+        paintPlate(painter, box.rect, box.palette.color(QPalette::Base), lineOf(box));
+    } else if (box.frame) {
+        paintButton(painter, box);
+    }
+    const qreal side = std::min(arrow.width(), arrow.height()) * 0.7;
+    const QRectF place(QRectF(arrow).center() - QPointF(side, side) / 2, QSizeF(side, side));
+    const auto group = box.state & QStyle::State_Enabled ? QPalette::Active : QPalette::Disabled;
+    paintIcon(painter, Icon::Open, place, box.palette.color(group, QPalette::ButtonText));
+}
+
+void paintSpinBox(QPainter& painter, const QStyleOptionSpinBox& box, const QRect& up, const QRect& down) {
+    paintPlate(painter, box.rect, box.palette.color(QPalette::Base), lineOf(box));
+    if (box.buttonSymbols == QAbstractSpinBox::NoButtons) return;
+    const auto arrow = [&](const QRect& place, QAbstractSpinBox::StepEnabledFlag step, int turn) {
+        const bool enabled = (box.state & QStyle::State_Enabled) && box.stepEnabled.testFlag(step);
+        const qreal side = scaled(ArrowSide);
+        painter.save();
+        painter.translate(QRectF(place).center());
+        painter.rotate(turn);
+        paintIcon(painter, Icon::Open, {-side / 2, -side / 2, side, side},
+                  box.palette.color(enabled ? QPalette::Active : QPalette::Disabled, QPalette::ButtonText));
+        painter.restore();
+    };
+    arrow(up, QAbstractSpinBox::StepUpEnabled, 180);
+    arrow(down, QAbstractSpinBox::StepDownEnabled, 0);
+}
+
+/// Places the parts of a scroll bar that has no arrow buttons.
+QRect scrollBarPart(const QStyleOptionSlider& bar, QStyle::SubControl part) {
+    const bool across = bar.orientation == Qt::Horizontal;
+    const int length = across ? bar.rect.width() : bar.rect.height();
+    const qint64 range = qint64{bar.maximum} - bar.minimum;
+    const int wanted = range > 0 ? static_cast<int>(qint64{bar.pageStep} * length / (range + bar.pageStep)) : length;
+    const int slider = std::clamp(wanted, std::min(LeastSlider, length), length);
+    const int start =
+        QStyle::sliderPositionFromValue(bar.minimum, bar.maximum, bar.sliderPosition, length - slider, bar.upsideDown);
+    const auto piece = [&](int from, int size) {
+        return across ? QRect(from, 0, size, bar.rect.height()) : QRect(0, from, bar.rect.width(), size);
+    };
+    switch (part) {
+        case QStyle::SC_ScrollBarSlider:
+            return piece(start, slider);
+        case QStyle::SC_ScrollBarSubPage:
+            return piece(0, start);
+        case QStyle::SC_ScrollBarAddPage:
+            return piece(start + slider, length - start - slider);
+        case QStyle::SC_ScrollBarGroove:
+            return piece(0, length);
+        default:
+            return {};
+    }
+}
+
+void paintScrollBar(QPainter& painter, const QStyleOptionSlider& bar) {
+    painter.fillRect(bar.rect, bar.palette.color(QPalette::Window));
+    if (bar.maximum <= bar.minimum) return;
+    const QRectF slider = QRectF(scrollBarPart(bar, QStyle::SC_ScrollBarSlider)).adjusted(2, 2, -2, -2);
+    const bool held = bar.state & QStyle::State_Sunken;
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(bar.palette.color(held ? QPalette::PlaceholderText : QPalette::Dark));
+    const qreal radius = std::min(slider.width(), slider.height()) / 2;
+    painter.drawRoundedRect(slider, radius, radius);
+    painter.restore();
+}
+
+/// Whether a click anywhere on the tool button opens its menu.
+bool opensMenu(const QStyleOptionToolButton& button) {
+    return button.features.testFlag(QStyleOptionToolButton::HasMenu) &&
+           !button.features.testFlag(QStyleOptionToolButton::MenuButtonPopup);
+}
+
+/// Whether such a button gets an arrow at its right end. One whose text is a single sign needs none.
+bool hasArrow(const QStyleOptionToolButton& button) {
+    return opensMenu(button) && button.text.size() > 1;
+}
+
+void paintOpen(QPainter& painter, const QStyleOption& option) {
+    const int side = scaled(ArrowSide);
+    const QRectF place(option.rect.right() - side - scaled(5), option.rect.center().y() - side / 2.0 + 1, side, side);
+    const auto group = option.state & QStyle::State_Enabled ? QPalette::Active : QPalette::Disabled;
+    paintIcon(painter, Icon::Open, place, option.palette.color(group, QPalette::ButtonText));
+}
+
+/// The icon and the text of a button, in its middle, with some room between them.
+void paintButtonLabel(QPainter& painter, const QStyleOptionButton& button, const QStyle& style) {
+    const bool enabled = button.state & QStyle::State_Enabled;
+    const int words = button.fontMetrics.size(Qt::TextShowMnemonic, button.text).width();
+    const QSize icon = button.icon.isNull() ? QSize(0, 0) : button.iconSize;
+    const int gap = icon.isEmpty() || button.text.isEmpty() ? 0 : LabelGap;
+    const int left = button.rect.x() + (button.rect.width() - icon.width() - gap - words) / 2;
+    const QRect iconBox(QPoint(left, button.rect.center().y() - icon.height() / 2 + 1), icon);
+    if (!icon.isEmpty())
+        button.icon.paint(&painter, iconBox, Qt::AlignCenter, enabled ? QIcon::Normal : QIcon::Disabled);
+    const QRect text(left + icon.width() + gap, button.rect.y(), words + 1, button.rect.height());
+    style.drawItemText(&painter, text, Qt::AlignCenter | Qt::TextShowMnemonic, button.palette, enabled, button.text,
+                       QPalette::ButtonText);
+}
+
+bool isToolTip(const QObject* object) {
+    const auto* label = qobject_cast<const QLabel*>(object);
+    return label && label->windowType() == Qt::ToolTip;
+}
+
+/// Wraps a tooltip at its maximum width. Qt wraps plain text only at the width of the screen.
+void wrapToolTip(QLabel& tip) {
+    if (!tip.wordWrap() && tip.width() < tip.maximumWidth() && tip.text().count(u'\n') < MaxToolTipLines) return;
+    tip.setText(wrappable(tip.text(), MaxToolTipLength));
+    tip.setWordWrap(true);
+    const int width =
+        std::min(tip.fontMetrics().size(0, tip.text()).width() + 4 * tip.margin() + 4, tip.maximumWidth());
+    tip.resize(width, tip.heightForWidth(width));
+    tip.move(tip.x(), std::max(0, std::min(tip.y(), tip.screen()->geometry().bottom() - tip.height())));
+}
+
+}  // namespace
+
+void paintPlate(QPainter& painter, const QRect& rect, const QColor& fill, const QColor& line, qreal width) {
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(QPen(line, width));
+    painter.setBrush(fill);
+    const qreal inset = width / 2;
+    const qreal radius = std::min(Radius, rect.height() / 4.0);
+    painter.drawRoundedRect(QRectF(rect).adjusted(inset, inset, -inset, -inset), radius, radius);
+    painter.restore();
+}
+
+FlatStyle::FlatStyle() : QProxyStyle(QStringLiteral("Fusion")) {}
+
+/// Makes the label of a field as high as the field, so that both texts stand on one line. Makes the wheel pass over
+/// fields and tabs: see eventFilter().
+void FlatStyle::polish(QWidget* widget) {
+    QProxyStyle::polish(widget);
+    const bool isField = qobject_cast<QAbstractSpinBox*>(widget) || qobject_cast<QComboBox*>(widget);
+    if (isField && widget->focusPolicy() == Qt::WheelFocus) widget->setFocusPolicy(Qt::StrongFocus);
+    if (isField || qobject_cast<QTabBar*>(widget)) widget->installEventFilter(this);
+    auto* label = qobject_cast<QLabel*>(widget);
+    // Qt creates the labels of tooltips and standard dialogs itself, and would render any text that looks like HTML.
+    if (label && label->textFormat() == Qt::AutoText) label->setTextFormat(Qt::PlainText);
+    if (isToolTip(widget)) {
+        widget->setMaximumWidth(scaled(MaxToolTipWidth));
+        widget->installEventFilter(this);
+    }
+    if (auto* box = qobject_cast<QMessageBox*>(widget)) box->setText(wrappable(box->text(), MaxMessageLength));
+    const QWidget* field = label ? label->buddy() : nullptr;
+    if (field && field->focusProxy()) field = field->focusProxy();
+    if (qobject_cast<const QComboBox*>(field) || qobject_cast<const QAbstractSpinBox*>(field) ||
+        qobject_cast<const QLineEdit*>(field))
+        label->setMinimumHeight(scaled(ControlHeight));
+}
+
+/// The wheel that scrolls a page changes nothing on its way: no closed list, no tab, and only the spin box that has the
+/// keyboard.
+bool FlatStyle::eventFilter(QObject* watched, QEvent* event) {
+    if (isToolTip(watched)) {
+        if (event->type() == QEvent::Resize) wrapToolTip(*static_cast<QLabel*>(watched));
+        return false;
+    }
+    if (event->type() != QEvent::Wheel) return QProxyStyle::eventFilter(watched, event);
+    const auto* spinBox = qobject_cast<QAbstractSpinBox*>(watched);
+    if (spinBox && spinBox->hasFocus()) return false;
+    event->ignore();  // what lies below gets it
+    return true;
+}
+
+void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption* option, QPainter* painter,
+                              const QWidget* widget) const {
+    switch (element) {
+        case PE_PanelButtonCommand:
+            return paintButton(*painter, *option);
+        case PE_PanelButtonTool:
+            return paintToolButton(*painter, *option);
+        case PE_FrameFocusRect:
+            return;  // what has the focus has a frame in the accent's colour
+        case PE_FrameLineEdit:
+            return paintPlate(*painter, option->rect, Qt::transparent, lineOf(*option));
+        case PE_PanelMenu:
+            // The steps of the mask (SH_Menu_Mask) lie a little outside of the round line, so they get its colour.
+            painter->fillRect(option->rect, option->palette.color(QPalette::Dark));
+            return paintPlate(*painter, option->rect, option->palette.color(QPalette::Base),
+                              option->palette.color(QPalette::Dark));
+        case PE_FrameMenu:
+            return;
+        case PE_PanelTipLabel:
+            return paintPlate(*painter, option->rect, option->palette.color(QPalette::ToolTipBase),
+                              option->palette.color(QPalette::Dark));
+        case PE_FrameTabBarBase:
+            return painter->fillRect(QRect(option->rect.left(), option->rect.bottom(), option->rect.width(), 1),
+                                     option->palette.color(QPalette::Mid));
+        case PE_FrameTabWidget:
+            return;
+        case PE_Frame:
+            painter->save();
+            painter->setPen(option->palette.color(QPalette::Mid));
+            painter->setBrush(Qt::NoBrush);
+            painter->drawRect(option->rect.adjusted(0, 0, -1, -1));
+            return painter->restore();
+        default:
+            QProxyStyle::drawPrimitive(element, option, painter, widget);
+    }
+    const bool radio = element == PE_IndicatorRadioButton;
+    if (radio || element == PE_IndicatorCheckBox || element == PE_IndicatorItemViewItemCheck)
+        outlineBox(*painter, *option, radio);
+}
+
+void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, QPainter* painter,
+                            const QWidget* widget) const {
+    switch (element) {
+        case CE_TabBarTabShape:
+            return paintTab(*painter, *option);
+        case CE_MenuEmptyArea:
+            return;  // PE_PanelMenu has painted it
+        case CE_MenuBarEmptyArea:
+            return painter->fillRect(option->rect, option->palette.color(QPalette::Window));
+        case CE_MenuBarItem:
+            if (const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(option))
+                return paintMenuBarItem(*painter, *item, *this);
+            break;
+        case CE_MenuItem:
+            if (const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(option); item && !item->icon.isNull())
+                return drawMenuItem(*item, *painter, widget);
+            break;
+        case CE_PushButtonLabel:
+            if (const auto* button = qstyleoption_cast<const QStyleOptionButton*>(option);
+                button && !button->features.testFlag(QStyleOptionButton::HasMenu))
+                return paintButtonLabel(*painter, *button, *this);
+            break;
+        case CE_HeaderLabel:
+            if (const auto* header = qstyleoption_cast<const QStyleOptionHeader*>(option)) {
+                QStyleOptionHeader label = *header;
+                label.rect.adjust(CellInset - UsualInset, 0, UsualInset - CellInset, 0);
+                return QProxyStyle::drawControl(element, &label, painter, widget);
+            }
+            break;
+        case CE_HeaderSection:
+        case CE_HeaderEmptyArea:
+            painter->fillRect(option->rect, option->palette.color(QPalette::Base));
+            return painter->fillRect(QRect(option->rect.left(), option->rect.bottom(), option->rect.width(), 1),
+                                     option->palette.color(QPalette::Mid));
+        case CE_Splitter: {
+            const bool upright = option->state & State_Horizontal;
+            const QPoint middle = option->rect.center();
+            const QRect line = upright ? QRect(middle.x(), option->rect.top(), 1, option->rect.height())
+                                       : QRect(option->rect.left(), middle.y(), option->rect.width(), 1);
+            return painter->fillRect(line, option->palette.color(QPalette::Mid));
+        }
+        default:
+            break;
+    }
+    QProxyStyle::drawControl(element, option, painter, widget);
+}
+
+/// Fusion paints the icon of a chosen entry as it is. The text beside it has the colour for chosen entries.
+void FlatStyle::drawMenuItem(const QStyleOptionMenuItem& item, QPainter& painter, const QWidget* widget) const {
+    QStyleOptionMenuItem shown = item;
+    const bool isChosen = (item.state & State_Selected) && (item.state & State_Enabled);
+    const int side = pixelMetric(PM_SmallIconSize, &item, widget);
+    if (isChosen)
+        shown.icon = QIcon(item.icon.pixmap({side, side}, painter.device()->devicePixelRatioF(), QIcon::Selected));
+    QProxyStyle::drawControl(CE_MenuItem, &shown, &painter, widget);
+}
+
+void FlatStyle::drawComplexControl(ComplexControl control, const QStyleOptionComplex* option, QPainter* painter,
+                                   const QWidget* widget) const {
+    if (const auto* box = qstyleoption_cast<const QStyleOptionComboBox*>(option); box && control == CC_ComboBox)
+        return paintComboBox(*painter, *box, subControlRect(CC_ComboBox, box, SC_ComboBoxArrow, widget));
+    if (const auto* box = qstyleoption_cast<const QStyleOptionSpinBox*>(option); box && control == CC_SpinBox)
+        return paintSpinBox(*painter, *box, subControlRect(CC_SpinBox, box, SC_SpinBoxUp, widget),
+                            subControlRect(CC_SpinBox, box, SC_SpinBoxDown, widget));
+    if (const auto* bar = qstyleoption_cast<const QStyleOptionSlider*>(option); bar && control == CC_ScrollBar)
+        return paintScrollBar(*painter, *bar);
+    if (const auto* tool = qstyleoption_cast<const QStyleOptionToolButton*>(option);
+        tool && control == CC_ToolButton && opensMenu(*tool)) {
+        paintToolButton(*painter, *tool);
+        QStyleOptionToolButton label = *tool;
+        label.features = QStyleOptionToolButton::None;
+        if (hasArrow(*tool)) {
+            label.rect.setRight(label.rect.right() - scaled(ArrowSide));
+            paintOpen(*painter, *tool);
+        }
+        return QProxyStyle::drawControl(CE_ToolButtonLabel, &label, painter, widget);
+    }
+    // Qt asks for the plate of a button without a frame only while the mouse is over it.
+    if (control == CC_ToolButton && (option->state & State_AutoRaise) && (option->state & State_HasFocus))
+        paintToolButton(*painter, *option);
+    QProxyStyle::drawComplexControl(control, option, painter, widget);
+}
+
+QRect FlatStyle::subControlRect(ComplexControl control, const QStyleOptionComplex* option, SubControl part,
+                                const QWidget* widget) const {
+    if (const auto* bar = qstyleoption_cast<const QStyleOptionSlider*>(option); bar && control == CC_ScrollBar)
+        return scrollBarPart(*bar, part);
+    const QRect out = QProxyStyle::subControlRect(control, option, part, widget);
+    // The numbers of the parts count within their control only.
+    const bool isText = (control == CC_ComboBox && part == SC_ComboBoxEditField) ||
+                        (control == CC_SpinBox && part == SC_SpinBoxEditField);
+    if (isText) return out.adjusted(option->rect.left() + FieldInset - UsualInset + 1 - out.left(), 0, 0, 0);
+    return out;
+}
+
+QRect FlatStyle::subElementRect(SubElement element, const QStyleOption* option, const QWidget* widget) const {
+    const QRect out = QProxyStyle::subElementRect(element, option, widget);
+    const auto* field = qstyleoption_cast<const QStyleOptionFrame*>(option);
+    if (element != SE_LineEditContents || !field || field->lineWidth <= 0) return out;
+    const int inset = FieldInset - UsualInset + 1;
+    return {option->rect.left() + inset, out.top(), option->rect.width() - 2 * inset, out.height()};
+}
+
+QSize FlatStyle::sizeFromContents(ContentsType type, const QStyleOption* option, const QSize& size,
+                                  const QWidget* widget) const {
+    QSize out = QProxyStyle::sizeFromContents(type, option, size, widget);
+    // The line in a spin box or a combo box has no frame of its own, and gets its height from the box.
+    const auto* line = qstyleoption_cast<const QStyleOptionFrame*>(option);
+    const bool isInner = type == CT_LineEdit && line && line->lineWidth == 0;
+    const bool isField = !isInner && (type == CT_ComboBox || type == CT_LineEdit || type == CT_SpinBox);
+    if (isField) out.rwidth() += 2 * (FieldInset - UsualInset);
+    if (type == CT_PushButton || isField) out.setHeight(std::max(out.height(), scaled(ControlHeight)));
+    if (type == CT_ItemViewItem) out.rheight() += RowAir;
+    if (type == CT_HeaderSection) out.rwidth() += 2 * (CellInset - UsualInset);
+    if (const auto* tool = qstyleoption_cast<const QStyleOptionToolButton*>(option); tool && type == CT_ToolButton) {
+        if (hasArrow(*tool)) out.rwidth() += scaled(ArrowSide) + 4;
+        if (!(tool->state & State_AutoRaise)) out.setHeight(std::max(out.height(), scaled(ControlHeight)));
+    }
+    if (const auto* button = qstyleoption_cast<const QStyleOptionButton*>(option); button && !button->icon.isNull())
+        out.rwidth() += LabelGap;
+    if (type == CT_MenuBarItem) out = {size.width() + scaled(MenuGap), std::max(out.height(), scaled(MenuHeight))};
+    if (type == CT_MenuItem) {
+        const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(option);
+        if (!item || item->menuItemType != QStyleOptionMenuItem::Separator) out.rheight() += scaled(6);
+        // Qt counts the ampersand of a mnemonic in brackets, as Chinese has it, when it cuts a text, but not here.
+        if (item) out.rwidth() += item->fontMetrics.horizontalAdvance(u'&');
+        out.setWidth(std::min(out.width(), scaled(MaxMenuItemWidth)));
+    }
+    if (type == CT_ComboBox) out.setWidth(std::min(out.width(), scaled(MaxComboBoxWidth)));
+    return out;
+}
+
+int FlatStyle::styleHint(StyleHint hint, const QStyleOption* option, const QWidget* widget,
+                         QStyleHintReturn* data) const {
+    if (hint == SH_DialogButtonBox_ButtonsHaveIcons || hint == SH_EtchDisabledText) return 0;
+    if (hint == SH_Menu_Mask || hint == SH_ToolTip_Mask) {
+        auto* mask = qstyleoption_cast<QStyleHintReturnMask*>(data);
+        if (mask && option) mask->region = rounded(option->rect);
+        return 1;
+    }
+    return QProxyStyle::styleHint(hint, option, widget, data);
+}
+
+/// A question needs no icon: it ends with a question mark.
+QIcon FlatStyle::standardIcon(StandardPixmap icon, const QStyleOption* option, const QWidget* widget) const {
+    switch (icon) {
+        case SP_MessageBoxQuestion:
+            return {};
+        case SP_MessageBoxInformation:
+        case SP_MessageBoxWarning:
+        case SP_MessageBoxCritical:
+            return lineIcon(Icon::Warning);
+        default:
+            return QProxyStyle::standardIcon(icon, option, widget);
+    }
+}
+
+int FlatStyle::pixelMetric(PixelMetric metric, const QStyleOption* option, const QWidget* widget) const {
+    switch (metric) {
+        case PM_ScrollBarExtent:
+            return 10;
+        case PM_ToolTipLabelFrameWidth:
+            return 6;
+        case PM_FocusFrameHMargin:
+            if (qobject_cast<const QAbstractItemView*>(widget)) return CellInset - 1;  // Qt adds one pixel
+            return QProxyStyle::pixelMetric(metric, option, widget);
+        case PM_MenuHMargin:
+        case PM_MenuVMargin:
+            return MenuInset;
+        case PM_MenuBarHMargin:
+            return scaled(MenuMargin) - scaled(MenuGap) / 2;
+        case PM_MenuBarVMargin:
+        case PM_MenuBarPanelWidth:
+        case PM_MenuBarItemSpacing:
+            return 0;
+        default:
+            return QProxyStyle::pixelMetric(metric, option, widget);
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_flat_style.cpp"

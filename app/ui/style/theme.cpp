@@ -1,0 +1,71 @@
+#include "app/ui/style/theme.h"
+
+#include <QApplication>
+#include <QPalette>
+#include <QPointer>
+
+#include "app/ui/style/flat_style.h"
+#include "app/ui/style/type.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Installs the style once, as a new style polishes every widget again and a change of theme does not need that.
+void installStyle() {
+    static QPointer<QStyle> installed;
+    if (installed) return;
+    installed = new FlatStyle;
+    QApplication::setStyle(installed);
+    installType();
+}
+
+Scheme schemeOf(const QPalette& palette) {
+    const bool dark = palette.color(QPalette::Window).lightness() < palette.color(QPalette::WindowText).lightness();
+    return dark ? Scheme::Dark : Scheme::Light;
+}
+
+}  // namespace
+
+Theme themeOf(const QPalette& palette) {
+    return themeFor(schemeOf(palette));
+}
+
+Scheme systemScheme() {
+    return schemeOf(QApplication::palette());
+}
+
+void applyTheme(const Theme& theme) {
+    installStyle();
+    QPalette p;
+    p.setColor(QPalette::Window, theme.background);
+    p.setColor(QPalette::WindowText, theme.text);
+    p.setColor(QPalette::Base, theme.surface);
+    p.setColor(QPalette::AlternateBase, theme.raised);
+    p.setColor(QPalette::Text, theme.text);
+    p.setColor(QPalette::PlaceholderText, theme.muted);
+    p.setColor(QPalette::Button, theme.raised);
+    p.setColor(QPalette::ButtonText, theme.text);
+    p.setColor(QPalette::ToolTipBase, theme.raised);
+    p.setColor(QPalette::ToolTipText, theme.text);
+    p.setColor(QPalette::Highlight, theme.accent);
+    p.setColor(QPalette::HighlightedText, theme.onAccent);
+    p.setColor(QPalette::Link, theme.accent);
+    p.setColor(QPalette::Mid, theme.border);
+    p.setColor(QPalette::Dark, theme.edge);
+    p.setColor(QPalette::Midlight, theme.soft);
+    // Lighter than any text that must be read.
+    const QColor disabled = theme.isDark() ? QColor(0x8a, 0x97, 0xa6) : QColor(0x75, 0x81, 0x8f);
+    for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText})
+        p.setColor(QPalette::Disabled, role, disabled);
+    QApplication::setPalette(p);
+}
+
+QFont numericFont(const QFont& base) {
+    QFont font = base;
+    font.setFamilies({QStringLiteral("DejaVu Sans Mono"), QStringLiteral("monospace")});
+    font.setStyleHint(QFont::Monospace);
+    return font;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,123 @@
+#include "app/ui/widgets/entry_list.h"
+
+#include <QKeyEvent>
+#include <QPainter>
+#include <QStyledItemDelegate>
+#include <algorithm>
+
+#include "app/ui/style/flat_style.h"
+#include "app/ui/style/icons.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/style/type.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int RowHeight = 40;
+constexpr int RowPadding = 12;
+constexpr int RowGap = 12;
+constexpr int RowIconSide = 18;
+constexpr int LeastNote = 80;
+
+class EntryPainter : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
+        return {0, EntryList::rowHeight()};
+    }
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        const Theme theme = themeOf(option.palette);
+        const bool chosen = (option.state & QStyle::State_Selected) != 0;
+        const bool marked = chosen || (option.state & QStyle::State_MouseOver) != 0;
+        painter->save();
+        if (marked) {
+            const QColor ground = chosen ? theme.soft : theme.background;
+            const bool ring = chosen && option.widget->hasFocus();
+            paintPlate(*painter, option.rect, ground, ring ? theme.accent : ground, ring ? 2 : 1);
+        }
+        QRect inside = option.rect.adjusted(scaled(RowPadding), 0, -scaled(RowPadding), 0);
+        const int side = scaled(RowIconSide);
+        paintIcon(*painter, static_cast<Icon>(index.data(EntryList::IconRole).toInt()),
+                  QRect(inside.left(), inside.center().y() - side / 2, side, side),
+                  marked ? theme.accent : theme.muted);
+        inside.setLeft(inside.left() + side + scaled(RowGap));
+        paintTexts(*painter, inside, index, theme);
+        painter->restore();
+    }
+
+private:
+    /// The question has the room that it needs. The note has what is left, up to a third of the row; where that is too
+    /// little for a word, only the tool tip has the note.
+    static void paintTexts(QPainter& painter, QRect inside, const QModelIndex& index, const Theme& theme) {
+        const auto draw = [&](const QString& text, const QFont& font, const QColor& colour, Qt::Alignment side) {
+            const QString shown = QFontMetrics(font).elidedText(text, Qt::ElideMiddle, inside.width());
+            painter.setFont(font);
+            painter.setPen(colour);
+            painter.drawText(inside, static_cast<int>(side | Qt::AlignVCenter), shown);
+            return QFontMetrics(font).horizontalAdvance(shown);
+        };
+        const QRect whole = inside;
+        const QString note = index.data(EntryList::NoteRole).toString();
+        const int question = QFontMetrics(typeFont(Type::Text)).horizontalAdvance(index.data().toString());
+        const int room = std::min(whole.width() - question - scaled(RowGap), whole.width() / 3);
+        const int least = std::min(scaled(LeastNote), QFontMetrics(typeFont(Type::Small)).horizontalAdvance(note));
+        if (!note.isEmpty() && room >= least) {
+            inside.setLeft(whole.right() - room);
+            const int taken = draw(note, typeFont(Type::Small), theme.muted, Qt::AlignRight);
+            inside = whole.adjusted(0, 0, -taken - scaled(RowGap), 0);
+        }
+        draw(index.data().toString(), typeFont(Type::Text), theme.text, Qt::AlignLeft);
+    }
+};
+
+}  // namespace
+
+EntryList::EntryList(QWidget* parent) : QListView(parent) {
+    setFrameShape(QFrame::NoFrame);
+    setItemDelegate(new EntryPainter(this));
+    setMouseTracking(true);
+    setUniformItemSizes(true);
+    setVerticalScrollMode(ScrollPerPixel);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setEditTriggers(NoEditTriggers);
+    viewport()->setCursor(Qt::PointingHandCursor);
+    connect(this, &QListView::clicked, this, &EntryList::opened);
+}
+
+int EntryList::rowHeight() {
+    return scaled(RowHeight);
+}
+
+void EntryList::moveChoice(int rows) {
+    const int last = model()->rowCount() - 1;
+    const int row = currentIndex().isValid() ? currentIndex().row() + rows : 0;
+    setCurrentIndex(model()->index(std::clamp(row, 0, std::max(0, last)), 0));
+}
+
+void EntryList::openChoice() {
+    if (currentIndex().isValid()) emit opened(currentIndex());
+}
+
+void EntryList::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) return openChoice();
+    QListView::keyPressEvent(event);
+}
+
+void EntryList::focusInEvent(QFocusEvent* event) {
+    QListView::focusInEvent(event);
+    if (event->reason() != Qt::MouseFocusReason && !currentIndex().isValid()) moveChoice(0);
+}
+
+/// Keeps the viewport a whole number of rows high, so that a list that is not scrolled shows no part of a row.
+void EntryList::resizeEvent(QResizeEvent* event) {
+    const QMargins margins(0, 0, 0, height() % rowHeight());
+    if (margins != viewportMargins()) setViewportMargins(margins);
+    QListView::resizeEvent(event);
+}
+
+}  // namespace qs::app
+
+#include "moc_entry_list.cpp"

@@ -1,0 +1,119 @@
+#include "app/ui/widgets/large_button.h"
+
+#include <QKeyEvent>
+#include <QMenu>
+#include <QMouseEvent>
+#include <algorithm>
+
+#include "app/ui/style/flat_style.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/style/type.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int Margin = 20;
+constexpr int IconSide = 18;
+constexpr int IconGap = 8;
+constexpr int MenuWidth = 40;
+constexpr int OpenSide = 14;
+
+}  // namespace
+
+LargeButton::LargeButton(Icon icon, const QString& text, QWidget* parent) : QAbstractButton(parent), m_icon(icon) {
+    setText(text);
+    setFocusPolicy(Qt::TabFocus);
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    setAttribute(Qt::WA_Hover);
+}
+
+void LargeButton::setPrimary(bool primary) {
+    m_primary = primary;
+    update();
+}
+
+void LargeButton::setMenu(QMenu* menu) {
+    m_menu = menu;
+    menu->setParent(this, menu->windowFlags());
+    updateGeometry();
+}
+
+void LargeButton::keepRoomFor(const QString& text) {
+    m_otherText = text;
+    updateGeometry();
+}
+
+int LargeButton::menuWidth() const {
+    return m_menu ? scaled(MenuWidth) : 0;
+}
+
+/// The width has room for the text in bold, so that no state of the button changes it.
+QSize LargeButton::sizeHint() const {
+    const QFontMetrics metrics(typeFont(Type::Button, true));
+    const int words = std::max(metrics.size(Qt::TextShowMnemonic, text()).width(),
+                               metrics.size(Qt::TextShowMnemonic, m_otherText).width());
+    return {2 * scaled(Margin) + scaled(IconSide + IconGap) + words + menuWidth(), scaled(Height)};
+}
+
+void LargeButton::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    const Theme theme = themeOf(palette());
+    const bool filled = m_primary && isEnabled();
+    QColor ink = filled        ? theme.onAccent
+                 : isEnabled() ? theme.text
+                               : palette().color(QPalette::Disabled, QPalette::ButtonText);
+    QColor fill = filled ? theme.accent : theme.surface;
+    if (isEnabled() && isDown()) fill = filled ? theme.accent.darker(115) : theme.soft;
+    if (isEnabled() && !isDown() && underMouse()) fill = filled ? theme.accent.darker(106) : theme.raised;
+    if (!isEnabled()) fill = theme.background;
+    const QColor line = filled ? fill : isEnabled() ? theme.edge : theme.border;
+    paintPlate(p, rect(), fill, line);
+    if (hasFocus()) {
+        const int inset = filled ? 3 : 0;
+        paintPlate(p, rect().adjusted(inset, inset, -inset, -inset), Qt::transparent, filled ? ink : theme.accent, 2);
+    }
+    const int side = scaled(IconSide);
+    const QFont font = typeFont(Type::Button, filled);
+    const int words = QFontMetrics(font).size(Qt::TextShowMnemonic, text()).width();
+    const int room = width() - menuWidth();
+    const int left = (room - side - scaled(IconGap) - words) / 2;
+    paintIcon(p, m_icon, QRectF(left, (height() - side) / 2.0, side, side), ink);
+    p.setFont(font);
+    p.setPen(ink);
+    p.drawText(QRect(left + side + scaled(IconGap), 0, words + 1, height()),
+               Qt::AlignVCenter | Qt::AlignLeft | Qt::TextShowMnemonic, text());
+    if (!m_menu) return;
+    QColor divider = filled ? theme.onAccent : theme.border;
+    p.fillRect(QRect(room, height() / 4, 1, height() / 2), divider);
+    const int open = scaled(OpenSide);
+    paintIcon(p, Icon::Open, QRectF(room + (menuWidth() - open) / 2.0, (height() - open) / 2.0, open, open), ink);
+}
+
+void LargeButton::openMenu() {
+    if (m_menu && isEnabled()) m_menu->popup(mapToGlobal(QPoint(0, -m_menu->sizeHint().height())));
+}
+
+void LargeButton::mousePressEvent(QMouseEvent* event) {
+    const bool onMenu = m_menu && event->position().x() >= width() - menuWidth();
+    if (event->button() == Qt::LeftButton && onMenu) return openMenu();
+    QAbstractButton::mousePressEvent(event);
+}
+
+void LargeButton::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Down && m_menu) return openMenu();
+    QAbstractButton::keyPressEvent(event);
+}
+
+void LargeButton::contextMenuEvent(QContextMenuEvent*) {
+    openMenu();
+}
+
+void LargeButton::changeEvent(QEvent* event) {
+    QAbstractButton::changeEvent(event);
+    if (event->type() == QEvent::FontChange || event->type() == QEvent::ApplicationFontChange) updateGeometry();
+}
+
+}  // namespace qs::app
+
+#include "moc_large_button.cpp"

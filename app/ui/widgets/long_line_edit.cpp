@@ -1,0 +1,249 @@
+#include "app/ui/widgets/long_line_edit.h"
+
+#include <QKeyEvent>
+#include <QMimeData>
+#include <QPainter>
+#include <QScrollBar>
+#include <QStringTokenizer>
+#include <algorithm>
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int MarkProperty = QTextFormat::UserProperty;
+
+constexpr QChar LineEnd = QChar::LineSeparator;
+constexpr QChar BlockEnd = QChar::ParagraphSeparator;
+
+/// Whether the line of the text goes on in the next block of the document.
+bool goesOn(const QTextBlock& block) {
+    return block.text().endsWith(LongLineEdit::Mark);
+}
+
+QString inPieces(const QString& text) {
+    const bool sharesBlocks = text.size() > LongLineEdit::Long;
+    QString out;
+    out.reserve(text.size() + 2 * (text.size() / LongLineEdit::Piece) + 1);
+    qsizetype block = 0;  // begin of the last block in `out`
+    for (QStringView line : QStringTokenizer(text, u'\n')) {
+        // Qt takes a carriage return for the end of a block, and "\r\n" for one.
+        if (line.endsWith(u'\r') && line.end() != QStringView(text).end()) line.chop(1);
+        if (sharesBlocks && out.size() > block && out.size() - block + line.size() <= LongLineEdit::Piece) {
+            out.back() = LineEnd;
+        } else {
+            block = out.size();
+        }
+        while (line.size() > LongLineEdit::Piece) {
+            const bool cutsPair = line[LongLineEdit::Piece - 1].isHighSurrogate();
+            const qsizetype length = LongLineEdit::Piece - (cutsPair ? 1 : 0);
+            out += line.first(length);
+            out += LongLineEdit::Mark;
+            out += u'\n';
+            block = out.size();
+            line = line.sliced(length);
+        }
+        out += line;
+        out += u'\n';
+    }
+    out.chop(1);
+    return out;
+}
+
+/// The text that the characters of a document stand for. A mark may stand alone, after the line break behind it was
+/// deleted.
+QString joined(QString raw) {
+    QChar* out = raw.data();
+    QChar last;
+    for (const QChar c : std::as_const(raw)) {
+        if (c != LongLineEdit::Mark && (c != BlockEnd || last != LongLineEdit::Mark))
+            *out++ = c == BlockEnd || c == LineEnd ? QChar(u'\n') : c == QChar::Nbsp ? QChar(u' ') : c;
+        last = c;
+    }
+    raw.truncate(out - raw.constData());
+    return raw;
+}
+
+/// Calls `f` with the position of each line that begins within the block, but for the first.
+template <class F>
+void forEachFurtherLine(const QTextBlock& block, const F& f) {
+    const QString text = block.text();
+    const int position = block.position();
+    for (qsizetype end = text.indexOf(LineEnd); end >= 0; end = text.indexOf(LineEnd, end + 1))
+        f(position + static_cast<int>(end) + 1);
+}
+
+/// Selects the part of the cursor's line that lies in its block, from the cursor on or whole.
+QTextCursor restOfLine(QTextCursor cursor, bool isWhole) {
+    const QString text = cursor.block().text();
+    const int block = cursor.block().position();
+    const int at = cursor.positionInBlock();
+    const auto end = static_cast<int>(text.indexOf(LineEnd, at));
+    cursor.setPosition(block + (isWhole ? static_cast<int>(text.first(at).lastIndexOf(LineEnd)) + 1 : at));
+    cursor.setPosition(block + (end < 0 ? static_cast<int>(text.size()) : end), QTextCursor::KeepAnchor);
+    return cursor;
+}
+
+}  // namespace
+
+LongLineEdit::LongLineEdit(QWidget* parent) : QPlainTextEdit(parent) {
+    connect(document(), &QTextDocument::contentsChange, this, &LongLineEdit::countLines);
+}
+
+/// Tells the scroll bar the lines of new blocks. It would count one for each block that was never on the screen.
+void LongLineEdit::countLines(int position, int, int added) {
+    if (added <= Piece) return;
+    for (QTextBlock at = document()->findBlock(position); at.isValid() && at.position() < position + added;
+         at = at.next()) {
+        int lines = 1;
+        forEachFurtherLine(at, [&lines](int) { ++lines; });
+        at.setLineCount(lines);
+    }
+}
+
+QString LongLineEdit::text() const {
+    return joined(document()->toRawText());
+}
+
+void LongLineEdit::setText(const QString& text) {
+    setPlainText(inPieces(text));
+}
+
+void LongLineEdit::appendText(const QString& text) {
+    appendPlainText(inPieces(text));
+}
+
+void LongLineEdit::replaceText(const QString& text, int mark) {
+    // Each block has the mark, so that it outlives the removal of any of them. New blocks take it from the one before.
+    QTextBlockFormat format;
+    format.setProperty(MarkProperty, mark);
+    QTextCursor all(document());
+    all.beginEditBlock();
+    all.select(QTextCursor::Document);
+    all.removeSelectedText();
+    all.setBlockFormat(format);
+    all.insertText(inPieces(text));
+    all.endEditBlock();
+}
+
+int LongLineEdit::mark() const {
+    return document()->firstBlock().blockFormat().intProperty(MarkProperty);
+}
+
+std::vector<int> LongLineEdit::lineStarts() const {
+    std::vector<int> out{0};
+    for (QTextBlock at = document()->begin(); at.isValid(); at = at.next()) {
+        forEachFurtherLine(at, [&out](int position) { out.push_back(position); });
+        if (!goesOn(at) || at == document()->lastBlock()) out.push_back(at.position() + at.length());
+    }
+    return out;
+}
+
+void LongLineEdit::goTo(int line, int column) {
+    const std::vector<int> starts = lineStarts();
+    const auto index = static_cast<std::size_t>(std::clamp(line, 1, static_cast<int>(starts.size()) - 1));
+    int position = starts[index - 1] + std::max(column, 1) - 1;
+    for (QTextBlock at = document()->findBlock(starts[index - 1]);
+         goesOn(at) && position >= at.position() + at.length() - 2; at = at.next())
+        position += 2;  // the mark and the line break
+    QTextCursor cursor(document());
+    cursor.setPosition(std::min(position, starts[index] - 1));
+    setTextCursor(cursor);
+}
+
+/// Text behind the mark of a piece would make the line break there a part of the text.
+void LongLineEdit::stepBeforeMark() {
+    QTextCursor cursor = textCursor();
+    const auto beforeMark = [this](int position) {
+        const QTextBlock block = document()->findBlock(position);
+        return position == block.position() + block.length() - 1 && goesOn(block) ? position - 1 : position;
+    };
+    const int anchor = beforeMark(cursor.anchor());
+    const int position = beforeMark(cursor.position());
+    if (anchor == cursor.anchor() && position == cursor.position()) return;
+    cursor.setPosition(anchor);
+    cursor.setPosition(position, QTextCursor::KeepAnchor);
+    setTextCursor(cursor);
+}
+
+/// The cursor steps over the end of a piece first, so that each key deletes a character of the text.
+void LongLineEdit::keyPressEvent(QKeyEvent* event) {
+    if (!event->text().isEmpty() || event->key() == Qt::Key_Delete) stepBeforeMark();
+    QTextCursor cursor = textCursor();
+    const QTextBlock at = cursor.block();
+    const bool isAtStart = cursor.atBlockStart() && goesOn(at.previous());
+    const bool isAtEnd = goesOn(at) && cursor.positionInBlock() >= at.length() - 2;
+    if (event->key() == Qt::Key_Backspace && isAtStart) cursor.setPosition(at.position() - 2);
+    if (event->key() == Qt::Key_Delete && isAtEnd) cursor.setPosition(at.next().position());
+    if (!textCursor().hasSelection()) setTextCursor(cursor);
+    if (event->matches(QKeySequence::DeleteEndOfLine) && !isReadOnly() && (goesOn(at) || at.text().contains(LineEnd))) {
+        QTextCursor end = textCursor();
+        while (goesOn(end.block()) && end.movePosition(QTextCursor::NextBlock)) {
+        }
+        QTextCursor rest = textCursor();
+        rest.clearSelection();
+        rest.setPosition(restOfLine(end, false).position(), QTextCursor::KeepAnchor);
+        return rest.deleteChar();
+    }
+    // In an empty block Qt would drop the format, which holds mark(), instead of beginning a line.
+    if (event->matches(QKeySequence::InsertParagraphSeparator) && !isReadOnly()) {
+        textCursor().insertBlock();
+        return ensureCursorVisible();
+    }
+    QPlainTextEdit::keyPressEvent(event);
+}
+
+void LongLineEdit::inputMethodEvent(QInputMethodEvent* event) {
+    if (!event->commitString().isEmpty()) stepBeforeMark();
+    QPlainTextEdit::inputMethodEvent(event);
+}
+
+/// A triple click selects a line, also if it shares its block.
+void LongLineEdit::mousePressEvent(QMouseEvent* event) {
+    const QTextCursor at = cursorForPosition(event->pos());
+    const int top = verticalScrollBar()->value();
+    QPlainTextEdit::mousePressEvent(event);
+    const QTextBlock block = at.block();
+    const QTextCursor now = textCursor();
+    const int end = block.position() + block.length() - (block.next().isValid() ? 0 : 1);
+    const bool isBlock = now.anchor() == block.position() && now.position() == end;
+    if (event->button() != Qt::LeftButton || !isBlock || !block.text().contains(LineEnd)) return;
+    setTextCursor(restOfLine(at, true));
+    verticalScrollBar()->setValue(top);
+}
+
+QMimeData* LongLineEdit::createMimeDataFromSelection() const {
+    auto* out = new QMimeData;
+    out->setText(joined(textCursor().selectedText()));
+    return out;
+}
+
+void LongLineEdit::insertFromMimeData(const QMimeData* source) {
+    if (!source->hasText()) return;
+    stepBeforeMark();
+    // A paste is a step of its own for undo. Qt joins neighbouring insertions only in a modified document.
+    document()->setModified(false);
+    textCursor().insertText(inPieces(source->text().remove(Mark)));
+    document()->setModified(false);
+    ensureCursorVisible();
+}
+
+void LongLineEdit::paintEvent(QPaintEvent* event) {
+    QPlainTextEdit::paintEvent(event);
+    QPainter p(viewport());
+    p.setPen(palette().color(QPalette::PlaceholderText));
+    for (QTextBlock at = firstVisibleBlock(); at.isValid(); at = at.next()) {
+        if (blockBoundingGeometry(at).translated(contentOffset()).top() > viewport()->height()) return;
+        if (!goesOn(at)) continue;
+        QTextCursor end(at);
+        end.movePosition(QTextCursor::EndOfBlock);
+        const QRect place = cursorRect(end);
+        p.drawText(QPoint(place.right(), place.top() + fontMetrics().ascent()), u"↩"_s);
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_long_line_edit.cpp"

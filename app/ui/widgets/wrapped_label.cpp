@@ -1,0 +1,28 @@
+#include "app/ui/widgets/wrapped_label.h"
+
+#include <algorithm>
+
+namespace qs::app {
+
+WrappedLabel::WrappedLabel(QWidget* parent) : Label(parent) {
+    setWordWrap(true);
+    setAlignment(Qt::AlignTop | Qt::AlignLeft);
+}
+
+void WrappedLabel::setWords(const QString& words) {
+    if (words == text()) return;
+    setText(words);
+    fit();
+}
+
+void WrappedLabel::resizeEvent(QResizeEvent* event) {
+    Label::resizeEvent(event);
+    fit();
+}
+
+void WrappedLabel::fit() {
+    setMinimumHeight(0);                                     // heightForWidth never answers less than the minimum
+    setMinimumHeight(std::max(0, heightForWidth(width())));  // heightForWidth answers -1 before the first text
+}
+
+}  // namespace qs::app

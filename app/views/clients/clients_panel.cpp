@@ -1,0 +1,89 @@
+#include "app/views/clients/clients_panel.h"
+
+#include <QSettings>
+#include <algorithm>
+
+#include "app/ui/widgets/steady_scroll_area.h"
+#include "app/views/clients/connection_panel.h"
+#include "app/views/clients/session_view.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int RefreshMs = 120;
+/// Key of the page that the user saw last; the panel of the next run begins with it.
+const QString Page = u"clients/page"_s;
+
+}  // namespace
+
+ClientsPanel::ClientsPanel(const Context& context, const QString& host, QWidget* parent)
+    : QTabWidget(parent),
+      m_context(context),
+      m_client(context.sink, context.run.clients.requests),
+      m_sessions(new SessionView(context.run.index, context.run.clients, context.run.state, m_client)),
+      m_connect(new ConnectionPanel(host)),
+      m_replica(context.run.index.nodes().begin()->first) {
+    setObjectName(u"clientTabs"_s);
+    setDocumentMode(true);
+    setUsesScrollButtons(false);
+    auto* scroll = new SteadyScrollArea(this);
+    scroll->setWidget(m_connect);
+    addTab(m_sessions, tr("&Sessions"));
+    addTab(scroll, tr("Connect a &client"));
+    m_timer.setSingleShot(true);
+    const auto refreshLater = [this] {
+        if (isVisible() && !m_timer.isActive()) m_timer.start(RefreshMs);
+    };
+    connect(&m_timer, &QTimer::timeout, this, &ClientsPanel::refreshNow);
+    connect(&context.run.index, &TraceIndex::updated, this, refreshLater);
+    connect(&context.run.index, &TraceIndex::momentChanged, this, &ClientsPanel::refreshNow);
+    connect(&context.live, &LiveFacts::outsideChanged, this, &ClientsPanel::refreshNow);
+    connect(&context.live, &LiveFacts::refreshAsked, this, &ClientsPanel::refreshNow);
+    connect(m_sessions, &SessionView::znodeChosen, this, &ClientsPanel::znodeChosen);
+    refreshNow();
+    const bool hasSessions = !context.run.index.node(m_replica).tree.sessions().empty();
+    setCurrentIndex(QSettings().value(Page, hasSessions ? 0 : 1).toInt());
+    const auto keepPage = [](int page) { QSettings().setValue(Page, page); };
+    if (hasSessions) keepPage(currentIndex());
+    connect(this, &QTabWidget::currentChanged, this, keepPage);
+}
+
+void ClientsPanel::refreshNow() {
+    const TraceIndex& index = m_context.run.index;
+    m_replica = replicaToList(index, m_replica);
+    m_sessions->setReadOnly(m_context.sink.whyNot(command::ClientRequest{}));
+    m_sessions->refresh(m_replica);
+    m_connect->setEndpoints(m_context.live.endpoints());
+    QList<OutsideClient> clients = m_context.live.clients();
+    std::map<ConnectionId, SessionId> sessions;
+    std::map<ConnectionId, QString> names;
+    for (const auto& [connection, client] : index.live().clients()) {
+        // Server processes have their connections themselves, so that only the trace tells of them.
+        const bool isListed = std::ranges::find(clients, connection, &OutsideClient::connection) != clients.end();
+        if (client.outside && !isListed) clients.append(OutsideClient{connection, client.node, {}});
+        sessions.emplace(connection, client.session);
+        const std::string& name = m_context.run.clients.requests.outsideName(client.session);
+        if (!name.empty()) names.emplace(connection, QString::fromStdString(name));
+    }
+    m_connect->setClients(clients);
+    m_connect->setSessions(sessions);
+    m_connect->setNames(names);
+}
+
+void ClientsPanel::showSession(SessionId session) {
+    refreshNow();
+    setCurrentWidget(m_sessions);
+    m_sessions->select(session);
+}
+
+void ClientsPanel::showEvent(QShowEvent* event) {
+    QTabWidget::showEvent(event);
+    refreshNow();
+}
+
+}  // namespace qs::app
+
+#include "moc_clients_panel.cpp"

@@ -1,0 +1,126 @@
+#include "app/views/clients/connection_panel.h"
+
+#include <QComboBox>
+#include <QHeaderView>
+#include <QPushButton>
+#include <QTreeWidget>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <utility>
+
+#include "app/ui/widgets/code_text.h"
+#include "app/ui/widgets/label.h"
+#include "app/views/clients/client_lines.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString sessionText(const std::map<ConnectionId, SessionId>& sessions, ConnectionId connection) {
+    const auto found = sessions.find(connection);
+    if (found == sessions.end() || !found->second) return ConnectionPanel::tr("no session yet");
+    return QString::fromStdString(toString(found->second));
+}
+
+}  // namespace
+
+ConnectionPanel::ConnectionPanel(const QString& host, QWidget* parent)
+    : QWidget(parent),
+      m_host(host),
+      m_connect(new CodeText(this)),
+      m_library(new QComboBox(this)),
+      m_line(new CodeText(this)),
+      m_noClients(new Label(this)),
+      m_list(new QTreeWidget(this)) {
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(16, 8, 6, 16);  // a scroll bar stands at the right
+    column->setSpacing(8);
+    auto* name = new Label(tr("Connect string"), this);
+    name->setForegroundRole(QPalette::PlaceholderText);
+    m_connect->setObjectName(u"connectString"_s);
+    m_connect->setAccessibleName(name->text());
+    addText(*column, name, m_connect, tr("Copy the connect string"));
+    m_library->setObjectName(u"clientLibrary"_s);
+    m_library->setAccessibleName(tr("Client library"));
+    for (const ClientLine& line : clientLines(QString()))
+        m_library->addItem(line.library);
+    m_line->setObjectName(u"clientLine"_s);
+    m_line->setAccessibleName(tr("Line for the client library"));
+    addText(*column, m_library, m_line, tr("Copy the line"));
+    connect(m_library, &QComboBox::currentIndexChanged, this, &ConnectionPanel::fillLines);
+
+    m_noClients->setObjectName(u"noClients"_s);
+    m_noClients->setText(
+        tr("No outside client is connected. Type the line for zkCli.sh or the C client into a terminal, and put the "
+           "others into your program."));
+    m_noClients->setWordWrap(true);
+    m_list->setObjectName(u"clientList"_s);
+    m_list->setAccessibleName(tr("Connected clients"));
+    m_list->setHeaderLabels({tr("Client"), tr("Node"), tr("Session")});
+    m_list->setRootIsDecorated(false);
+    m_list->setUniformRowHeights(true);
+    m_list->header()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
+    m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
+    column->addWidget(m_noClients);
+    column->addWidget(m_list, 1);
+    column->addStretch();
+    fillLines();
+    fillClients();
+}
+
+/// Adds the text below its head, at whose right a button copies it.
+void ConnectionPanel::addText(QBoxLayout& column, QWidget* head, CodeText* text, const QString& tip) {
+    auto* row = new QHBoxLayout;
+    row->addWidget(head, 1);
+    row->addWidget(text->makeCopyButton(tip));
+    column.addLayout(row);
+    text->setPlaceholderText(tr("not listening yet"));
+    column.addWidget(text);
+}
+
+void ConnectionPanel::setEndpoints(const QList<Endpoint>& endpoints) {
+    const QList<Endpoint> known = withEarlierPorts(endpoints, m_endpoints);
+    if (std::exchange(m_endpoints, known) != known) fillLines();
+}
+
+void ConnectionPanel::setClients(const QList<OutsideClient>& clients) {
+    if (std::exchange(m_clients, clients) != clients) fillClients();
+}
+
+void ConnectionPanel::setSessions(const std::map<ConnectionId, SessionId>& sessions) {
+    if (m_sessions == sessions) return;
+    m_sessions = sessions;
+    fillClients();
+}
+
+void ConnectionPanel::setNames(const std::map<ConnectionId, QString>& names) {
+    if (m_names == names) return;
+    m_names = names;
+    fillClients();
+}
+
+void ConnectionPanel::fillLines() {
+    const QString connect = connectString(m_endpoints, m_host);
+    m_connect->setPlainText(connect);
+    m_line->setPlainText(connect.isEmpty() ? QString() : clientLines(connect).at(m_library->currentIndex()).line);
+}
+
+void ConnectionPanel::fillClients() {
+    m_list->clear();
+    for (const OutsideClient& client : m_clients) {
+        const QString node = QString::fromStdString(toString(client.node));
+        const auto name = m_names.find(client.connection);
+        const QString address = client.address.isEmpty() ? tr("not known yet") : client.address;
+        const QString who = name == m_names.end() ? address : name->second;
+        auto* row = new QTreeWidgetItem(m_list, {who, node, sessionText(m_sessions, client.connection)});
+        row->setToolTip(0, client.address);
+    }
+    m_noClients->setVisible(m_clients.isEmpty());
+    m_list->setVisible(!m_clients.isEmpty());
+}
+
+}  // namespace qs::app
+
+#include "moc_connection_panel.cpp"

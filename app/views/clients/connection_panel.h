@@ -1,0 +1,51 @@
+// Panel for outside clients: the connect string, the line with which the chosen client library connects, and a list of
+// the connected clients.
+#pragma once
+
+#include <QWidget>
+#include <map>
+
+#include "app/common/clients.h"
+
+class QBoxLayout;
+class QComboBox;
+class QLabel;
+class QTreeWidget;
+
+namespace qs::app {
+
+class CodeText;
+
+class ConnectionPanel : public QWidget {
+    Q_OBJECT
+public:
+    /// `host`: the address at which the ensemble listens.
+    explicit ConnectionPanel(const QString& host, QWidget* parent = nullptr);
+
+    /// A node that does not listen at present keeps its last port in the lines, since a program needs all nodes to find
+    /// the ensemble after a crash.
+    void setEndpoints(const QList<Endpoint>& endpoints);
+    void setClients(const QList<OutsideClient>& clients);
+    /// `sessions`: the session of each connection that has one.
+    void setSessions(const std::map<ConnectionId, SessionId>& sessions);
+    /// `names`: the name of each client that has one.
+    void setNames(const std::map<ConnectionId, QString>& names);
+
+private:
+    void addText(QBoxLayout& column, QWidget* head, CodeText* text, const QString& tip);
+    void fillLines();
+    void fillClients();
+
+    const QString m_host;
+    QList<Endpoint> m_endpoints;  ///< port 0: the node has never listened
+    QList<OutsideClient> m_clients;
+    std::map<ConnectionId, SessionId> m_sessions;
+    std::map<ConnectionId, QString> m_names;
+    CodeText* m_connect;
+    QComboBox* m_library;
+    CodeText* m_line;
+    QLabel* m_noClients;
+    QTreeWidget* m_list;
+};
+
+}  // namespace qs::app

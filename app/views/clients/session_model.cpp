@@ -1,0 +1,325 @@
+#include "app/views/clients/session_model.h"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "app/model/store/program_name.h"
+#include "app/model/store/znode_text.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Internal id of the index of a session. The index of a row below it has the session's id instead, which stays valid
+/// when rows move.
+constexpr quintptr SessionRow = 0;
+static_assert(sizeof(quintptr) >= sizeof(SessionId));
+
+SessionId sessionOf(const QModelIndex& fact) {
+    return {static_cast<std::int64_t>(fact.internalId())};
+}
+
+}  // namespace
+
+SessionModel::SessionModel(const TraceIndex& index, const ClientFacts& facts, QObject* parent)
+    : QAbstractItemModel(parent), m_index(index), m_facts(facts) {}
+
+SessionModel::Session SessionModel::sessionNow(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree,
+                                               const Connections& connections) const {
+    Session out;
+    out.id = id;
+    out.name = listedName(id, m_facts.requests);
+    out.timeoutMs = timeoutMs;
+    out.life = lifeOf(id, timeoutMs, m_index, m_facts);
+    const std::string client = m_facts.requests.nameAt(m_facts.requests.nameOf(id), m_index.shown().seq());
+    const VirtualTime now = m_index.now();
+    for (auto [each, end] = connections.equal_range(id); each != end; ++each) {
+        out.facts.push_back(each->second);
+        out.link = linkOf(m_index.shown(), client, each->second.node);
+    }
+    for (const std::string& path : tree.ephemeralsOf(id)) {
+        out.facts.push_back({SessionFact::Kind::Ephemeral, {}, {}, path, {}});
+    }
+    const ConnectionSpan* span = m_facts.sessions.connectionOf(id, now);
+    if (!span || !span->at(now)) return out;
+    for (const WatchSpan& watch : span->watches) {
+        const auto tables = watch.at(now);
+        if (!tables) continue;
+        const std::string& path = m_index.tables().text(watch.path);
+        out.facts.push_back({SessionFact::Kind::Watch, {}, {}, path, watch.kind, *tables});
+    }
+    return out;
+}
+
+/// Adds the session that expired last of each client that is cut off and has none in `sessions`.
+void SessionModel::addCutOff(std::vector<Session>& sessions) const {
+    const RequestLedger& requests = m_facts.requests;
+    for (const auto& [then, fault] : m_index.shown().clientFaults()) {
+        const std::string client = requests.presentName(then, m_index.shown().seq());
+        const auto isIts = [&](SessionId session) { return requests.nameOf(session) == client; };
+        if (fault.cutFrom == 0 || std::ranges::any_of(sessions, isIts, &Session::id)) continue;
+        std::pair<VirtualTime, SessionId> last;
+        for (const auto& [session, at] : m_facts.sessions.expired())
+            if (at <= m_index.now() && isIts(session)) last = std::max(last, {at, session});
+        if (!last.second) continue;
+        const SessionLife life{SessionLife::State::Expired, {}, true};
+        sessions.push_back({last.second, listedName(client), 0, life, ClientLink::Cut, {}});
+    }
+}
+
+/// Sorts the sessions so that a client which comes back with a new session has the place of its old one.
+void SessionModel::place(std::vector<Session>& sessions) const {
+    using Age = std::tuple<VirtualTime, bool, SessionId>;  // its expiry, whether it is its program's newest, its id
+    const RequestLedger& requests = m_facts.requests;
+    std::map<std::string, Age> firsts;
+    const auto note = [&](SessionId session, VirtualTime expired) {
+        const std::string& name = requests.nameOf(session);
+        const Age age{expired, programOf(name) == name, session};
+        Age& first = firsts.try_emplace(programOf(name), age).first->second;
+        first = std::min(first, age);
+    };
+    for (const auto& [session, at] : m_facts.sessions.expired())
+        note(session, at);
+    for (const Session& each : sessions)
+        note(each.id, VirtualTime::never());
+    for (Session& each : sessions) {
+        const std::string program = programOf(requests.nameOf(each.id));
+        each.first = program.empty() ? each.id : std::get<SessionId>(firsts.at(program));
+    }
+    std::ranges::sort(sessions, {}, &Session::order);
+}
+
+void SessionModel::refresh(NodeId replica) {
+    std::vector<Session> fresh;
+    const auto node = m_index.nodes().find(replica);
+    if (node != m_index.nodes().end()) {
+        const tree::Tree& tree = node->second.tree;
+        Connections connections;
+        for (const auto& [connection, view] : m_index.clients())
+            connections.emplace(view.session,
+                                SessionFact{SessionFact::Kind::Connection, view.node, connection, {}, {}});
+        tree.sessions().forEach([&](SessionId id, const tree::SessionInfo& info) {
+            fresh.push_back(sessionNow(id, info.timeoutMs, tree, connections));
+        });
+    }
+    m_open = static_cast<int>(fresh.size());
+    addCutOff(fresh);
+    place(fresh);
+    if (!std::ranges::equal(m_sessions, fresh, {}, &Session::order, &Session::order)) {
+        // Rows are removed and inserted one by one, so that the others stay expanded.
+        for (std::size_t i = m_sessions.size(); i-- > 0;) {
+            if (std::ranges::binary_search(fresh, m_sessions[i].order(), {}, &Session::order)) continue;
+            beginRemoveRows({}, static_cast<int>(i), static_cast<int>(i));
+            m_firsts.erase(m_sessions[i].id);
+            m_sessions.erase(m_sessions.begin() + static_cast<std::ptrdiff_t>(i));
+            endRemoveRows();
+        }
+        for (std::size_t i = 0; i < fresh.size(); ++i) {
+            if (i < m_sessions.size() && m_sessions[i].id == fresh[i].id) continue;
+            beginInsertRows({}, static_cast<int>(i), static_cast<int>(i));
+            m_firsts[fresh[i].id] = fresh[i].first;
+            m_sessions.insert(m_sessions.begin() + static_cast<std::ptrdiff_t>(i), fresh[i]);
+            endInsertRows();
+        }
+    }
+    for (std::size_t i = 0; i < fresh.size(); ++i) {
+        setFacts(i, std::move(fresh[i].facts));
+        m_sessions[i].name = fresh[i].name;
+        m_sessions[i].timeoutMs = fresh[i].timeoutMs;
+        m_sessions[i].life = fresh[i].life;
+        m_sessions[i].link = fresh[i].link;
+    }
+    if (!m_sessions.empty()) {
+        emit dataChanged(index(0, 0), index(static_cast<int>(m_sessions.size()) - 1, ColumnCount - 1));
+    }
+}
+
+void SessionModel::setFacts(std::size_t row, std::vector<SessionFact> facts) {
+    std::vector<SessionFact>& old = m_sessions[row].facts;
+    if (old == facts) return;
+    const QModelIndex parent = index(static_cast<int>(row), 0);
+    if (!old.empty()) {
+        beginRemoveRows(parent, 0, static_cast<int>(old.size()) - 1);
+        old.clear();
+        endRemoveRows();
+    }
+    if (facts.empty()) return;
+    beginInsertRows(parent, 0, static_cast<int>(facts.size()) - 1);
+    old = std::move(facts);
+    endInsertRows();
+}
+
+SessionId SessionModel::sessionAt(const QModelIndex& index) const {
+    if (!index.isValid()) return {};
+    const QModelIndex session = index.parent().isValid() ? index.parent() : index;
+    return m_sessions.at(static_cast<std::size_t>(session.row())).id;
+}
+
+bool SessionModel::hasExpired(const QModelIndex& index) const {
+    return index.isValid() && m_sessions.at(rowOf(sessionAt(index))).life.state == SessionLife::State::Expired;
+}
+
+ConnectionId SessionModel::outsideConnectionOf(SessionId session) const {
+    const std::size_t row = rowOf(session);
+    if (row == m_sessions.size()) return {};
+    for (const SessionFact& fact : m_sessions[row].facts) {
+        const ConnectionSpan* span = m_facts.sessions.connection(fact.connection);
+        if (fact.kind == SessionFact::Kind::Connection && span && span->outside) return fact.connection;
+    }
+    return {};
+}
+
+const SessionFact* SessionModel::factAt(const QModelIndex& index) const {
+    if (!index.isValid() || index.internalId() == SessionRow) return nullptr;
+    return &m_sessions.at(rowOf(sessionOf(index))).facts.at(static_cast<std::size_t>(index.row()));
+}
+
+std::size_t SessionModel::rowOf(SessionId session) const {
+    const auto first = m_firsts.find(session);
+    if (first == m_firsts.end()) return m_sessions.size();
+    const auto row = std::ranges::lower_bound(m_sessions, std::pair(first->second, session), {}, &Session::order);
+    return static_cast<std::size_t>(row - m_sessions.begin());
+}
+
+QModelIndex SessionModel::indexOf(SessionId session) const {
+    return index(static_cast<int>(rowOf(session)), 0);
+}
+
+QModelIndex SessionModel::indexOf(const std::string& client) const {
+    for (int row = rowCount(); row-- > 0 && !client.empty();)
+        if (m_facts.requests.nameOf(m_sessions[static_cast<std::size_t>(row)].id) == client) return index(row, 0);
+    return {};
+}
+
+QModelIndex SessionModel::index(int row, int column, const QModelIndex& parent) const {
+    if (!hasIndex(row, column, parent)) return {};
+    const auto at = static_cast<std::size_t>(parent.row());
+    return createIndex(row, column, parent.isValid() ? static_cast<quintptr>(m_sessions[at].id.value) : SessionRow);
+}
+
+QModelIndex SessionModel::parent(const QModelIndex& child) const {
+    if (!child.isValid() || child.internalId() == SessionRow) return {};
+    return indexOf(sessionOf(child));
+}
+
+int SessionModel::rowCount(const QModelIndex& parent) const {
+    if (!parent.isValid()) return static_cast<int>(m_sessions.size());
+    if (parent.column() > 0 || parent.internalId() != SessionRow) return 0;
+    return static_cast<int>(m_sessions.at(static_cast<std::size_t>(parent.row())).facts.size());
+}
+
+int SessionModel::columnCount(const QModelIndex&) const {
+    return ColumnCount;
+}
+
+QString SessionModel::factWords(const SessionFact& fact, int column) const {
+    const QString path = QString::fromStdString(fact.path);
+    switch (fact.kind) {
+        case SessionFact::Kind::Connection:
+            return column == What ? tr("connection %1").arg(fact.connection.value)
+                                  : tr("at node %1").arg(fact.node.value);
+        case SessionFact::Kind::Ephemeral:
+            return column == What ? path : tr("ephemeral");
+        case SessionFact::Kind::Watch:
+            return column == What ? path : tr("watch: %1").arg(watchInWords(fact.watch, fact.tables));
+    }
+    return {};
+}
+
+/// The znodes that the session owns or watches, each once. The shortest path comes first: it often names the client,
+/// while that of a lock is a long number.
+QStringList SessionModel::pathsOf(const Session& session, int column) {
+    const auto wanted = column == Owns ? SessionFact::Kind::Ephemeral : SessionFact::Kind::Watch;
+    QStringList out;
+    if (column != Owns && column != Watches) return out;
+    for (const SessionFact& fact : session.facts)
+        if (fact.kind == wanted) out << QString::fromStdString(fact.path);
+    out.removeDuplicates();
+    std::ranges::stable_sort(out, {}, &QString::size);
+    return out;
+}
+
+/// The node of the session's newest connection.
+QString SessionModel::placeOf(const Session& session) {
+    NodeId node;
+    for (const SessionFact& fact : session.facts)
+        if (fact.kind == SessionFact::Kind::Connection) node = fact.node;
+    return node ? tr("node %1").arg(node.value) : tr("no node", "a session without a connection");
+}
+
+QVariant SessionModel::sessionData(const Session& session, int column, int role) const {
+    const bool runsOut = session.life.state == SessionLife::State::RunningOut;
+    if (role == FractionRole && column == Life && runsOut && session.timeoutMs > 0) {
+        return static_cast<double>(session.life.left.us) / 1000.0 / session.timeoutMs;
+    }
+    if (role == Qt::EditRole) return QString::fromStdString(m_facts.requests.outsideName(session.id));
+    if (role == PathsRole) return pathsOf(session, column);
+    if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
+    if (column == At) return placeOf(session);
+    if (column == Owns || column == Watches) {
+        const QStringList paths = pathsOf(session, column);
+        if (role == Qt::ToolTipRole) return paths.join(u'\n');
+        const auto more = static_cast<int>(paths.size()) - 1;
+        return more > 0 ? tr("%1 and %n more", nullptr, more).arg(paths.first()) : paths.value(0);
+    }
+    const bool isConnected = session.life.state == SessionLife::State::Renewed;
+    if (column == Life && isConnected && session.link == ClientLink::Delayed) return tr("delayed", "a client");
+    if (column == Life) return lifeInWords(session.life);
+    if (role == Qt::DisplayRole) return session.name;
+    if (session.timeoutMs == 0)
+        return tr("%1: the session is over. The client cannot learn of it while it is cut off.")
+            .arg(sessionName(session.id, m_facts.requests));
+    return tr("%1, timeout %2 ms. The leader ends it at the first tick after its time is over.")
+        .arg(sessionName(session.id, m_facts.requests), QString::number(session.timeoutMs));
+}
+
+QVariant SessionModel::data(const QModelIndex& index, int role) const {
+    if (!index.isValid()) return {};
+    const SessionFact* fact = factAt(index);
+    if (!fact) return sessionData(m_sessions.at(static_cast<std::size_t>(index.row())), index.column(), role);
+    const bool hasWords = index.column() <= Life && (role == Qt::DisplayRole || role == Qt::ToolTipRole);
+    return hasWords ? factWords(*fact, index.column()) : QVariant();
+}
+
+ConnectionId SessionModel::outsideConnection(SessionId session) const {
+    for (const auto& [connection, client] : m_index.clients())
+        if (client.session == session && client.outside) return connection;
+    return {};
+}
+
+Qt::ItemFlags SessionModel::flags(const QModelIndex& index) const {
+    const Qt::ItemFlags usual = QAbstractItemModel::flags(index);
+    const bool named = index.isValid() && !factAt(index) && index.column() == What;
+    return named && outsideConnection(sessionAt(index)) ? usual | Qt::ItemIsEditable : usual;
+}
+
+bool SessionModel::setData(const QModelIndex& index, const QVariant& value, int role) {
+    const std::string name = value.toString().trimmed().toStdString();
+    if (role != Qt::EditRole || !command::isClientName(name)) return false;
+    const SessionId session = sessionAt(index);
+    if (name != m_facts.requests.outsideName(session)) emit renamed(outsideConnection(session), name);
+    return true;
+}
+
+QVariant SessionModel::headerData(int section, Qt::Orientation orientation, int role) const {
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
+    switch (section) {
+        case What:
+            return tr("Client");
+        case Life:
+            return tr("State");
+        case At:
+            return tr("At", "a node");
+        case Owns:
+            return tr("Owns");
+        case Watches:
+            return tr("Watches");
+        default:
+            return {};
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_session_model.cpp"

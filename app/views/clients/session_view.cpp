@@ -1,0 +1,345 @@
+#include "app/views/clients/session_view.h"
+
+#include <QAction>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QMenu>
+#include <QPainter>
+#include <QStyledItemDelegate>
+#include <QToolTip>
+#include <QTreeView>
+#include <QVBoxLayout>
+#include <QValidator>
+#include <algorithm>
+
+#include "app/common/plain_text.h"
+#include "app/ui/widgets/label.h"
+#include "app/views/common/client_deeds.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Draws the text, and below it a bar for the part of the session timeout that is left.
+class LifeDelegate : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        QStyledItemDelegate::paint(painter, option, index);
+        const QVariant fraction = index.data(SessionModel::FractionRole);
+        if (!fraction.isValid()) return;
+        QRect bar = option.rect.adjusted(3, 0, -3, -1);
+        bar.setTop(bar.bottom() - 2);
+        painter->fillRect(bar, option.palette.color(QPalette::Mid));
+        bar.setWidth(static_cast<int>(bar.width() * std::clamp(fraction.toDouble(), 0.0, 1.0)));
+        const bool selected = (option.state & QStyle::State_Selected) != 0;
+        painter->fillRect(bar, option.palette.color(selected ? QPalette::HighlightedText : QPalette::Highlight));
+    }
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        return QStyledItemDelegate::sizeHint(option, index) + QSize(0, 4);
+    }
+};
+
+/// Lets only the characters of a client's name into a field, and shows the rule for any other.
+class NameValidator : public QValidator {
+public:
+    explicit NameValidator(QLineEdit* field) : QValidator(field) {
+        connect(field, &QLineEdit::inputRejected, this, [field] {
+            QToolTip::showText(field->mapToGlobal(field->rect().bottomLeft()),
+                               SessionView::tr("Commands take this name, so it has only a-z, A-Z, 0-9, _ and -."),
+                               field);
+        });
+    }
+    State validate(QString& text, int&) const override {
+        return text.isEmpty() ? Intermediate : command::isClientName(text.toStdString()) ? Acceptable : Invalid;
+    }
+};
+
+/// Keeps what is typed into a name. The rows change several times a second, and Qt would fill the field anew each time.
+class NameDelegate : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+    QWidget* createEditor(QWidget* parent, const QStyleOptionViewItem&, const QModelIndex&) const override {
+        auto* field = new QLineEdit(parent);
+        field->setValidator(new NameValidator(field));
+        return field;
+    }
+    void setEditorData(QWidget* editor, const QModelIndex& index) const override {
+        constexpr const char* Filled = "filled";
+        if (editor->property(Filled).toBool()) return;
+        editor->setProperty(Filled, true);
+        QStyledItemDelegate::setEditorData(editor, index);
+    }
+};
+
+}  // namespace
+
+SessionView::SessionView(const TraceIndex& index, const ClientFacts& facts, ViewState& state, WindowClient& client,
+                         QWidget* parent)
+    : QWidget(parent),
+      m_index(index),
+      m_facts(facts),
+      m_state(state),
+      m_client(client),
+      m_model(new SessionModel(index, facts, this)),
+      m_count(new Label(this)),
+      m_view(new QTreeView(this)),
+      m_rename(new QAction(tr("&Rename"), this)),
+      m_reset(new QAction(tr("&Break its connection"), this)),
+      m_close(new QAction(tr("&Close the session"), this)),
+      m_expire(new QAction(tr("Let the session &expire"), this)) {
+    m_count->setObjectName(u"sessionCount"_s);
+    m_count->setWordWrap(true);
+    m_view->setObjectName(u"sessionTree"_s);
+    m_view->setAccessibleName(tr("Sessions"));
+    m_view->setModel(m_model);
+    for (const int column : {SessionModel::At, SessionModel::Owns, SessionModel::Watches})
+        m_view->hideColumn(column);
+    m_view->setUniformRowHeights(true);
+    m_view->setEditTriggers(QAbstractItemView::DoubleClicked);
+    m_view->setExpandsOnDoubleClick(false);
+    m_view->setItemDelegateForColumn(SessionModel::Life, new LifeDelegate(m_view));
+    m_view->setItemDelegateForColumn(SessionModel::What, new NameDelegate(m_view));
+    m_view->setTextElideMode(Qt::ElideMiddle);
+    m_view->setContextMenuPolicy(Qt::CustomContextMenu);
+    m_view->header()->setStretchLastSection(false);
+    m_view->header()->setSectionResizeMode(SessionModel::What, QHeaderView::Stretch);
+    fitColumns();
+    makeActions();
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(16, 8, 16, 16);
+    column->addWidget(m_count);
+    column->addWidget(m_view, 1);
+    connect(m_model, &SessionModel::rowsInserted, this, [this](const QModelIndex& above, int first, int last) {
+        for (int row = first; m_whenEmpty.isEmpty() && !above.isValid() && row <= last; ++row)
+            m_view->expand(m_model->index(row, 0));
+    });
+    connect(m_model, &SessionModel::renamed, this, [this](ConnectionId connection, const std::string& name) {
+        m_client.submit(command::NameClient{connection, name});
+    });
+    connect(m_view, &QTreeView::activated, this, &SessionView::activate);
+    connect(m_view, &QTreeView::customContextMenuRequested, this, &SessionView::openMenu);
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& now) {
+        refreshActions();
+        if (!m_refreshing && now.isValid()) m_state.selectClient(nameChosen());
+    });
+    connect(&m_state, &ViewState::changed, this, &SessionView::followState);
+    refreshActions();
+}
+
+/// The state has room for all its words, so that the column does not move with them.
+void SessionView::fitColumns() {
+    using enum SessionLife::State;
+    constexpr VirtualTime Long = VirtualTime::ofMs(39'900);
+    const QFontMetrics metrics = fontMetrics();
+    int widest = 0;
+    for (const SessionLife& life : std::initializer_list<SessionLife>{
+             {RunningOut, Long}, {RunningOut, Long, true}, {RunningOut, {}}, {NoLeader, {}}, {Expired, {}, true}})
+        widest = std::max(widest, metrics.horizontalAdvance(lifeInWords(life)));
+    QHeaderView& header = *m_view->header();
+    header.resizeSection(SessionModel::Life, widest + 16);
+    if (m_whenEmpty.isEmpty()) return;
+    header.resizeSection(SessionModel::What, 14 * metrics.averageCharWidth());
+    header.resizeSection(SessionModel::At, 10 * metrics.averageCharWidth());
+}
+
+void SessionView::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange) fitColumns();
+}
+
+/// Takes F2 before the menu of the window does, which renames a znode with it.
+bool SessionView::event(QEvent* event) {
+    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    if (!isKey || static_cast<QKeyEvent*>(event)->keyCombination() != m_rename->shortcut()[0])
+        return QWidget::event(event);
+    if (event->type() == QEvent::KeyPress && m_view->hasFocus()) m_rename->trigger();
+    event->accept();
+    return true;
+}
+
+void SessionView::makeActions() {
+    m_rename->setObjectName(u"sessionRename"_s);
+    m_rename->setShortcut(Qt::Key_F2);
+    m_rename->setShortcutContext(Qt::WidgetShortcut);
+    connect(m_rename, &QAction::triggered, this,
+            [this] { m_view->edit(m_model->indexOf(m_model->sessionAt(m_view->currentIndex()))); });
+    m_reset->setObjectName(u"sessionReset"_s);
+    m_close->setObjectName(u"sessionClose"_s);
+    m_expire->setObjectName(u"sessionExpire"_s);
+    connect(m_reset, &QAction::triggered, this, [this] {
+        if (const auto wanted = breaking()) m_client.submit(*wanted);
+    });
+    connect(m_close, &QAction::triggered, this, [this] { m_client.submit(closeRequest(clientChosen())); });
+    connect(m_expire, &QAction::triggered, this, [this] { m_client.submit(expiry()); });
+    auto* go = new QAction(tr("&Go to its znode or server"), this);
+    connect(go, &QAction::triggered, this, [this] { activate(m_view->currentIndex()); });
+    m_view->addActions({go, m_rename, m_reset, m_close, m_expire});
+}
+
+void SessionView::showWide(const QString& whenEmpty) {
+    m_whenEmpty = whenEmpty;
+    layout()->setContentsMargins(10, 0, 0, 0);  // the text of the first column stands below the title
+    m_count->setContentsMargins(6, 0, 16, 0);
+    m_count->setAlignment(Qt::AlignTop | Qt::AlignLeft);
+    m_count->setForegroundRole(QPalette::PlaceholderText);
+    m_view->setRootIsDecorated(false);
+    m_view->setItemsExpandable(false);
+    m_view->setFrameShape(QFrame::NoFrame);
+    m_view->setAllColumnsShowFocus(true);
+    QHeaderView& header = *m_view->header();
+    header.moveSection(header.visualIndex(SessionModel::Life), SessionModel::ColumnCount - 1);
+    header.setSectionResizeMode(SessionModel::What, QHeaderView::Interactive);
+    fitColumns();
+    for (const int column : {SessionModel::At, SessionModel::Owns, SessionModel::Watches})
+        m_view->showColumn(column);
+    for (const int column : {SessionModel::Owns, SessionModel::Watches})
+        header.setSectionResizeMode(column, QHeaderView::Stretch);
+    connect(&header, &QHeaderView::geometriesChanged, this, [this] {
+        constexpr int LettersForAll = 72;  // a narrower list leaves the room to what a session owns
+        for (const int column : {SessionModel::At, SessionModel::Watches})
+            m_view->setColumnHidden(column, width() < LettersForAll * fontMetrics().averageCharWidth());
+    });
+    connect(m_view, &QTreeView::clicked, this, [this](const QModelIndex& cell) {
+        const QStringList paths = cell.data(SessionModel::PathsRole).toStringList();
+        if (!paths.isEmpty()) emit znodeChosen(paths.first().toStdString());
+    });
+}
+
+void SessionView::refresh(NodeId replica) {
+    m_refreshing = true;
+    m_model->refresh(replica);
+    m_refreshing = false;
+    followState();
+    const int sessions = m_model->rowCount();
+    if (!m_whenEmpty.isEmpty()) {
+        m_count->setText(m_whenEmpty);
+        m_count->setVisible(sessions == 0);
+        if (sessions == 0 && m_view->hasFocus()) m_view->clearFocus();  // else the keyboard jumps to a text field
+        m_view->setVisible(sessions > 0);
+        return refreshActions();
+    }
+    m_count->setText(sessions == 0 ? tr("No session: as soon as a client connects, it stands here.")
+                                   : tr("%n session(s); an ephemeral goes with its session, not with its connection.",
+                                        nullptr, m_model->openSessions()));
+    refreshActions();
+}
+
+void SessionView::select(SessionId session) {
+    const QModelIndex row = m_model->indexOf(session);
+    if (!row.isValid()) return;
+    m_view->setCurrentIndex(row);
+    m_view->expand(row);
+    m_view->setFocus();
+}
+
+/// Chooses the row of the selected client. If it has no session now, no row is chosen, so that nothing hits another.
+void SessionView::followState() {
+    const std::string& client = m_state.selectedClient();
+    if (client.empty() || client == nameChosen()) return;
+    m_refreshing = true;
+    m_view->setCurrentIndex(m_model->indexOf(client));
+    m_refreshing = false;
+}
+
+void SessionView::setReadOnly(const QString& why) {
+    m_readOnly = why;
+    refreshActions();
+}
+
+/// The menu shows tooltips, because they say why an entry is grey.
+void SessionView::openMenu(QPoint where) {
+    QMenu menu(this);
+    menu.setToolTipsVisible(true);
+    menu.addActions(m_view->actions());
+    const SessionId session = m_model->sessionAt(m_view->currentIndex());
+    const auto deeds = clientDeeds(nameChosen(), m_model->outsideConnectionOf(session), m_index.live());
+    menu.addSeparator();
+    for (const ClientDeed& deed : deeds) {
+        // The menu has these two already, and for a session without a client, too.
+        if (std::holds_alternative<command::ExpireSession>(deed.command) || &deed == &deeds.front()) continue;
+        QAction* action = menu.addAction(deed.words, this, [this, deed] { m_client.submit(deed.command); });
+        action->setEnabled(m_readOnly.isEmpty());
+        action->setToolTip(m_readOnly.isEmpty() ? commandText(deed.command) : m_readOnly);
+    }
+    addPaths(menu);
+    menu.exec(m_view->viewport()->mapToGlobal(where));
+}
+
+/// Adds the ways to the znodes of the chosen session, in a wide view.
+void SessionView::addPaths(QMenu& menu) {
+    constexpr qsizetype Most = 12;
+    const QModelIndex row = m_view->currentIndex();
+    if (m_whenEmpty.isEmpty() || !row.isValid()) return;
+    menu.addSeparator();
+    for (const int column : {SessionModel::Owns, SessionModel::Watches})
+        for (const QString& path :
+             row.siblingAtColumn(column).data(SessionModel::PathsRole).toStringList().mid(0, Most))
+            menu.addAction(tr("Go to %1").arg(buttonText(path)), this,
+                           [this, path] { emit znodeChosen(path.toStdString()); });
+}
+
+/// The command that breaks the connection of the chosen session; none: it has no connection that could be broken.
+std::optional<command::Command> SessionView::breaking() const {
+    const ConnectionId outside = m_model->outsideConnectionOf(m_model->sessionAt(m_view->currentIndex()));
+    const std::string client = outside ? nameChosen() : clientChosen();
+    return client.empty() && !outside ? std::nullopt : std::optional(breakingOf(client, outside));
+}
+
+QString SessionView::whyNotBreak() const {
+    if (!m_readOnly.isEmpty()) return m_readOnly;
+    return breaking() ? QString() : tr("No client of this session is connected.");
+}
+
+command::ExpireSession SessionView::expiry() const {
+    return {{}, m_model->sessionAt(m_view->currentIndex())};
+}
+
+std::string SessionView::clientChosen() const {
+    return m_facts.requests.clientOf(m_model->sessionAt(m_view->currentIndex()));
+}
+
+/// The name of the chosen session's client, be it one of this program or not.
+std::string SessionView::nameChosen() const {
+    return m_facts.requests.nameOf(m_model->sessionAt(m_view->currentIndex()));
+}
+
+void SessionView::refreshActions() {
+    const QModelIndex row = m_model->indexOf(m_model->sessionAt(m_view->currentIndex()));
+    m_rename->setEnabled(m_model->flags(row).testFlag(Qt::ItemIsEditable));
+    m_rename->setToolTip(m_rename->isEnabled() ? tr("The program keeps the name when it is started anew.")
+                                               : tr("Only a program of yours that is connected can be renamed."));
+    const QString whyNot = whyNotBreak();
+    m_reset->setEnabled(whyNot.isEmpty());
+    m_reset->setToolTip(whyNot.isEmpty() ? commandText(*breaking()) : whyNot);
+    const std::string client = clientChosen();
+    const bool outside = client.empty() || m_model->outsideConnectionOf(m_model->sessionAt(m_view->currentIndex()));
+    m_close->setEnabled(m_readOnly.isEmpty() && !outside);
+    m_close->setToolTip(m_close->isEnabled()    ? commandText(closeRequest(client))
+                        : !m_readOnly.isEmpty() ? m_readOnly
+                                                : tr("Only the program that opened the session can close it."));
+    m_expire->setEnabled(m_readOnly.isEmpty() && expiry().session && !m_model->hasExpired(m_view->currentIndex()));
+    m_expire->setToolTip(m_readOnly.isEmpty() ? commandText(expiry()) : m_readOnly);
+}
+
+void SessionView::activate(const QModelIndex& index) {
+    const SessionFact* fact = m_model->factAt(index);
+    if (!fact && !m_whenEmpty.isEmpty()) {
+        const QStringList owned =
+            index.siblingAtColumn(SessionModel::Owns).data(SessionModel::PathsRole).toStringList();
+        if (!owned.isEmpty()) emit znodeChosen(owned.first().toStdString());
+    } else if (!fact) {
+        m_view->setExpanded(index.siblingAtColumn(0), !m_view->isExpanded(index.siblingAtColumn(0)));
+    } else if (fact->kind == SessionFact::Kind::Connection) {
+        m_state.selectNode(fact->node);
+    } else {
+        emit znodeChosen(fact->path);
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_session_view.cpp"

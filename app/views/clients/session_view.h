@@ -1,0 +1,70 @@
+// View of the sessions with their remaining time, connections, ephemerals and watches. Activating a row below a session
+// selects its znode or its server. A wide view has all of a session in one row, where a click on a path selects the
+// znode. The client of the chosen session is selected in all views.
+#pragma once
+
+#include <QWidget>
+
+#include "app/model/clients/window_client.h"
+#include "app/model/store/view_state.h"
+#include "app/views/clients/session_model.h"
+
+class QAction;
+class QLabel;
+class QMenu;
+class QTreeView;
+
+namespace qs::app {
+
+class SessionView : public QWidget {
+    Q_OBJECT
+public:
+    SessionView(const TraceIndex& index, const ClientFacts& facts, ViewState& state, WindowClient& client,
+                QWidget* parent = nullptr);
+
+    /// Shows each session in one row. `whenEmpty`: the text that stands here while there is no session.
+    void showWide(const QString& whenEmpty);
+    void refresh(NodeId replica);
+    void select(SessionId session);
+    /// `why`: reason that nothing can be written, as a sentence; empty: writing is possible.
+    void setReadOnly(const QString& why);
+
+signals:
+    void znodeChosen(const std::string& path);
+
+protected:
+    bool event(QEvent* event) override;
+    void changeEvent(QEvent* event) override;
+
+private:
+    void fitColumns();
+    void makeActions();
+    void activate(const QModelIndex& index);
+    void addPaths(QMenu& menu);
+    void followState();
+    void refreshActions();
+    std::string clientChosen() const;
+    std::string nameChosen() const;
+    /// The command that lets the chosen session expire; without a session, if none is chosen.
+    command::ExpireSession expiry() const;
+    void openMenu(QPoint where);
+    std::optional<command::Command> breaking() const;
+    QString whyNotBreak() const;
+
+    const TraceIndex& m_index;
+    const ClientFacts& m_facts;
+    ViewState& m_state;
+    WindowClient& m_client;
+    SessionModel* m_model;
+    QLabel* m_count;
+    QTreeView* m_view;
+    QAction* m_rename;
+    QAction* m_reset;
+    QAction* m_close;
+    QAction* m_expire;
+    QString m_readOnly;
+    QString m_whenEmpty;        ///< not empty: the view is wide
+    bool m_refreshing = false;  ///< the current row may change without the user
+};
+
+}  // namespace qs::app

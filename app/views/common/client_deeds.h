@@ -1,0 +1,33 @@
+// Deeds that every menu of a client offers for its connection and its session, whether the client is one of this
+// program or a program outside.
+#pragma once
+
+#include <QString>
+#include <string>
+#include <vector>
+
+#include "app/model/state/picture.h"
+#include "app/ui/style/icons.h"
+#include "engine/trace/command/command.h"
+
+namespace qs::app {
+
+struct ClientDeed {
+    Icon icon;
+    QString words;
+    command::Command command;
+    QString note = {};  ///< what follows from it or, for the end of a fault, the fault; empty: the words say it
+};
+
+/// The deeds, in the order of the menu. A fault that is in force can be ended. `client`: name of the client.
+/// `outside`: its connection, if it is a program outside; its name may then be none that commands know.
+std::vector<ClientDeed> clientDeeds(const std::string& client, ConnectionId outside, const Picture& now);
+/// Whether the client is cut off from every node.
+bool isCutFromAll(const std::string& client, const Picture& now);
+/// Cuts the client off from all nodes; or connects it again if it is cut off from all.
+ClientDeed cutFromAll(const std::string& client, const Picture& now);
+/// Cuts the client off from that node alone, so that it goes to another one; or connects it with all nodes again if it
+/// is cut off from some, but not from all.
+ClientDeed cutFromNode(const std::string& client, NodeId node, const Picture& now);
+
+}  // namespace qs::app

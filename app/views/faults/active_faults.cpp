@@ -1,0 +1,268 @@
+#include <algorithm>
+
+#include "app/model/store/text.h"
+#include "app/model/text/islands.h"
+#include "app/model/text/paxos_words.h"
+#include "app/views/faults/fault_panel.h"
+#include "app/views/faults/network_shapes.h"
+#include "app/views/messages/inbox.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int MostMore = 2;  ///< greatest number of further cuts that a ring or a chain counts among its own
+
+command::Selection selectionOf(NodeSet nodes) {
+    command::Selection out;
+    for (const NodeId node : nodes.nodes())
+        out.set.push_back(command::NodeSelector::of(node));
+    return out;
+}
+
+/// Nodes that are cut off from the nodes of another set, each from each.
+struct CutSets {
+    NodeSet from;
+    NodeSet to;
+};
+
+/// Makes sets of the cut links, so that each link is in one of them. A command cuts the links between two sets: its
+/// cuts stay together. `bothWays`: `links` has each link in both directions.
+std::vector<CutSets> setsOf(std::set<std::pair<NodeId, NodeId>> links, bool bothWays) {
+    std::vector<CutSets> out;
+    while (!links.empty()) {
+        std::map<NodeId, NodeSet> targets;
+        for (const auto& [from, to] : links)
+            targets[from].insert(to);
+        CutSets sets{{}, targets.begin()->second};
+        for (const auto& [from, to] : targets)
+            if (sets.to.without(to).empty()) sets.from.insert(from);
+        for (const NodeId from : sets.from.nodes())
+            for (const NodeId to : sets.to.nodes()) {
+                links.erase({from, to});
+                if (bothWays) links.erase({to, from});
+            }
+        out.push_back(sets);
+    }
+    return out;
+}
+
+ActiveFault cutFault(const CutSets& sets, bool bothWays, const TraceIndex& index) {
+    const bool isPair = sets.from.size() == 1 && sets.to.size() == 1;
+    const QString text = !bothWays ? FaultPanel::tr("Cut from %1 to %2: messages wait, the way back is open")
+                         : isPair  ? FaultPanel::tr("%1 and %2 are cut off from each other: messages wait")
+                         : sets.from.size() == 1 ? FaultPanel::tr("Node %1 is cut off from %2")
+                                                 : FaultPanel::tr("Nodes %1 are cut off from %2");
+    return {text.arg(plainNames(sets.from, index.tables()), plainNames(sets.to, index.tables())),
+            FaultPanel::tr("Heal"), command::Heal{selectionOf(sets.from), selectionOf(sets.to), bothWays}};
+}
+
+ActiveFault shapeFault(const FoundShape& found) {
+    const command::Selection all{command::NodeSelector::all()};
+    ActiveFault out{found.shape == NetworkShape::Ring
+                        ? FaultPanel::tr("Ring: each node hears only its two neighbours")
+                        : FaultPanel::tr("Chain: each node hears only its neighbours in a row"),
+                    FaultPanel::tr("Heal"), command::Heal{all, all, true}, shapeName(found.shape)};
+    if (found.more == 0) return out;
+    out.words = FaultPanel::tr("%1, and %n more link(s) are cut", nullptr, found.more).arg(out.words);
+    return out;
+}
+
+QString diskFault(const trace::DiskChanged& fault) {
+    switch (fault.state) {
+        case trace::DiskState::Ok:
+            break;
+        case trace::DiskState::Full:
+            return FaultPanel::tr("The disk of %1 is full: the node crashes when it must write");
+        case trace::DiskState::Failing:
+            return FaultPanel::tr("The disk of %1 fails at the next sync");
+        case trace::DiskState::Lying:
+            return FaultPanel::tr("The disk of %1 says it synced, and did not");
+        case trace::DiskState::Slow:
+            return FaultPanel::tr("The disk of %1 takes %n time(s) as long for a sync", nullptr,
+                                  static_cast<int>(fault.factor));
+        case trace::DiskState::Held:
+            return FaultPanel::tr("The disk of %1 syncs only when told to");
+        case trace::DiskState::NoFiles:
+            return FaultPanel::tr("%1 can open no more files: the node crashes when it must");
+        case trace::DiskState::Short:
+            return FaultPanel::tr("The disk of %1 takes half of each write first");
+    }
+    return FaultPanel::tr("The disk of %1 is as it should be");
+}
+
+QString holdWords(const trace::HoldChanged& h, const TraceIndex& index) {
+    QString what = h.anyKind ? FaultPanel::tr("Everything") : latin(toString(h.kind));
+    if (h.zxid != Zxid{}) what += QLatin1Char(' ') + QString::fromStdString(toString(h.zxid));
+    const std::string& path = index.tables().text(h.path);
+    if (!path.empty()) what += QLatin1Char(' ') + QString::fromStdString(path);
+    return FaultPanel::tr("%1 from %2 to %3 is held")
+        .arg(what, nameOf(h.from, index.tables()), nameOf(h.to, index.tables()));
+}
+
+command::Release releaseOf(const trace::HoldChanged& h, const TraceIndex& index) {
+    command::MessageSelector m;
+    m.from = command::only(h.from);
+    m.to = command::only(h.to);
+    if (!h.anyKind) m.kind = h.kind;
+    if (h.zxid != Zxid{}) m.zxid = h.zxid;
+    m.path = index.tables().text(h.path);
+    return {m};
+}
+
+QString duration(VirtualTime t) {
+    return QString::fromStdString(formatDuration(VirtualTime{t.us < 0 ? -t.us : t.us}));
+}
+
+QString delayWords(const trace::LinkDelayed& d) {
+    switch (d.spread) {
+        case trace::Spread::None:
+            return FaultPanel::tr("From %1 to %2 takes %3 longer");
+        case trace::Spread::Exponential:
+            return FaultPanel::tr("From %1 to %2 takes %3 longer on average, spread exponentially");
+        case trace::Spread::Pareto:
+            return FaultPanel::tr("From %1 to %2 takes %3 longer on average, with long tails");
+    }
+    return {};
+}
+
+/// The cuts that divide the ensemble into `sides`, as one fault.
+ActiveFault splitFault(const std::vector<Island>& sides, const TraceIndex& index) {
+    const command::Selection all{command::NodeSelector::all()};
+    QStringList sizes;
+    QStringList members;
+    for (const Island& side : sides) {
+        sizes << QString::number(side.nodes.size());
+        members << listed(side.nodes);
+    }
+    const QString brief = FaultPanel::tr("Split %1").arg(sizes.join(QStringLiteral(" | ")));
+    if (sides.size() == 2) {
+        ActiveFault out = cutFault({sides[1].nodes, sides[0].nodes}, true, index);
+        out.brief = brief;
+        return out;
+    }
+    return {FaultPanel::tr("%1: the sides do not hear each other (%2)").arg(brief, members.join(QStringLiteral(" | "))),
+            FaultPanel::tr("Heal"), command::Heal{all, all, true}, brief};
+}
+
+void addCuts(const TraceIndex& index, QList<ActiveFault>& faults) {
+    const std::vector<Island> sides = islandsOf(index.shown(), index.membership());
+    if (!sides.empty()) {
+        faults.append(splitFault(sides, index));
+        return;
+    }
+    std::set<std::pair<NodeId, NodeId>> links;
+    std::set<std::pair<NodeId, NodeId>> ways;  // links that are cut in one direction only
+    for (const auto& [from, to] : index.cuts())
+        (index.linkCut(to, from) ? links : ways).insert({from, to});
+    const std::vector<CutSets> both = setsOf(links, true);
+    const auto shape = both.size() > 1 ? shapeOf(index) : std::nullopt;
+    if (shape && shape->more <= MostMore) return faults.append(shapeFault(*shape));
+    for (const CutSets& sets : both)
+        faults.append(cutFault(sets, true, index));
+    for (const CutSets& sets : setsOf(ways, false))
+        faults.append(cutFault(sets, false, index));
+}
+
+void addLinkFaults(const TraceIndex& index, bool manual, QList<ActiveFault>& faults) {
+    addCuts(index, faults);
+    for (const HoldView& h : index.holds()) {
+        if (h.isStaged || (manual && holdsAll(h))) continue;
+        faults.append({holdWords(h, index), FaultPanel::tr("Release"), releaseOf(h, index)});
+    }
+    for (const auto& [link, d] : index.delays()) {
+        faults.append({delayWords(d).arg(nameOf(d.from, index.tables()), nameOf(d.to, index.tables()), duration(d.by)),
+                       FaultPanel::tr("End"),
+                       command::Delay{command::only(d.from), command::only(d.to), false, {}, command::Spread::None}});
+    }
+    for (const auto& [link, until] : index.clogs()) {
+        if (until <= index.now()) continue;
+        faults.append({FaultPanel::tr("From %1 to %2 nothing arrives: %3 left")
+                           .arg(nameOf(link.first, index.tables()), nameOf(link.second, index.tables()),
+                                QString::fromStdString(toString(until - index.now()))),
+                       FaultPanel::tr("End"),
+                       command::Clog{command::only(link.first), command::only(link.second), false, {}}});
+    }
+}
+
+void addClockFaults(const NodeView& node, const TraceIndex& index, bool manual, QList<ActiveFault>& faults) {
+    if (node.timersHeld && !manual) {
+        faults.append({FaultPanel::tr("The timers of %1 wait to be fired").arg(nameOf(node.id, index.tables())),
+                       FaultPanel::tr("Release"), command::ReleaseTimers{command::only(node.id)}});
+    }
+    if (node.cost.us != 0) {
+        faults.append({FaultPanel::tr("Node %1 takes %2 for each event")
+                           .arg(nameOf(node.id, index.tables()), duration(node.cost)),
+                       FaultPanel::tr("End"), command::Slow{command::only(node.id), {}}});
+    }
+    if (node.ahead.us != 0) {
+        const QString text = node.ahead.us > 0 ? FaultPanel::tr("The wall clock of %1 is %2 ahead")
+                                               : FaultPanel::tr("The wall clock of %1 is %2 behind");
+        faults.append({text.arg(nameOf(node.id, index.tables()), duration(node.ahead)), FaultPanel::tr("Set right"),
+                       command::Skew{command::only(node.id), {}}});
+    }
+    if (node.clockPerMille != 1000) {
+        const double percent = node.clockPerMille / 10.0;
+        faults.append({FaultPanel::tr("The clocks of %1 run at %2 % of the true speed")
+                           .arg(nameOf(node.id, index.tables()), QString::number(percent, 'g', 4)),
+                       FaultPanel::tr("Set right"), command::Drift{command::only(node.id), 1000}});
+    }
+}
+
+void addClientFaults(const TraceIndex& index, QList<ActiveFault>& faults) {
+    for (const auto& [name, fault] : index.shown().clientFaults()) {
+        if (const NodeSet cut{fault.cutFrom}; !cut.empty()) {
+            faults.append(
+                {FaultPanel::tr("Client %1 is cut off from %2").arg(spelt(name), spokenNames(cut, index.tables())),
+                 FaultPanel::tr("Heal"), command::HealClient{name, {}}});
+        }
+        if (fault.delay.us == 0) continue;
+        faults.append(
+            {FaultPanel::tr("What client %1 sends and gets takes %2 longer").arg(spelt(name), duration(fault.delay)),
+             FaultPanel::tr("End"), command::DelayClient{name, {}}});
+    }
+}
+
+}  // namespace
+
+QList<ActiveFault> activeFaults(const TraceIndex& index) {
+    QList<ActiveFault> faults;
+    const bool manual = isManual(index);
+    // Before the first record of the run, and at a moment of the past before its own first record, a replica is not
+    // dead but not started yet.
+    const bool mayBeToStart = !index.isLive() || index.shown().seq() == 0;
+    for (const auto& [id, node] : index.nodes()) {
+        if (node.alive || (mayBeToStart && !node.started)) continue;
+        faults.append({FaultPanel::tr("Node %1 has crashed").arg(nameOf(id, index.tables())), FaultPanel::tr("Restart"),
+                       command::Restart{command::only(id)}});
+    }
+    for (const auto& [id, node] : index.nodes()) {
+        if (!node.alive || !node.frozen) continue;
+        faults.append({FaultPanel::tr("Node %1 is frozen").arg(nameOf(id, index.tables())), FaultPanel::tr("Thaw"),
+                       command::Thaw{command::only(id)}});
+    }
+    for (const auto& [name, client] : index.shown().recipes().clients()) {
+        if (client.state != trace::ClientState::Frozen) continue;
+        faults.append({FaultPanel::tr("Client %1 is frozen").arg(spelt(name)), FaultPanel::tr("Thaw"),
+                       command::ClientAct{command::ClientAct::What::Thaw, name}});
+    }
+    addClientFaults(index, faults);
+    for (const auto& [id, node] : index.nodes()) {
+        QStringList disk;
+        for (const trace::DiskChanged& fault : node.disk.changes())
+            disk << diskFault(fault).arg(nameOf(id, index.tables()));
+        if (disk.isEmpty()) continue;
+        faults.append({disk.join(u'\n'), FaultPanel::tr("Mend"),
+                       command::DiskFault{command::only(id), command::DiskFault::What::Ok, 0, {}}});
+    }
+    for (const auto& [id, node] : index.nodes())
+        addClockFaults(node, index, manual, faults);
+    if (manual) {
+        faults.append({FaultPanel::tr("Manual mode: every message and every timer waits for you"),
+                       FaultPanel::tr("Release"), command::ReleaseAll{}});
+    }
+    addLinkFaults(index, manual, faults);
+    return faults;
+}
+
+}  // namespace qs::app

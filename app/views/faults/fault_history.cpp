@@ -1,0 +1,176 @@
+#include "app/views/faults/fault_history.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+
+#include "app/model/store/text.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr std::size_t MostEntries = 200;
+constexpr std::size_t MostRunning = 64;
+
+/// Whether a process ends at the next use of a disk with this fault.
+bool endsProcesses(trace::DiskState fault) {
+    using enum trace::DiskState;
+    return fault == Full || fault == Failing || fault == NoFiles;
+}
+
+}  // namespace
+
+QString deedInWords(const QString& command) {
+    static constexpr std::pair<const char*, const char*> Deeds[] = {
+        {"kill", QT_TRANSLATE_NOOP("FaultHistory", "crash")},
+        {"poweroff", QT_TRANSLATE_NOOP("FaultHistory", "power off")},
+        {"freeze", QT_TRANSLATE_NOOP("FaultHistory", "freeze")},
+        {"cut", QT_TRANSLATE_NOOP("FaultHistory", "cut")},
+        {"hold", QT_TRANSLATE_NOOP("FaultHistory", "hold")},
+        {"delay", QT_TRANSLATE_NOOP("FaultHistory", "delay")},
+        {"slow", QT_TRANSLATE_NOOP("FaultHistory", "slow down")},
+        {"disk", QT_TRANSLATE_NOOP("FaultHistory", "disk fault")},
+        {"restart", QT_TRANSLATE_NOOP("FaultHistory", "restart")},
+        {"thaw", QT_TRANSLATE_NOOP("FaultHistory", "thaw")},
+        {"heal", QT_TRANSLATE_NOOP("FaultHistory", "heal")}};
+    const QString verb = command.section(u' ', 0, 0);
+    const auto deed = std::ranges::find_if(Deeds, [&verb](const auto& each) { return verb == latin(each.first); });
+    if (deed == std::end(Deeds)) return command;
+    //: %1: the deed, %2: the command
+    return QCoreApplication::translate("FaultHistory", "%1 (%2)")
+        .arg(QCoreApplication::translate("FaultHistory", deed->second), command);
+}
+
+FaultHistory::FaultHistory(CommandSink& sink, QObject* parent) : QObject(parent), m_sink(sink) {}
+
+void FaultHistory::submit(const command::Command& command) {
+    submitEntry({command}, Kind::Do, {});
+}
+
+void FaultHistory::submitAll(const std::vector<command::Command>& commands) {
+    submitEntry(commands, Kind::Do, {});
+}
+
+void FaultHistory::submitEntry(const std::vector<command::Command>& commands, Kind kind, const QString& name) {
+    const quint64 click = ++m_clicks;
+    for (const command::Command& each : commands) {
+        m_pending.push_back({command::recordText(each), click, kind, name});
+        m_sink.submit(each);
+    }
+}
+
+void FaultHistory::undo() {
+    takeBack(m_done, Kind::Undo);
+}
+
+void FaultHistory::redo() {
+    takeBack(m_undone, Kind::Redo);
+}
+
+/// Takes back the newest entry that still makes a difference. A clog, for example, may have ended by itself.
+void FaultHistory::takeBack(std::deque<Entry>& entries, Kind kind) {
+    while (!entries.empty()) {
+        const Entry entry = std::move(entries.back());
+        entries.pop_back();
+        const auto commands = m_state.restore(entry.before);
+        submitEntry(commands, kind, entry.text);
+        emit changed();
+        if (!commands.empty()) return;
+    }
+}
+
+/// Tries takeBack() on a copy of the faults.
+bool FaultHistory::kills(const std::deque<Entry>& entries) const {
+    const auto isDeadly = [](const command::Command& each) {
+        return std::holds_alternative<command::Kill>(each) || std::holds_alternative<command::PowerOff>(each);
+    };
+    FaultState state = m_state;
+    for (auto entry = entries.rbegin(); entry != entries.rend(); ++entry)
+        if (const auto commands = state.restore(entry->before); !commands.empty())
+            return std::ranges::any_of(commands, isDeadly);
+    return false;
+}
+
+void FaultHistory::follow(const RecordStore& records) {
+    while (m_read < records.size()) {
+        const trace::Record& record = records.at(++m_read);
+        const auto* issued = trace::as<trace::CommandIssued>(record);
+        if (issued && issued->source == trace::CommandSource::User) begin(record, records.tables().text(issued->text));
+        note(record, records.tables());
+    }
+}
+
+/// Finds the pending command for a CommandIssued record. Commands enter the trace in the order of submission, so
+/// commands that were submitted earlier and are still pending were refused.
+void FaultHistory::begin(const trace::Record& record, const std::string& text) {
+    Running running{++m_clicks, Kind::Do, QString::fromStdString(text)};
+    for (std::size_t i = 0; i < m_pending.size(); ++i) {
+        if (m_pending[i].text != text) continue;
+        const Pending& found = m_pending[i];
+        running.click = found.click;
+        running.kind = found.kind;
+        if (!found.entry.isEmpty()) running.text = found.entry;
+        m_pending.erase(m_pending.begin(), m_pending.begin() + static_cast<std::ptrdiff_t>(i) + 1);
+        break;
+    }
+    m_running.emplace(record.seq, running);
+    if (m_running.size() > MostRunning) m_running.erase(m_running.begin());
+}
+
+void FaultHistory::note(const trace::Record& record, const trace::Tables& tables) {
+    const auto changes = m_state.apply(record, tables);
+    if (const auto& renaming = m_state.renaming()) rename(*renaming);
+    const auto isDeath = [](const FaultBefore& change) { return change.place.what == FaultPlace::What::Death; };
+    const bool isArmed = std::ranges::any_of(changes, isDeath);
+    if (trace::as<trace::DiskFailed>(record)) m_diskFailed = record.seq;
+    if (trace::as<trace::NodeKilled>(record) && record.cause == m_diskFailed && !isArmed)
+        return noteDiskDeath(record.node);
+    auto running = m_running.find(record.cause);
+    if (isArmed) {
+        // The command that lets a process die at its disk causes the death, too, though much may happen in between.
+        if (running == m_running.end()) running = m_running.find(m_deadly[record.node]);
+        m_deadly[record.node] = record.cause;
+    }
+    if (running == m_running.end()) return;
+    const auto* disk = trace::as<trace::DiskChanged>(record);
+    if (disk && endsProcesses(disk->state) && !changes.empty() && running->second.kind != Kind::Undo)
+        m_faulty.insert_or_assign(record.node, FaultyDisk{running->second.click, m_state.processOf(record.node)});
+    for (const FaultBefore& change : changes)
+        push(running->second, change);
+}
+
+/// Lets the undo of the command that made the disk faulty bring back the process, too. An entry of its own would
+/// restart it with that disk, and come back with the next death.
+void FaultHistory::noteDiskDeath(NodeId node) {
+    const auto faulty = m_faulty.find(node);
+    if (faulty == m_faulty.end()) return;
+    const auto entry = std::ranges::find(m_done, faulty->second.click, &Entry::click);
+    if (entry != m_done.end()) add(*entry, faulty->second.process);
+}
+
+void FaultHistory::rename(const Renaming& renaming) {
+    for (auto* entries : {&m_done, &m_undone})
+        for (Entry& entry : *entries)
+            for (FaultBefore& fault : entry.before)
+                app::rename(fault, renaming);
+}
+
+void FaultHistory::add(Entry& entry, const FaultBefore& change) {
+    if (std::ranges::find(entry.before, change.place, &FaultBefore::place) == entry.before.end())
+        entry.before.push_back(change);
+}
+
+void FaultHistory::push(const Running& running, const FaultBefore& change) {
+    auto& stack = running.kind == Kind::Undo ? m_undone : m_done;
+    if (stack.empty() || stack.back().click != running.click) {
+        stack.push_back({running.click, running.text, {}});
+        if (running.kind == Kind::Do) m_undone.clear();
+        if (stack.size() > MostEntries) stack.pop_front();
+    }
+    add(stack.back(), change);
+    emit changed();
+}
+
+}  // namespace qs::app
+
+#include "moc_fault_history.cpp"

@@ -1,0 +1,101 @@
+// Undo and redo for faults. The history reads the effects of the user's commands from the trace. So undoing "kill
+// leader" restarts the replica that led at that time. One entry holds all changes of one click, and an undo makes the
+// faults that it changed what they were before. Lost messages, damaged disks and requests of clients are not undone.
+#pragma once
+
+#include <QObject>
+#include <deque>
+#include <map>
+#include <vector>
+
+#include "app/model/store/command_sink.h"
+#include "app/model/store/record_store.h"
+#include "app/views/faults/fault_state.h"
+
+namespace qs::app {
+
+/// The command with a word for its deed in the language of the window: "crash (kill leader)".
+QString deedInWords(const QString& command);
+
+class FaultHistory : public QObject, public CommandSink {
+    Q_OBJECT
+public:
+    /// Commands go on to `sink`, which must outlive this object.
+    explicit FaultHistory(CommandSink& sink, QObject* parent = nullptr);
+
+    void submit(const command::Command& command) override;
+    /// Submits several commands that are undone together.
+    void submitAll(const std::vector<command::Command>& commands) override;
+    QString whyNot(const command::Command& command) const override { return m_sink.whyNot(command); }
+    /// Reads the records that were appended to the store since the last call.
+    void follow(const RecordStore& records);
+
+    bool canUndo() const { return !m_done.empty(); }
+    bool canRedo() const { return !m_undone.empty(); }
+    /// Name of the entry that undo() takes next, like "kill leader"; empty: there is none.
+    QString undoText() const { return canUndo() ? m_done.back().text : QString(); }
+    QString redoText() const { return canRedo() ? m_undone.back().text : QString(); }
+    /// Whether undo() or redo() would end the process of a node now.
+    bool undoKills() const { return kills(m_done); }
+    bool redoKills() const { return kills(m_undone); }
+
+public slots:
+    void undo();
+    void redo();
+
+signals:
+    void changed();
+
+private:
+    enum class Kind { Do, Undo, Redo };
+    /// The changes of one click.
+    struct Entry {
+        quint64 click = 0;
+        QString text;
+        std::vector<FaultBefore> before;  ///< each changed place once, in the order of the changes
+    };
+    /// A command that was submitted and is not in the trace yet.
+    struct Pending {
+        std::string text;
+        quint64 click = 0;
+        Kind kind = Kind::Do;
+        QString entry;  ///< Undo, Redo: name of the entry that is reversed
+    };
+    /// A command that is in the trace and may still have effects.
+    struct Running {
+        quint64 click = 0;
+        Kind kind = Kind::Do;
+        QString text;
+    };
+
+    /// The last command that gave the disk of a node a fault at which processes end.
+    struct FaultyDisk {
+        quint64 click = 0;
+        FaultBefore process;  ///< the node's process at that time
+    };
+
+    void submitEntry(const std::vector<command::Command>& commands, Kind kind, const QString& name);
+    void begin(const trace::Record& record, const std::string& text);
+    void note(const trace::Record& record, const trace::Tables& tables);
+    void noteDiskDeath(NodeId node);
+    void rename(const Renaming& renaming);
+    static void add(Entry& entry, const FaultBefore& change);
+    void takeBack(std::deque<Entry>& entries, Kind kind);
+    bool kills(const std::deque<Entry>& entries) const;
+    void push(const Running& running, const FaultBefore& change);
+
+    CommandSink& m_sink;
+    std::uint64_t m_read = 0;  ///< number of records read so far
+    quint64 m_clicks = 0;
+    std::deque<Pending> m_pending;
+    /// The user's newest MostRunning commands in the trace, by seq of their CommandIssued records.
+    std::map<std::uint64_t, Running> m_running;
+    FaultState m_state;
+    std::map<NodeId, std::uint64_t> m_deadly;  ///< by node: seq of the command that last let it die at its disk
+    std::map<NodeId, FaultyDisk> m_faulty;
+    std::uint64_t m_diskFailed = 0;  ///< seq of the last DiskFailed record; 0: none
+    std::deque<Entry> m_done;
+    std::deque<Entry> m_undone;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,364 @@
+#include "app/views/faults/fault_palette.h"
+
+#include <QButtonGroup>
+#include <QCheckBox>
+#include <QComboBox>
+#include <QFontDatabase>
+#include <QFormLayout>
+#include <QGridLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QSpinBox>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include "app/model/store/text.h"
+#include "app/model/text/paxos_words.h"
+#include "app/ui/widgets/label.h"
+#include "app/views/faults/network_shapes.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int ToolsInARow = 3;  ///< few, because a panel is narrow
+
+/// The word of the command language for the nodes in the box: that of the chosen entry, or what was typed.
+QString nodesIn(const QComboBox* box) {
+    const QString text = box->currentText().trimmed();
+    const int entry = box->findText(text);
+    return entry < 0 ? text : box->itemData(entry).toString();
+}
+
+/// `word`: a word of the command language that an entry of the box stands for.
+void setNodes(QComboBox* box, const QString& word) {
+    box->setCurrentText(box->itemText(box->findData(word)));
+}
+
+}  // namespace
+
+FaultPalette::FaultPalette(const TraceIndex& index, const ViewState& view, CommandSink& sink, QWidget* parent)
+    : QWidget(parent),
+      m_index(index),
+      m_view(view),
+      m_sink(sink),
+      m_tools(new QButtonGroup(this)),
+      m_form(new QFormLayout),
+      m_nodes(makeNodes(u"faultNodes"_s, tr("Nodes"), u"leader"_s)),
+      m_from(makeNodes(u"faultFrom"_s, tr("From"), u"leader"_s)),
+      m_to(makeNodes(u"faultTo"_s, tr("To"), u"followers"_s)),
+      m_bothWays(new QCheckBox(tr("&Both ways"), this)),
+      m_end(makeChoice(u"faultEnd"_s, tr("How it ends"),
+                       {{tr("crash of the process"), "kill"}, {tr("power off: nobody is told"), "poweroff"}})),
+      m_slow(makeChoice(u"faultSlow"_s, tr("What takes longer"),
+                        {{tr("each message of a link"), "delay"},
+                         {tr("a link: nothing arrives for a time"), "clog"},
+                         {tr("each event of a node"), "slow"}})),
+      m_time(new QLineEdit(u"200ms"_s, this)),
+      m_spread(makeChoice(u"faultSpread"_s, tr("Spread"),
+                          {{tr("exactly so long"), ""},
+                           {tr("on average, exponential"), " exp"},
+                           {tr("on average, long tails (Pareto)"), " pareto"}})),
+      m_disk(makeChoice(u"faultDisk"_s, tr("What the disk does"),
+                        {{tr("is full"), "full"},
+                         {tr("fails at the next sync"), "failing"},
+                         {tr("syncs slowly"), "slow"},
+                         {tr("holds its syncs"), "hold"},
+                         {tr("ends the sync that it holds"), "sync"},
+                         {tr("takes half of each write first"), "short"},
+                         {tr("has no file left"), "nofiles"},
+                         {tr("is as it should be"), "ok"}})),
+      m_factor(new QSpinBox(this)),
+      m_clock(makeChoice(u"faultClock"_s, tr("What the clock does"),
+                         {{tr("shows another time"), "skew"}, {tr("runs at another speed"), "drift"}})),
+      m_ahead(new QLineEdit(u"-3s"_s, this)),
+      m_perMille(new QSpinBox(this)),
+      m_text(new Label(this)),
+      m_apply(new QPushButton(this)) {
+    setObjectName(u"faultPalette"_s);
+    m_text->setObjectName(u"faultText"_s);
+    m_text->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
+    m_text->setWordWrap(true);
+    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_apply->setObjectName(u"faultApply"_s);
+    m_apply->setFocusPolicy(Qt::TabFocus);
+    makeForm(*m_form);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(8);
+    m_form->setVerticalSpacing(8);
+    column->addWidget(makeTools());
+    column->addLayout(m_form);
+    column->addWidget(m_text);
+    column->addWidget(m_apply);
+    column->addLayout(makeShapes());
+    connect(m_apply, &QPushButton::clicked, this, &FaultPalette::apply);
+    connect(&m_view, &ViewState::changed, this, &FaultPalette::followSelection);
+    choose(FaultTool::Scissors);
+    refreshShapes();
+}
+
+// --- Tools ---------------------------------------------------------------------------------------------------------
+
+QWidget* FaultPalette::makeTools() {
+    auto* row = new QWidget(this);
+    auto* grid = new QGridLayout(row);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setSpacing(8);
+    const QList<QToolButton*> tools{
+        addTool(FaultTool::Scissors, Icon::Split, tr("Cut"), tr("Scissors: what is sent over a link waits")),
+        addTool(FaultTool::Hammer, Icon::Fault, tr("Crash"), tr("Hammer: a node crashes")),
+        addTool(FaultTool::Ice, Icon::Freeze, tr("Freeze"), tr("Ice: a node stands still, its connections stay open")),
+        addTool(FaultTool::Snail, Icon::Slow, tr("Slow"), tr("Snail: messages or nodes take longer")),
+        addTool(FaultTool::Disk, Icon::Disk, tr("Disk"), tr("What a node's disk does wrong")),
+        addTool(FaultTool::Clock, Icon::Clock, tr("Clock"), tr("What a node's clock shows")),
+    };
+    for (int i = 0; i < tools.size(); ++i)
+        grid->addWidget(tools[i], i / ToolsInARow, i % ToolsInARow);
+    connect(m_tools, &QButtonGroup::idClicked, this, [this](int id) { choose(static_cast<FaultTool>(id)); });
+    return row;
+}
+
+QToolButton* FaultPalette::addTool(FaultTool tool, Icon icon, const QString& name, const QString& words) {
+    auto* button = new QToolButton(this);
+    button->setObjectName(u"faultTool"_s);
+    button->setText(name);
+    button->setToolTip(words);
+    button->setIcon(lineIcon(icon));
+    button->setIconSize({20, 20});
+    button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    button->setCheckable(true);
+    button->setAutoRaise(true);
+    button->setFocusPolicy(Qt::TabFocus);
+    button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    m_tools->addButton(button, static_cast<int>(tool));
+    return button;
+}
+
+void FaultPalette::choose(FaultTool tool) {
+    m_tool = tool;
+    m_tools->button(static_cast<int>(tool))->setChecked(true);
+    showRows();
+    refresh();
+}
+
+// --- Arguments -----------------------------------------------------------------------------------------------------
+
+QComboBox* FaultPalette::makeNodes(const QString& name, const QString& accessible, const QString& first) {
+    auto* box = new QComboBox(this);
+    box->setObjectName(name);
+    box->setAccessibleName(accessible);
+    box->setEditable(true);
+    box->setInsertPolicy(QComboBox::NoInsert);
+    box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    box->setToolTip(tr("A number, several with commas, or an entry of the list"));
+    const bool isPaxos = m_index.setting().protocol == Protocol::Paxos;
+    if (isPaxos) {
+        box->addItem(tr("proposers"), u"proposers"_s);
+        box->addItem(tr("acceptors"), u"acceptors"_s);
+        box->addItem(tr("learners"), u"learners"_s);
+    } else {
+        box->addItem(tr("leader"), u"leader"_s);
+        box->addItem(tr("follower"), u"follower"_s);
+        box->addItem(tr("followers"), u"followers"_s);
+        if (m_index.membership().observers.size() > 0) box->addItem(tr("observers"), u"observers"_s);
+        box->addItem(tr("minority"), u"minority"_s);
+        box->addItem(tr("majority"), u"majority"_s);
+    }
+    box->addItem(tr("all"), u"all"_s);
+    for (const auto& [id, node] : m_index.nodes())
+        box->addItem(nameOf(id, m_index.tables()), nameOf(id, m_index.tables()));
+    const QString firstNode = nameOf(m_index.nodes().begin()->first, m_index.tables());
+    setNodes(box, !isPaxos ? first : first == u"leader" ? firstNode : u"all"_s);
+    connect(box, &QComboBox::currentTextChanged, this, &FaultPalette::refresh);
+    connect(box->lineEdit(), &QLineEdit::returnPressed, this, &FaultPalette::apply);
+    return box;
+}
+
+QComboBox* FaultPalette::makeChoice(const QString& name, const QString& accessible,
+                                    std::initializer_list<std::pair<QString, const char*>> choices) {
+    auto* box = new QComboBox(this);
+    box->setObjectName(name);
+    box->setAccessibleName(accessible);
+    box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    for (const auto& [words, word] : choices)
+        box->addItem(words, latin(word));
+    connect(box, &QComboBox::currentIndexChanged, this, [this] {
+        showRows();
+        refresh();
+    });
+    return box;
+}
+
+void FaultPalette::makeForm(QFormLayout& form) {
+    m_bothWays->setObjectName(u"faultBothWays"_s);
+    m_bothWays->setChecked(true);
+    m_time->setObjectName(u"faultTime"_s);
+    m_time->setToolTip(tr("40us, 200ms or 3s"));
+    m_ahead->setObjectName(u"faultAhead"_s);
+    m_ahead->setToolTip(tr("3s: so much ahead; -3s: behind; 0ms: right again"));
+    m_factor->setObjectName(u"faultFactor"_s);
+    m_factor->setRange(2, 1000);
+    m_factor->setValue(10);
+    m_perMille->setObjectName(u"faultPerMille"_s);
+    m_perMille->setRange(500, 2000);
+    m_perMille->setValue(1100);
+    const auto row = [&form](const QString& label, QWidget* field) {
+        if (field->accessibleName().isEmpty()) field->setAccessibleName(QString(label).remove(u'&'));
+        form.addRow(label, field);
+    };
+    row(tr("What"), m_slow);
+    row(tr("&Nodes"), m_nodes);
+    row(tr("Fro&m"), m_from);
+    row(tr("To"), m_to);
+    form.addRow(QString(), m_bothWays);
+    row(tr("How"), m_end);
+    row(tr("&Longer by"), m_time);
+    row(tr("Spread"), m_spread);
+    row(tr("The disk"), m_disk);
+    row(tr("Times as long"), m_factor);
+    row(tr("The clock"), m_clock);
+    row(tr("&Ahead by"), m_ahead);
+    row(tr("Thousandths of its speed"), m_perMille);
+    connect(m_bothWays, &QCheckBox::toggled, this, &FaultPalette::refresh);
+    for (QLineEdit* line : {m_time, m_ahead}) {
+        connect(line, &QLineEdit::textChanged, this, &FaultPalette::refresh);
+        connect(line, &QLineEdit::returnPressed, this, &FaultPalette::apply);
+    }
+    for (QSpinBox* box : {m_factor, m_perMille})
+        connect(box, &QSpinBox::valueChanged, this, &FaultPalette::refresh);
+}
+
+/// Shows only the arguments that the chosen tool needs.
+void FaultPalette::showRows() {
+    if (!m_tools->button(0)) return;
+    const QString slow = m_slow->currentData().toString();
+    const bool snail = m_tool == FaultTool::Snail;
+    const bool link = m_tool == FaultTool::Scissors || (snail && slow != u"slow");
+    const auto set = [this](QWidget* field, bool shown) { m_form->setRowVisible(field, shown); };
+    set(m_slow, snail);
+    set(m_nodes, !link);
+    for (QWidget* field :
+         {static_cast<QWidget*>(m_from), static_cast<QWidget*>(m_to), static_cast<QWidget*>(m_bothWays)})
+        set(field, link);
+    set(m_end, m_tool == FaultTool::Hammer);
+    set(m_time, snail);
+    set(m_spread, snail && slow == u"delay");
+    set(m_disk, m_tool == FaultTool::Disk);
+    set(m_factor, m_tool == FaultTool::Disk && m_disk->currentData().toString() == u"slow");
+    set(m_clock, m_tool == FaultTool::Clock);
+    const bool skew = m_clock->currentData().toString() == u"skew";
+    set(m_ahead, m_tool == FaultTool::Clock && skew);
+    set(m_perMille, m_tool == FaultTool::Clock && !skew);
+}
+
+/// Enters the replica that is selected in the window as the faulty replica and as the sender of a faulty link. Leaves
+/// fields alone in which the user types.
+void FaultPalette::followSelection() {
+    const NodeId node = m_view.selectedNode();
+    const QString number = node ? nameOf(node, m_index.tables()) : QString();
+    if (!node || nodesIn(m_nodes) == number) return;
+    if (!m_nodes->lineEdit()->hasFocus()) setNodes(m_nodes, number);
+    if (m_from->lineEdit()->hasFocus() || m_to->lineEdit()->hasFocus()) return;
+    setNodes(m_from, number);
+    if (nodesIn(m_to) == number || nodesIn(m_to) == u"followers") setNodes(m_to, u"all"_s);
+}
+
+std::string FaultPalette::words() const {
+    const auto text = [](const QComboBox* box) { return nodesIn(box).toStdString(); };
+    const auto word = [](const QComboBox* box) { return box->currentData().toString().toStdString(); };
+    const std::string nodes = text(m_nodes);
+    const std::string link = text(m_from) + (m_bothWays->isChecked() ? "<->" : "->") + text(m_to);
+    const std::string time = m_time->text().trimmed().toStdString();
+    switch (m_tool) {
+        case FaultTool::Scissors:
+            return "cut " + link;
+        case FaultTool::Hammer:
+            return word(m_end) + " " + nodes;
+        case FaultTool::Ice:
+            return "freeze " + nodes;
+        case FaultTool::Snail: {
+            const std::string what = word(m_slow);
+            return what + " " + (what == "slow" ? nodes : link) + " " + time + (what == "delay" ? word(m_spread) : "");
+        }
+        case FaultTool::Disk: {
+            const std::string what = word(m_disk);
+            return "disk " + nodes + " " + what + (what == "slow" ? " " + std::to_string(m_factor->value()) : "");
+        }
+        case FaultTool::Clock:
+            if (word(m_clock) == "skew") return "skew " + nodes + " " + m_ahead->text().trimmed().toStdString();
+            return "drift " + nodes + " " + std::to_string(m_perMille->value());
+    }
+    return {};
+}
+
+Result<command::Command> FaultPalette::command() const {
+    return command::parse(words());
+}
+
+void FaultPalette::refresh() {
+    if (!m_tools->button(0)) return;
+    const auto wanted = command();
+    m_text->setText(QString::fromStdString(wanted ? command::format(*wanted) : words()));
+    m_apply->setText(m_tools->button(static_cast<int>(m_tool))->text());
+    const QString whyNot = wanted ? m_sink.whyNot(*wanted) : inWindowLanguage(wanted.error());
+    m_apply->setEnabled(whyNot.isEmpty());
+    m_apply->setToolTip(whyNot.isEmpty() ? m_text->text() : whyNot);
+}
+
+void FaultPalette::apply() {
+    const auto wanted = command();
+    if (wanted && m_sink.whyNot(*wanted).isEmpty()) m_sink.submit(*wanted);
+}
+
+// --- Shapes --------------------------------------------------------------------------------------------------------
+
+QGridLayout* FaultPalette::makeShapes() {
+    auto* grid = new QGridLayout;
+    grid->setSpacing(8);
+    for (const NetworkShape shape : NetworkShapes) {
+        auto* button = new QToolButton(this);
+        button->setText(shapeName(shape));
+        button->setObjectName(u"networkShape"_s);
+        button->setFocusPolicy(Qt::TabFocus);
+        button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+        button->setAccessibleDescription(shapeWords(shape));
+        // The first two have long names. The others stand three in a row.
+        const int place = static_cast<int>(m_shapes.size());
+        if (place < 2) {
+            grid->addWidget(button, 0, 3 * place, 1, 3);
+        } else {
+            grid->addWidget(button, 1, 2 * (place - 2), 1, 2);
+        }
+        m_shapes.append(button);
+        connect(button, &QToolButton::clicked, this, [this, shape] {
+            const ShapePlan plan = planOf(shape, m_index, m_sink);
+            if (!plan.commands.empty()) m_sink.submitAll(plan.commands);
+        });
+    }
+    return grid;
+}
+
+void FaultPalette::refreshNow() {
+    refreshShapes();
+    refresh();
+}
+
+void FaultPalette::refreshShapes() {
+    for (std::size_t i = 0; i < NetworkShapes.size(); ++i) {
+        const ShapePlan plan = planOf(NetworkShapes[i], m_index, m_sink);
+        QStringList lines{shapeWords(NetworkShapes[i])};
+        for (const command::Command& each : plan.commands)
+            lines.append(commandText(each));
+        QToolButton* button = m_shapes[static_cast<qsizetype>(i)];
+        if (!plan.why.isEmpty()) lines.append(plan.why);
+        button->setEnabled(plan.why.isEmpty());
+        button->setToolTip(lines.join(u'\n'));
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_fault_palette.cpp"

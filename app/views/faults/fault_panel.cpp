@@ -1,0 +1,169 @@
+#include "app/views/faults/fault_panel.h"
+
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "app/ui/widgets/label.h"
+#include "engine/base/overload.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Height of one fault in lines. The panel is never lower, so that the first fault moves nothing below it.
+constexpr int LinesOfOne = 3;
+
+template <class Remedy>
+bool any(const QList<ActiveFault>& faults) {
+    return std::any_of(faults.begin(), faults.end(),
+                       [](const ActiveFault& f) { return std::holds_alternative<Remedy>(f.remedy); });
+}
+
+/// Whether `heal all` ends the fault.
+bool isHealedByAll(const ActiveFault& fault) {
+    return std::visit(overload{
+                          [](const command::Heal&) { return true; },
+                          [](const command::Release&) { return true; },
+                          [](const command::Delay&) { return true; },
+                          [](const command::Clog&) { return true; },
+                          [](const command::ReleaseTimers&) { return true; },
+                          [](const command::ReleaseAll&) { return true; },
+                          [](const auto&) { return false; },
+                      },
+                      fault.remedy);
+}
+
+}  // namespace
+
+std::vector<command::Command> remediesOf(const QList<ActiveFault>& faults) {
+    const command::Selection all{command::NodeSelector::all()};
+    std::vector<command::Command> out;
+    if (any<command::Restart>(faults)) out.emplace_back(command::Restart{all});
+    if (any<command::Thaw>(faults)) out.emplace_back(command::Thaw{all});
+    if (std::any_of(faults.begin(), faults.end(), isHealedByAll)) out.emplace_back(command::HealAll{});
+    for (const ActiveFault& fault : faults) {
+        const bool isDone = std::holds_alternative<command::Restart>(fault.remedy) ||
+                            std::holds_alternative<command::Thaw>(fault.remedy) || isHealedByAll(fault);
+        if (!isDone) out.push_back(fault.remedy);
+    }
+    return out;
+}
+
+void healEverything(const Context& context) {
+    if (!context.live.trap().isEmpty()) emit context.live.disarmAsked();
+    const auto remedies = remediesOf(activeFaults(context.run.index));
+    if (!remedies.empty()) context.sink.submitAll(remedies);
+}
+
+FaultPanel::FaultPanel(CommandSink& sink, QWidget* parent)
+    : QWidget(parent),
+      m_sink(sink),
+      m_rows(new QVBoxLayout),
+      m_trap(new QWidget(this)),
+      m_trapWords(new Label(m_trap)),
+      m_none(new Label(this)),
+      m_healAll(new QPushButton(tr("Heal all links"), this)),
+      m_restartAll(new QPushButton(tr("Restart all crashed"), this)) {
+    m_none->setObjectName(u"noFaults"_s);
+    m_none->setText(tr("No fault is active. Choose one below, or right-click a node or a link in the picture."));
+    m_none->setWordWrap(true);
+    m_healAll->setObjectName(u"healAll"_s);
+    m_healAll->setToolTip(commandText(command::HealAll{}));
+    const command::Command restartAll = command::Restart{{command::NodeSelector::all()}};
+    m_restartAll->setObjectName(u"restartAll"_s);
+    m_restartAll->setToolTip(commandText(restartAll));
+    m_rows->setSpacing(8);
+    setMinimumHeight(LinesOfOne * fontMetrics().lineSpacing());
+
+    m_trap->setObjectName(u"trap"_s);
+    m_trapWords->setWordWrap(true);
+    auto* disarm = new QPushButton(tr("Disarm"), m_trap);
+    disarm->setFocusPolicy(Qt::TabFocus);
+    auto* armed = new QHBoxLayout(m_trap);
+    armed->setContentsMargins(0, 0, 0, 0);
+    armed->addWidget(m_trapWords, 1);
+    armed->addWidget(disarm);
+    m_trap->hide();
+    connect(disarm, &QPushButton::clicked, this, &FaultPanel::disarmAsked);
+
+    auto* all = new QHBoxLayout;
+    all->addWidget(m_healAll);
+    all->addWidget(m_restartAll);
+    all->addStretch();
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(8);
+    column->addWidget(m_none);
+    column->addWidget(m_trap);
+    column->addLayout(m_rows);
+    column->addLayout(all);
+    connect(m_healAll, &QPushButton::clicked, this, [this] { m_sink.submit(command::HealAll{}); });
+    connect(m_restartAll, &QPushButton::clicked, this, [this, restartAll] { m_sink.submit(restartAll); });
+    for (QPushButton* button : {m_healAll, m_restartAll}) {
+        button->setFocusPolicy(Qt::TabFocus);
+        button->hide();
+    }
+}
+
+void FaultPanel::setTrap(const QString& words) {
+    m_trapWords->setText(words);
+    m_trap->setVisible(!words.isEmpty());
+    showWhetherNone();
+}
+
+void FaultPanel::showWhetherNone() {
+    m_none->setVisible(m_faults.isEmpty() && m_trap->isHidden());
+}
+
+QWidget* FaultPanel::makeRow(const ActiveFault& fault) {
+    auto* row = new QWidget(this);
+    row->setObjectName(u"fault"_s);
+    auto* line = new QHBoxLayout(row);
+    line->setContentsMargins(0, 0, 0, 0);
+    auto* words = new Label(fault.words, row);
+    words->setWordWrap(true);
+    auto* end = new QPushButton(fault.verb, row);
+    end->setFocusPolicy(Qt::TabFocus);
+    end->setToolTip(commandText(fault.remedy));
+    end->setAccessibleName(tr("%1: %2").arg(fault.verb, fault.words));
+    line->addWidget(words, 1);
+    line->addWidget(end);
+    m_words.append(words);
+    connect(end, &QPushButton::clicked, this, [this, remedy = fault.remedy] { m_sink.submit(remedy); });
+    return row;
+}
+
+void FaultPanel::setFaults(const QList<ActiveFault>& faults) {
+    if (faults == m_faults) return;
+    const bool sameFaults =
+        std::equal(faults.begin(), faults.end(), m_faults.begin(), m_faults.end(),
+                   [](const ActiveFault& a, const ActiveFault& b) { return a.verb == b.verb && a.remedy == b.remedy; });
+    m_faults = faults;
+    if (sameFaults) {  // only words have changed, such as a remaining time: buttons and focus stay
+        for (qsizetype i = 0; i < faults.size(); ++i)
+            m_words[i]->setText(faults[i].words);
+        return;
+    }
+    m_words.clear();
+    while (QLayoutItem* item = m_rows->takeAt(0)) {
+        item->widget()->hide();
+        item->widget()->deleteLater();  // not deleted at once, as its button may be the one that is being clicked
+        delete item;
+    }
+    for (const ActiveFault& fault : faults) {
+        m_rows->addWidget(makeRow(fault));
+    }
+    showWhetherNone();
+    // A single fault has its own button.
+    const bool several = faults.size() > 1;
+    m_healAll->setVisible(several && std::any_of(faults.begin(), faults.end(), isHealedByAll));
+    m_restartAll->setVisible(several && any<command::Restart>(faults));
+}
+
+}  // namespace qs::app
+
+#include "moc_fault_panel.cpp"

@@ -1,0 +1,366 @@
+#include "app/views/faults/fault_state.h"
+
+#include <algorithm>
+#include <set>
+
+namespace qs::app {
+
+using What = FaultPlace::What;
+
+namespace {
+
+command::MessageSelector selectorOf(const trace::HoldChanged& e, const trace::Tables& tables) {
+    command::MessageSelector out;
+    out.from = command::only(e.from);
+    out.to = command::only(e.to);
+    if (!e.anyKind) out.kind = e.kind;
+    if (e.zxid != Zxid{}) out.zxid = e.zxid;
+    out.path = tables.text(e.path);
+    return out;
+}
+
+command::DiskFault diskCommand(NodeId node, const trace::DiskChanged& disk) {
+    using Disk = command::DiskFault::What;
+    const auto what = [&] {
+        switch (disk.state) {
+            case trace::DiskState::Ok:
+                return Disk::Ok;
+            case trace::DiskState::Full:
+                return Disk::Full;
+            case trace::DiskState::Failing:
+                return Disk::Failing;
+            case trace::DiskState::Lying:
+                return Disk::Lying;
+            case trace::DiskState::Slow:
+                return Disk::Slow;
+            case trace::DiskState::Held:
+                return Disk::Hold;
+            case trace::DiskState::NoFiles:
+                return Disk::NoFiles;
+            case trace::DiskState::Short:
+                return Disk::Short;
+        }
+        return Disk::Ok;
+    }();
+    return {command::only(node), what, what == Disk::Slow ? disk.factor : 0, {}};
+}
+
+/// The clog with the time that is left of it, in place of the time of its end.
+command::Command withTimeLeft(command::Command fault, VirtualTime now) {
+    if (auto* clog = std::get_if<command::Clog>(&fault)) clog->time = std::max(clog->time - now, VirtualTime{});
+    return fault;
+}
+
+/// If `there` is the command `added` for the opposite direction of a link, makes it one for both directions. Returns
+/// false otherwise.
+template <class L>
+bool joins(const command::Command& added, command::Command& there) {
+    const auto* way = std::get_if<L>(&added);
+    const auto* back = std::get_if<L>(&there);
+    if (!way || !back || back->bothWays || way->from != back->to || way->to != back->from) return false;
+    there = L{way->from, way->to, true};
+    return true;
+}
+
+/// If `there` is the command `added` for another node, makes it one for both nodes. Returns false otherwise.
+template <class C>
+bool joinsClient(const command::Command& added, command::Command& there) {
+    const auto* one = std::get_if<C>(&added);
+    auto* other = std::get_if<C>(&there);
+    if (!one || !other || one->client != other->client) return false;
+    other->nodes.set.insert(other->nodes.set.end(), one->nodes.set.begin(), one->nodes.set.end());
+    return true;
+}
+
+bool joinsAny(const command::Command& added, command::Command& there) {
+    return joins<command::Heal>(added, there) || joins<command::Cut>(added, there) ||
+           joinsClient<command::CutClient>(added, there) || joinsClient<command::HealClient>(added, there);
+}
+
+bool isOfDisk(const FaultPlace& place, NodeId node) {
+    return (place.what == What::Disk || place.what == What::Death) && place.from == node;
+}
+
+/// Whether the state of a client is that of a dead one, which no command brings back.
+bool isDeadClient(const command::Command& state) {
+    const auto* act = std::get_if<command::ClientAct>(&state);
+    return act && act->what == command::ClientAct::What::Kill;
+}
+
+bool runs(const command::Command& process) {
+    return std::holds_alternative<command::Restart>(process) || std::holds_alternative<command::Freeze>(process);
+}
+
+/// Appends what turns a process that is as `now` says into one that is as `wanted` says.
+void turn(const command::Command& now, const command::Command& wanted, NodeId node,
+          std::vector<command::Command>& out) {
+    const command::Selection only = command::only(node);
+    if (!runs(wanted)) {
+        if (!runs(now)) out.push_back(command::Restart{only});  // it died in another way
+        out.push_back(wanted);
+        return;
+    }
+    if (!runs(now)) out.push_back(command::Restart{only});
+    if (std::holds_alternative<command::Freeze>(wanted)) {
+        out.push_back(wanted);
+    } else if (std::holds_alternative<command::Freeze>(now)) {
+        out.push_back(command::Thaw{only});
+    }
+}
+
+}  // namespace
+
+void FaultState::onNode(const trace::Record& r, std::vector<std::pair<FaultPlace, Fault>>& out) const {
+    const command::Selection node = command::only(r.node);
+    const command::DiskFault diskOk{node, command::DiskFault::What::Ok, 0, {}};
+    const auto process = [&](command::Command fault) {
+        out.push_back({{What::Process, r.node}, {std::move(fault), command::Restart{node}}});
+    };
+    const auto noDeath = [&] { out.push_back({{What::Death, r.node}, {diskOk, diskOk}}); };
+    if (const auto* killed = trace::as<trace::NodeKilled>(r)) {
+        process(killed->power ? command::Command(command::PowerOff{node}) : command::Kill{node});
+        noDeath();
+    } else if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeThawed>(r)) {
+        process(command::Restart{node});
+    } else if (trace::as<trace::NodeFrozen>(r)) {
+        process(command::Freeze{node});
+    } else if (const auto* disk = trace::as<trace::DiskChanged>(r)) {
+        if (disk->state != trace::DiskState::Ok) {
+            const std::string which(toString(disk->state));
+            out.push_back({{What::Disk, r.node, {}, which}, {diskCommand(r.node, *disk), diskOk}});
+            return;
+        }
+        for (const auto& [place, fault] : m_faults)
+            if (isOfDisk(place, r.node)) out.push_back({place, {diskOk, diskOk}});
+    } else if (trace::as<trace::Noted>(r) && m_deadly && r.cause == m_deadlySeq) {
+        command::DiskFault death = *m_deadly;
+        death.nodes = node;
+        out.push_back({{What::Death, r.node}, {death, diskOk}});
+    } else if (const auto* slowed = trace::as<trace::NodeSlowed>(r)) {
+        out.push_back({{What::Cost, r.node}, {command::Slow{node, slowed->cost}, command::Slow{node, {}}}});
+    } else if (const auto* clock = trace::as<trace::ClockChanged>(r)) {
+        out.push_back({{What::Skew, r.node}, {command::Skew{node, clock->ahead}, command::Skew{node, {}}}});
+        out.push_back({{What::Drift, r.node}, {command::Drift{node, clock->perMille}, command::Drift{node, 1000}}});
+    } else if (const auto* timers = trace::as<trace::TimersHeld>(r)) {
+        const command::ReleaseTimers free{node};
+        out.push_back(
+            {{What::Timers, r.node}, {timers->on ? command::Command(command::HoldTimers{node}) : free, free}});
+    }
+}
+
+void FaultState::onLink(const trace::Record& r, const trace::Tables& tables,
+                        std::vector<std::pair<FaultPlace, Fault>>& out) const {
+    using command::only;
+    if (const auto* link = trace::as<trace::LinkChanged>(r)) {
+        const command::Heal up{only(link->from), only(link->to), false};
+        const command::Cut cut{only(link->from), only(link->to), false};
+        const bool isCut = link->state == trace::LinkState::Cut;
+        out.push_back({{What::Cut, link->from, link->to}, {isCut ? command::Command(cut) : up, up}});
+    } else if (const auto* hold = trace::as<trace::HoldChanged>(r)) {
+        const command::MessageSelector messages = selectorOf(*hold, tables);
+        const command::Release free{messages};
+        out.push_back({{What::Hold, hold->from, hold->to, command::format(command::Hold{messages})},
+                       {hold->on ? command::Command(command::Hold{messages}) : free, free}});
+    } else if (const auto* delay = trace::as<trace::LinkDelayed>(r)) {
+        const auto by = [&](VirtualTime mean, command::Spread spread) {
+            return command::Delay{only(delay->from), only(delay->to), false, mean, spread};
+        };
+        out.push_back({{What::Delay, delay->from, delay->to},
+                       {by(delay->by, delay->by.us == 0 ? command::Spread::None : delay->spread),
+                        by({}, command::Spread::None)}});
+    } else if (const auto* clog = trace::as<trace::LinkClogged>(r)) {
+        const auto until = [&](VirtualTime time) {
+            return command::Clog{only(clog->from), only(clog->to), false, time};
+        };
+        out.push_back({{What::Clog, clog->from, clog->to}, {until(clog->until), until({})}});
+    }
+}
+
+void FaultState::onClient(const trace::ClientChanged& changed, const trace::Tables& tables,
+                          std::vector<std::pair<FaultPlace, Fault>>& out) {
+    using enum command::ClientAct::What;
+    const std::string& name = tables.text(changed.client);
+    const auto what = changed.state == trace::ClientState::Running  ? Thaw
+                      : changed.state == trace::ClientState::Frozen ? Freeze
+                                                                    : Kill;
+    out.push_back({{What::Client, {}, {}, name}, {command::ClientAct{what, name}, command::ClientAct{Thaw, name}}});
+}
+
+void FaultState::onClientLink(const trace::ClientLinkChanged& changed, const trace::Tables& tables,
+                              std::vector<std::pair<FaultPlace, Fault>>& out) const {
+    const std::string& name = tables.text(changed.client);
+    const NodeSet cut{changed.cutFrom};
+    for (const auto& [place, fault] : m_faults) {
+        if (place.what != What::ClientCut || place.which != name || cut.contains(place.from)) continue;
+        const command::HealClient healed{name, command::only(place.from)};
+        out.push_back({place, {healed, healed}});
+    }
+    for (const NodeId node : cut.nodes())
+        out.push_back(
+            {{What::ClientCut, node, {}, name},
+             {command::CutClient{name, command::only(node)}, command::HealClient{name, command::only(node)}}});
+    out.push_back({{What::ClientDelay, {}, {}, name},
+                   {command::DelayClient{name, changed.delay}, command::DelayClient{name, {}}}});
+}
+
+command::Command FaultState::at(const FaultPlace& place, const command::Command& none) const {
+    const auto it = m_faults.find(place);
+    return withTimeLeft(it == m_faults.end() ? none : it->second, m_now);
+}
+
+FaultBefore FaultState::processOf(NodeId node) const {
+    const FaultPlace place{What::Process, node};
+    return {place, at(place, command::Restart{command::only(node)})};
+}
+
+void rename(FaultBefore& fault, const Renaming& renaming) {
+    const bool isOfClient = fault.place.what == What::ClientCut || fault.place.what == What::ClientDelay;
+    if (!isOfClient || fault.place.which != renaming.from) return;
+    fault.place.which = renaming.to;
+    std::visit(
+        [&](auto& command) {
+            if constexpr (requires { command.client = renaming.to; }) command.client = renaming.to;
+        },
+        fault.fault);
+}
+
+/// Whether the record belongs to a command `name`. That one writes the faults of the client twice: first those of the
+/// new name, and then that the old name has none.
+bool FaultState::isRenaming(const trace::Record& r, const trace::Tables& tables) {
+    const auto* link = trace::as<trace::ClientLinkChanged>(r);
+    if (!link || m_naming == 0 || r.cause != m_naming) return false;
+    if (m_newName.empty()) {
+        m_newName = tables.text(link->client);
+        return true;
+    }
+    follow({tables.text(link->client), m_newName});
+    return true;
+}
+
+/// Learns the name of a client. A program without a fault in force changes its name without a record of faults. The
+/// name that a program gets when it connects is no change.
+void FaultState::learnName(const command::NameClient& named, trace::CommandSource source) {
+    Connection& connection = m_connections[named.connection];
+    std::string& known = connection.session ? m_names[connection.session] : connection.name;
+    if (!known.empty() && known != named.name && source != trace::CommandSource::OutsideClient)
+        follow({known, named.name});
+    known = named.name;
+}
+
+/// Follows the sessions, because a name belongs to the session and outlasts its connections.
+void FaultState::learnSessions(const trace::Record& r, const trace::Tables& tables) {
+    if (const auto* opened = trace::as<trace::SessionOpened>(r)) {
+        Connection& connection = m_connections[opened->connection];
+        connection.session = opened->session;
+        if (!connection.name.empty()) m_names.try_emplace(opened->session, connection.name);
+    } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
+        m_connections.erase(gone->connection);
+    } else if (const auto* committed = trace::as<trace::Committed>(r); committed && !m_names.empty()) {
+        const tree::TxnPtr& txn = tables.txn(committed->txn);
+        if (txn && std::holds_alternative<tree::CloseSessionTxn>(txn->body)) m_names.erase(txn->session);
+    }
+}
+
+void FaultState::follow(Renaming renaming) {
+    m_renaming = std::move(renaming);
+    for (auto* known : {&m_faults, &m_supposed}) {
+        std::map<FaultPlace, command::Command> renamed;
+        for (const auto& [place, fault] : *known) {
+            FaultBefore each{place, fault};
+            rename(each, *m_renaming);
+            renamed.insert_or_assign(each.place, each.fault);
+        }
+        *known = std::move(renamed);
+    }
+}
+
+std::vector<FaultBefore> FaultState::apply(const trace::Record& r, const trace::Tables& tables) {
+    m_now = r.at;
+    m_renaming.reset();
+    if (isRenaming(r, tables)) return {};
+    if (const auto* issued = trace::as<trace::CommandIssued>(r)) {
+        m_deadly.reset();
+        const std::string& text = tables.text(issued->text);
+        m_naming = text.starts_with("name ") ? r.seq : 0;
+        m_newName.clear();
+        if (!text.starts_with("disk ") && m_naming == 0) return {};
+        const auto command = command::parse(text);
+        if (!command) return {};
+        if (const auto* named = std::get_if<command::NameClient>(&*command)) {
+            learnName(*named, issued->source);
+            return {};
+        }
+        m_deadly = std::get<command::DiskFault>(*command);
+        m_deadlySeq = r.seq;
+        return {};
+    }
+    learnSessions(r, tables);
+    std::vector<std::pair<FaultPlace, Fault>> changes;
+    if (r.node) {
+        onNode(r, changes);
+    } else if (const auto* client = trace::as<trace::ClientChanged>(r)) {
+        onClient(*client, tables, changes);
+    } else if (const auto* link = trace::as<trace::ClientLinkChanged>(r)) {
+        onClientLink(*link, tables, changes);
+    } else {
+        onLink(r, tables, changes);
+    }
+    std::vector<FaultBefore> out;
+    for (auto& [place, change] : changes) {
+        m_supposed.erase(place);
+        command::Command before = at(place, change.none);
+        if (before != withTimeLeft(change.fault, m_now) && !isDeadClient(change.fault))
+            out.push_back({place, std::move(before)});
+        m_faults.insert_or_assign(place, std::move(change.fault));
+    }
+    return out;
+}
+
+/// Appends what gives the disk the wanted faults. Only `disk N ok` ends one of them, and it ends all, so that those
+/// which must stay are ordered again. `deaths`: the commands that let the process die at the disk.
+void FaultState::restoreDisk(NodeId node, const std::vector<FaultBefore>& wanted, Commands& out,
+                             Commands& deaths) const {
+    const command::Command none = command::DiskFault{command::only(node), command::DiskFault::What::Ok, 0, {}};
+    std::map<FaultPlace, command::Command> now;
+    for (const auto* known : {&m_faults, &m_supposed})
+        for (const auto& [place, fault] : *known)
+            if (isOfDisk(place, node)) now.insert_or_assign(place, fault);
+    auto then = now;
+    for (const FaultBefore& each : wanted)
+        if (isOfDisk(each.place, node)) then.insert_or_assign(each.place, each.fault);
+    const bool ends =
+        std::ranges::any_of(now, [&](const auto& each) { return each.second != none && then[each.first] == none; });
+    if (ends) out.push_back(none);
+    for (const auto& [place, fault] : then) {
+        const auto before = now.find(place);
+        const bool stays = !ends && before != now.end() && before->second == fault;
+        if (fault != none && !stays) (place.what == What::Death ? deaths : out).push_back(fault);
+    }
+}
+
+std::vector<command::Command> FaultState::restore(const std::vector<FaultBefore>& wanted) {
+    Commands out;
+    Commands starts;         // after everything that could keep a process from starting
+    Commands deaths;         // only a process that runs can be told to die at its disk
+    std::set<NodeId> disks;  // nodes whose disks are restored
+    for (auto it = wanted.rbegin(); it != wanted.rend(); ++it) {
+        const auto& [place, fault] = *it;
+        const auto supposed = m_supposed.find(place);
+        const command::Command now = supposed == m_supposed.end() ? at(place, fault) : supposed->second;
+        if (now == fault || isDeadClient(at(place, fault))) continue;
+        if (place.what == What::Process) {
+            turn(now, fault, place.from, runs(now) ? out : starts);
+        } else if (isOfDisk(place, place.from)) {
+            if (disks.insert(place.from).second) restoreDisk(place.from, wanted, out, deaths);
+        } else if (out.empty() || !joinsAny(fault, out.back())) {
+            out.push_back(fault);
+        }
+    }
+    for (const auto& [place, fault] : wanted)
+        m_supposed.insert_or_assign(place, fault);
+    out.insert(out.end(), starts.begin(), starts.end());
+    out.insert(out.end(), deaths.begin(), deaths.end());
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,116 @@
+// The faults of an ensemble at one moment, for undo and redo: what each of them is now, and the commands that make it
+// what it was. A fault is written as the command that sets it, for one node or one direction of a link. Learns from the
+// trace.
+#pragma once
+
+#include <compare>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/trace/command/command.h"
+#include "engine/trace/record/tables.h"
+
+namespace qs::app {
+
+/// One thing that can be faulty, such as the disk of a node.
+struct FaultPlace {
+    enum class What : std::uint8_t {
+        Cut,
+        Delay,
+        Clog,
+        Hold,
+        Disk,
+        Death,
+        Cost,
+        Skew,
+        Drift,
+        Timers,
+        Process,
+        Client,
+        ClientCut,
+        ClientDelay
+    };
+    What what = What::Process;
+    NodeId from;     ///< the node, or the sender of a link; Client, ClientDelay: none
+    NodeId to = {};  ///< the receiver of a link; none: the place concerns a node or a client
+    /// Hold: the messages, as text of the command `hold`. Disk: the fault, as trace::toString() names it. Client,
+    /// ClientCut, ClientDelay: the client's name
+    std::string which = {};
+    auto operator<=>(const FaultPlace&) const = default;
+};
+
+/// The fault, or the absence of one, that a place had.
+struct FaultBefore {
+    FaultPlace place;
+    /// The command that sets it. Clog: the time is what was left of the clog. Process: Restart if the process ran,
+    /// Freeze, Kill or PowerOff. Client: Thaw if it ran, or Freeze.
+    command::Command fault;
+};
+
+/// A program outside that has got another name while something was wrong between it and the nodes.
+struct Renaming {
+    std::string from;
+    std::string to;
+};
+/// Gives the place and its fault the new name if they have the old one.
+void rename(FaultBefore& fault, const Renaming& renaming);
+
+class FaultState {
+public:
+    /// Applies a record. Returns the places that it changed, with what they had before. The death of a client is left
+    /// out, because nothing undoes it.
+    std::vector<FaultBefore> apply(const trace::Record& record, const trace::Tables& tables);
+    /// The new name that the record last applied has given to a program, if it did. Its faults go with it, and are no
+    /// changes.
+    const std::optional<Renaming>& renaming() const { return m_renaming; }
+    /// The process of the node as it is now.
+    FaultBefore processOf(NodeId node) const;
+    /// The commands that give these places back what they had, in the order in which they are possible. Leaves out
+    /// places that have it already. Supposes that the commands are carried out, for each place until a record tells of
+    /// it.
+    std::vector<command::Command> restore(const std::vector<FaultBefore>& wanted);
+
+private:
+    using Commands = std::vector<command::Command>;
+
+    /// A fault, and the absence of any fault at the same place, as commands.
+    struct Fault {
+        command::Command fault;
+        command::Command none;
+    };
+
+    void onNode(const trace::Record& record, std::vector<std::pair<FaultPlace, Fault>>& out) const;
+    void onLink(const trace::Record& record, const trace::Tables& tables,
+                std::vector<std::pair<FaultPlace, Fault>>& out) const;
+    static void onClient(const trace::ClientChanged& changed, const trace::Tables& tables,
+                         std::vector<std::pair<FaultPlace, Fault>>& out);
+    void onClientLink(const trace::ClientLinkChanged& changed, const trace::Tables& tables,
+                      std::vector<std::pair<FaultPlace, Fault>>& out) const;
+    bool isRenaming(const trace::Record& record, const trace::Tables& tables);
+    void learnName(const command::NameClient& named, trace::CommandSource source);
+    void learnSessions(const trace::Record& record, const trace::Tables& tables);
+    void follow(Renaming renaming);
+    void restoreDisk(NodeId node, const std::vector<FaultBefore>& wanted, Commands& out, Commands& deaths) const;
+    /// The fault at the place now; `none` if the trace has told nothing about it.
+    command::Command at(const FaultPlace& place, const command::Command& none) const;
+
+    std::map<FaultPlace, command::Command> m_faults;    ///< Clog: the time is that of the clog's end
+    std::map<FaultPlace, command::Command> m_supposed;  ///< what restore() ordered, and no record has told yet
+    /// A command that lets processes die at their disks; the Noted records that it causes name the nodes.
+    std::optional<command::DiskFault> m_deadly;
+    std::uint64_t m_deadlySeq = 0;
+    std::uint64_t m_naming = 0;  ///< seq of the last command if it was `name`; else 0
+    std::string m_newName;       ///< name that it gives; empty until a record of faults tells it
+    std::optional<Renaming> m_renaming;
+    struct Connection {
+        SessionId session;  ///< none: the client has opened none yet
+        std::string name;   ///< name that the client has until it has a session; empty: none
+    };
+    std::map<ConnectionId, Connection> m_connections;  ///< open connections that have a name or a session
+    std::map<SessionId, std::string> m_names;          ///< names of the programs outside, by open session
+    VirtualTime m_now;
+};
+
+}  // namespace qs::app

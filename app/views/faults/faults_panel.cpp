@@ -1,0 +1,47 @@
+#include "app/views/faults/faults_panel.h"
+
+#include <QVBoxLayout>
+
+#include "app/views/faults/fault_palette.h"
+#include "app/views/faults/fault_panel.h"
+
+namespace qs::app {
+
+FaultsPanel::FaultsPanel(const Context& context, QWidget* parent)
+    : SteadyScrollArea(parent),
+      m_index(context.run.index),
+      m_palette(new FaultPalette(context.run.index, context.run.state, context.sink)),
+      m_active(new FaultPanel(context.sink)) {
+    auto* both = new QWidget;
+    auto* column = new QVBoxLayout(both);
+    column->setContentsMargins(panelMargins());
+    column->setSpacing(16);
+    column->addWidget(m_active);
+    column->addWidget(m_palette);
+    column->addStretch();
+    setWidget(both);
+    const auto refresh = [this] {
+        if (isVisible()) refreshNow();
+    };
+    connect(&m_index, &TraceIndex::updated, this, refresh);
+    connect(&m_index, &TraceIndex::momentChanged, this, refresh);
+    const auto refreshTrap = [this, &live = context.live] { m_active->setTrap(live.trap()); };
+    connect(&context.live, &LiveFacts::trapChanged, m_active, refreshTrap);
+    connect(m_active, &FaultPanel::disarmAsked, &context.live, &LiveFacts::disarmAsked);
+    refreshTrap();
+    refreshNow();
+}
+
+void FaultsPanel::refreshNow() {
+    m_active->setFaults(activeFaults(m_index));
+    m_palette->refreshNow();
+}
+
+void FaultsPanel::showEvent(QShowEvent* event) {
+    SteadyScrollArea::showEvent(event);
+    refreshNow();
+}
+
+}  // namespace qs::app
+
+#include "moc_faults_panel.cpp"

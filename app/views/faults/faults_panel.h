@@ -1,0 +1,28 @@
+// The panel of faults: the tools that break something, and below them the list of what is broken or armed.
+#pragma once
+
+#include "app/model/run/context.h"
+#include "app/ui/widgets/steady_scroll_area.h"
+
+namespace qs::app {
+
+class FaultPalette;
+class FaultPanel;
+
+class FaultsPanel : public SteadyScrollArea {
+    Q_OBJECT
+public:
+    explicit FaultsPanel(const Context& context, QWidget* parent = nullptr);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    void refreshNow();
+
+    const TraceIndex& m_index;
+    FaultPalette* m_palette;
+    FaultPanel* m_active;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,153 @@
+#include "app/views/faults/network_shapes.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+
+namespace qs::app {
+
+namespace {
+
+class Shapes {
+    Q_DECLARE_TR_FUNCTIONS(NetworkShapes)
+};
+
+using command::NodeSelector;
+
+command::Selection setOf(const std::vector<NodeId>& nodes) {
+    command::Selection out;
+    for (const NodeId node : nodes)
+        out.set.push_back(NodeSelector::of(node));
+    return out;
+}
+
+command::Cut apart(const command::Selection& a, const command::Selection& b) {
+    return {a, b, true};
+}
+
+/// One command that heals every cut; none if no link is cut.
+std::vector<command::Command> heals(const TraceIndex& index) {
+    if (index.cuts().empty()) return {};
+    const command::Selection all{NodeSelector::all()};
+    return {command::Heal{all, all, true}};
+}
+
+std::vector<NodeId> nodesOf(const TraceIndex& index) {
+    std::vector<NodeId> out;
+    for (const auto& [id, node] : index.nodes())
+        out.push_back(id);
+    return out;
+}
+
+/// Whether two of `n` nodes are neighbours in a ring or a chain. Requires: i < j; both are indices.
+bool linked(NetworkShape shape, std::size_t i, std::size_t j, std::size_t n) {
+    return j == i + 1 || (shape == NetworkShape::Ring && i == 0 && j + 1 == n);
+}
+
+/// Commands that cut the links between every two nodes that are no neighbours.
+std::vector<command::Command> ringOrChain(NetworkShape shape, const std::vector<NodeId>& nodes) {
+    std::vector<command::Command> out;
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        std::vector<NodeId> far;
+        for (std::size_t j = i + 1; j < nodes.size(); ++j)
+            if (!linked(shape, i, j, nodes.size())) far.push_back(nodes[j]);
+        if (!far.empty()) out.emplace_back(apart(setOf({nodes[i]}), setOf(far)));
+    }
+    return out;
+}
+
+std::vector<command::Command> bridge(const std::vector<NodeId>& nodes) {
+    const auto middle = nodes.begin() + static_cast<std::ptrdiff_t>(nodes.size() / 2);
+    return {
+        apart(setOf(std::vector<NodeId>(nodes.begin(), middle)), setOf(std::vector<NodeId>(middle + 1, nodes.end())))};
+}
+
+}  // namespace
+
+QString shapeName(NetworkShape shape) {
+    switch (shape) {
+        case NetworkShape::LeaderAlone:
+            return Shapes::tr("Cut off the leader");
+        case NetworkShape::Split:
+            return Shapes::tr("Split");
+        case NetworkShape::Bridge:
+            return Shapes::tr("Bridge");
+        case NetworkShape::Ring:
+            return Shapes::tr("Ring");
+        case NetworkShape::Chain:
+            return Shapes::tr("Chain");
+    }
+    return {};
+}
+
+QString shapeWords(NetworkShape shape) {
+    switch (shape) {
+        case NetworkShape::LeaderAlone:
+            return Shapes::tr("The leader is cut off from all others.");
+        case NetworkShape::Split:
+            return Shapes::tr(
+                "A minority is cut off from the majority. The leader, if there is one, is in the minority.");
+        case NetworkShape::Bridge:
+            return Shapes::tr("Two halves hear each other only through one node in the middle, which hears all.");
+        case NetworkShape::Ring:
+            return Shapes::tr("Each node hears only its two neighbours.");
+        case NetworkShape::Chain:
+            return Shapes::tr("Each node hears only its neighbours in a row, first and last only one.");
+    }
+    return {};
+}
+
+ShapePlan planOf(NetworkShape shape, const TraceIndex& index, const CommandSink& sink) {
+    const std::vector<NodeId> nodes = nodesOf(index);
+    const std::size_t n = nodes.size();
+    const std::size_t least = shape == NetworkShape::Ring                                     ? 4
+                              : shape == NetworkShape::Bridge || shape == NetworkShape::Chain ? 3
+                                                                                              : 2;
+    if (n < least) return {{}, Shapes::tr("It takes %n node(s).", nullptr, static_cast<int>(least))};
+    if (shape == NetworkShape::LeaderAlone && !index.leader()) return {{}, Shapes::tr("Nobody leads now.")};
+    ShapePlan out{heals(index), {}};
+    const auto add = [&](std::vector<command::Command> cuts) {
+        out.commands.insert(out.commands.end(), cuts.begin(), cuts.end());
+    };
+    switch (shape) {
+        case NetworkShape::LeaderAlone:
+            add({apart({NodeSelector::leader()}, {NodeSelector::all()})});
+            break;
+        case NetworkShape::Split:
+            if (index.membership().voters.size() < 3) return {{}, Shapes::tr("Without both there is no majority.")};
+            add({apart({NodeSelector{NodeSelector::Kind::Minority, {}}},
+                       {NodeSelector{NodeSelector::Kind::Majority, {}}})});
+            break;
+        case NetworkShape::Bridge:
+            add(bridge(nodes));
+            break;
+        case NetworkShape::Ring:
+        case NetworkShape::Chain:
+            add(ringOrChain(shape, nodes));
+            break;
+    }
+    const QString refusal = sink.whyNot(out.commands.front());
+    return refusal.isEmpty() ? out : ShapePlan{{}, refusal};
+}
+
+std::optional<FoundShape> shapeOf(const TraceIndex& index) {
+    const std::vector<NodeId> nodes = nodesOf(index);
+    const std::size_t n = nodes.size();
+    const auto find = [&](NetworkShape shape) -> std::optional<FoundShape> {
+        FoundShape out{shape, 0};
+        for (std::size_t i = 0; i < n; ++i)
+            for (std::size_t j = i + 1; j < n; ++j) {
+                const int cuts = index.linkCut(nodes[i], nodes[j]) + index.linkCut(nodes[j], nodes[i]);
+                if (linked(shape, i, j, n)) {
+                    out.more += cuts > 0 ? 1 : 0;
+                } else if (cuts < 2) {
+                    return {};
+                }
+            }
+        return out;
+    };
+    // A chain is a ring with one more cut, so it goes first. In a ring of three no link is cut.
+    if (const auto chain = find(NetworkShape::Chain)) return chain;
+    return n > 3 ? find(NetworkShape::Ring) : std::nullopt;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,35 @@
+// Shapes that the network can be cut into, each as a list of commands. Present cuts are healed first, so that the
+// network has exactly the chosen shape.
+#pragma once
+
+#include <QString>
+#include <array>
+#include <optional>
+#include <vector>
+
+#include "app/model/history/trace_index.h"
+#include "app/model/store/command_sink.h"
+
+namespace qs::app {
+
+enum class NetworkShape { LeaderAlone, Split, Bridge, Ring, Chain };
+inline constexpr std::array NetworkShapes{NetworkShape::LeaderAlone, NetworkShape::Split, NetworkShape::Bridge,
+                                          NetworkShape::Ring, NetworkShape::Chain};
+
+QString shapeName(NetworkShape shape);
+QString shapeWords(NetworkShape shape);  ///< the shape described in a sentence
+
+struct ShapePlan {
+    std::vector<command::Command> commands;  ///< commands that make the shape; empty: it is impossible
+    QString why;                             ///< the reason for which the shape is impossible
+};
+/// `sink`: refuses what is impossible in this world or at this moment.
+ShapePlan planOf(NetworkShape shape, const TraceIndex& index, const CommandSink& sink);
+struct FoundShape {
+    NetworkShape shape = NetworkShape::Ring;
+    int more = 0;  ///< number of further links that are cut, in one direction or both
+};
+/// The ring or the chain that the cut links make; none: they make neither.
+std::optional<FoundShape> shapeOf(const TraceIndex& index);
+
+}  // namespace qs::app

@@ -1,0 +1,50 @@
+// The bar above the charts: the choice of charts, the span of the run, the button Freeze, and a menu of further
+// commands. If the bar is narrow, the choice of charts is a menu, too.
+#pragma once
+
+#include <QWidget>
+#include <map>
+
+#include "app/views/history/charts/chart_content.h"
+
+class QAction;
+class QComboBox;
+class QToolButton;
+
+namespace qs::app {
+
+class ChartsBar : public QWidget {
+    Q_OBJECT
+public:
+    explicit ChartsBar(QWidget* parent = nullptr);
+
+    void setChosen(const QList<ChartKind>& kinds);
+    void setMode(TimeWindow::Mode mode);
+
+    QSize minimumSizeHint() const override;
+
+signals:
+    void toggled(ChartKind kind, bool on);
+    void modeChosen(TimeWindow::Mode mode);
+    void pauseToggled(bool paused);
+    void zoomAsked(double factor);
+    void resetAsked();
+    void exportPngAsked();
+    void exportCsvAsked();
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    QWidget* makeChips();
+    QToolButton* makeMenuButton(const QString& name, const QString& title);
+    QToolButton* makeMore();
+
+    std::map<ChartKind, QAction*> m_choices;
+    QWidget* m_chips;        ///< a button for each chart
+    QToolButton* m_chooser;  ///< menu that replaces m_chips in a narrow bar
+    QComboBox* m_mode;
+    QToolButton* m_pause;
+};
+
+}  // namespace qs::app

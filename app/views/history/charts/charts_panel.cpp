@@ -1,0 +1,273 @@
+#include "app/views/history/charts/charts_panel.h"
+
+#include <QPixmap>
+#include <QSettings>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <cmath>
+
+#include "app/common/save_file.h"
+#include "app/ui/widgets/file_dialog.h"
+#include "app/views/history/charts/chart_csv.h"
+#include "app/views/history/charts/charts_bar.h"
+#include "app/views/history/charts/plot_view.h"
+#include "app/views/history/charts/time_chart.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int RefreshMs = 250;
+/// In heights of a line.
+constexpr int ChartWidth = 12;
+const QString ChosenKey = u"charts/chosen"_s;
+const QString WholeKey = u"charts/wholeRun"_s;
+
+VirtualTime moment(double seconds) {
+    return VirtualTime{std::llround(seconds * 1e6)};
+}
+
+QList<ChartKind> remembered() {
+    QList<ChartKind> out;
+    for (const QString& id : QSettings().value(ChosenKey).toStringList()) {
+        for (const ChartKind kind : ChartKinds) {
+            if (idOf(kind) == id && !out.contains(kind) && out.size() < ChartsPanel::MaxShown) out.append(kind);
+        }
+    }
+    if (out.isEmpty()) out = {ChartKind::Throughput, ChartKind::Latency, ChartKind::Availability};
+    return out;
+}
+
+}  // namespace
+
+ChartsPanel::ChartsPanel(const TraceIndex& index, ViewState& state, QWidget* parent)
+    : QWidget(parent),
+      m_index(index),
+      m_state(state),
+      m_bar(new ChartsBar(this)),
+      m_area(new QWidget(this)),
+      m_row(new QBoxLayout(QBoxLayout::LeftToRight, m_area)),
+      m_chosen(remembered()) {
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(16, 0, 16, 16);
+    column->setSpacing(8);
+    column->addWidget(m_bar);
+    column->addWidget(m_area, 1);
+    m_row->setContentsMargins(0, 0, 0, 0);
+    m_row->setSpacing(12);
+    m_timer.setSingleShot(true);
+    connect(&m_timer, &QTimer::timeout, this, &ChartsPanel::refreshNow);
+    connect(&m_index, &TraceIndex::updated, this, &ChartsPanel::refreshLater);
+    connect(&m_index, &TraceIndex::momentChanged, this, &ChartsPanel::refreshLater);
+    connectBar();
+    if (QSettings().value(WholeKey).toBool()) m_window.showWholeRun();
+    m_bar->setMode(m_window.mode());
+    showChosen();
+}
+
+void ChartsPanel::connectBar() {
+    connect(m_bar, &ChartsBar::toggled, this, &ChartsPanel::choose);
+    connect(m_bar, &ChartsBar::modeChosen, this, &ChartsPanel::setMode);
+    connect(m_bar, &ChartsBar::pauseToggled, this, &ChartsPanel::setFrozen);
+    connect(m_bar, &ChartsBar::zoomAsked, this, [this](double factor) {
+        const TimeSpan shown = span();
+        m_window.zoom(factor, VirtualTime{(shown.from.us + shown.to.us) / 2}, newest());
+        windowMoved();
+    });
+    connect(m_bar, &ChartsBar::resetAsked, this, [this] {
+        m_window.reset();
+        windowMoved();
+    });
+    connect(m_bar, &ChartsBar::exportPngAsked, this, [this] {
+        askForFile(tr("Save the charts as a picture"), tr("PNG pictures (*.png)"), u"charts.png"_s,
+                   &ChartsPanel::savePng);
+    });
+    connect(m_bar, &ChartsBar::exportCsvAsked, this, [this] {
+        askForFile(tr("Save the activity of the whole run"), tr("Comma-separated values (*.csv)"), u"activity.csv"_s,
+                   &ChartsPanel::saveCsv);
+    });
+}
+
+// --- Choice of charts ----------------------------------------------------------------------------------------------
+
+QList<ChartKind> ChartsPanel::chosen() const {
+    QList<ChartKind> out;
+    for (const ChartKind kind : ChartKinds) {
+        if (m_chosen.contains(kind)) out.append(kind);
+    }
+    return out;
+}
+
+/// Shows or hides a chart, and stores the choice in the settings. A fourth chart replaces the one that was chosen
+/// first. The last remaining chart cannot be hidden.
+void ChartsPanel::choose(ChartKind kind, bool on) {
+    if (on && !m_chosen.contains(kind)) {
+        m_chosen.append(kind);
+        if (m_chosen.size() > MaxShown) m_chosen.removeFirst();
+    } else if (!on && m_chosen.size() > 1) {
+        m_chosen.removeOne(kind);
+    }
+    QStringList ids;
+    for (const ChartKind each : m_chosen)
+        ids << idOf(each);
+    QSettings().setValue(ChosenKey, ids);
+    showChosen();
+}
+
+TimeChart* ChartsPanel::chartOf(ChartKind kind) {
+    TimeChart*& chart = m_charts[kind];
+    if (chart) return chart;
+    chart = new TimeChart(kind, m_area);
+    chart->setTheme(m_theme);
+    PlotView& plot = chart->plot();
+    connect(&plot, &PlotView::clicked, this, &ChartsPanel::showMoment);
+    connect(&plot, &PlotView::selected, this, [this](double from, double to) {
+        m_window.select(moment(from), moment(to), newest());
+        windowMoved();
+    });
+    connect(&plot, &PlotView::zoomed, this, [this](double factor, double about) {
+        m_window.zoom(factor, moment(about), newest());
+        windowMoved();
+    });
+    connect(&plot, &PlotView::panned, this, [this](double fraction) {
+        m_window.pan(fraction, newest());
+        windowMoved();
+    });
+    connect(&plot, &PlotView::resetAsked, this, [this] {
+        m_window.reset();
+        windowMoved();
+    });
+    return chart;
+}
+
+void ChartsPanel::showChosen() {
+    for (const auto& [kind, chart] : m_charts) {
+        if (m_chosen.contains(kind)) continue;
+        m_row->removeWidget(chart);
+        chart->hide();
+    }
+    for (const ChartKind kind : chosen()) {
+        TimeChart* chart = chartOf(kind);
+        m_row->removeWidget(chart);
+        m_row->addWidget(chart, 1);
+        chart->show();
+    }
+    m_bar->setChosen(m_chosen);
+    refreshNow();
+}
+
+// --- Span of time --------------------------------------------------------------------------------------------------
+
+TimeSpan ChartsPanel::span() const {
+    return m_window.span(newest());
+}
+
+void ChartsPanel::setMode(TimeWindow::Mode mode) {
+    if (mode == TimeWindow::Mode::Zoomed) return;
+    const bool whole = mode == TimeWindow::Mode::WholeRun;
+    if (whole) {
+        m_window.showWholeRun();
+    } else {
+        m_window.showLastMinute();
+    }
+    QSettings().setValue(WholeKey, whole);
+    windowMoved();
+}
+
+void ChartsPanel::setFrozen(bool frozen) {
+    m_frozenAt.reset();
+    if (frozen) m_frozenAt = m_index.live().now();
+    windowMoved();
+}
+
+void ChartsPanel::windowMoved() {
+    m_bar->setMode(m_window.mode());
+    refreshNow();
+}
+
+void ChartsPanel::showMoment(double second) {
+    const VirtualTime at = moment(second);
+    if (at >= m_index.live().now()) {
+        m_state.setCursor({});
+    } else {
+        m_state.setCursor(Cursor{at});
+    }
+}
+
+// --- Drawing -------------------------------------------------------------------------------------------------------
+
+void ChartsPanel::setTheme(const Theme& theme) {
+    m_theme = theme;
+    for (const auto& [kind, chart] : m_charts)
+        chart->setTheme(theme);
+    refreshNow();
+}
+
+void ChartsPanel::refreshLater() {
+    if (isVisible() && !m_timer.isActive()) m_timer.start(RefreshMs);
+}
+
+void ChartsPanel::refreshNow() {
+    const TimeSpan shown = span();
+    const Activity& activity = m_index.activity();
+    const QList<FaultBand> faults = faultsIn(activity, shown, newest());
+    std::optional<double> moment;
+    if (!m_index.isLive()) moment = static_cast<double>(m_index.now().us) / 1e6;
+    for (const ChartKind kind : m_chosen) {
+        TimeChart* chart = chartOf(kind);
+        chart->setContent(contentOf(kind, activity, shown, newest()), faults, shown);
+        chart->plot().setMoment(moment);
+    }
+    alignHeadings();
+}
+
+void ChartsPanel::alignHeadings() {
+    int highest = 0;
+    if (m_row->direction() == QBoxLayout::LeftToRight) {
+        for (const ChartKind kind : m_chosen)
+            highest = std::max(highest, chartOf(kind)->headingHeight());
+    }
+    for (const ChartKind kind : m_chosen)
+        chartOf(kind)->setHeadingRoom(highest);
+}
+
+/// Arranges the charts side by side, or one below the other if the panel is higher than wide, or too narrow for them.
+void ChartsPanel::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    const int wanted = static_cast<int>(m_chosen.size()) * fontMetrics().height() * ChartWidth;
+    const bool below = height() > width() || width() < wanted;
+    m_row->setDirection(below ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    refreshLater();
+}
+
+void ChartsPanel::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    refreshNow();
+}
+
+// --- Saving --------------------------------------------------------------------------------------------------------
+
+void ChartsPanel::askForFile(const QString& title, const QString& filter, const QString& proposed,
+                             void (ChartsPanel::*save)(const QString&)) {
+    auto* dialog = new FileDialog(this, title, filter, proposed);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QFileDialog::fileSelected, this, save);
+    dialog->open();
+}
+
+void ChartsPanel::savePng(const QString& file) {
+    const QString problem = saveFile(file, [this](QIODevice& out) { m_area->grab().save(&out, "PNG"); });
+    emit said(problem.isEmpty() ? tr("The charts are saved in %1").arg(file) : tr("Could not save %1").arg(problem));
+}
+
+void ChartsPanel::saveCsv(const QString& file) {
+    const QString problem = saveFile(file, csvOf(m_index.activity(), m_index.live().now()));
+    emit said(problem.isEmpty() ? tr("The activity of the run is saved in %1").arg(file)
+                                : tr("Could not save %1").arg(problem));
+}
+
+}  // namespace qs::app
+
+#include "moc_charts_panel.cpp"

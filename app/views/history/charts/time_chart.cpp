@@ -1,0 +1,210 @@
+#include "app/views/history/charts/time_chart.h"
+
+#include <QChart>
+#include <QEvent>
+#include <QGraphicsLayout>
+#include <QLineSeries>
+#include <QVBoxLayout>
+#include <QValueAxis>
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/wrapped_label.h"
+#include "app/views/history/charts/axis_scale.h"
+#include "app/views/history/charts/chart_look.h"
+#include "app/views/history/charts/plot_view.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int MostOfHeading = 4;       ///< a heading above the chart's height divided by this is shortened
+constexpr int LinesForQuarters = 16;   ///< least height of a plot with labels at the quarters, in lines of text
+constexpr double ColumnsPerLabel = 9;  ///< least distance of two labels of the time axis, in widths of a digit
+
+QString coloured(const QColor& colour, const QString& text) {
+    return u"<span style='color:%1'>%2</span>"_s.arg(colour.name(), text);
+}
+
+}  // namespace
+
+TimeChart::TimeChart(const ChartTopic& topic, QWidget* parent)
+    : QWidget(parent),
+      m_topic(topic),
+      m_heading(new WrappedLabel(this)),
+      m_gap(new QSpacerItem(0, 0)),
+      m_chart(new QChart),
+      m_view(new PlotView(m_chart, this)),
+      m_time(new QValueAxis(this)),
+      m_value(new QValueAxis(this)) {
+    setObjectName(u"chart_%1"_s.arg(topic.id));
+    m_heading->setTextFormat(Qt::RichText);
+    m_heading->setToolTip(topic.meaning);
+    m_chart->legend()->hide();
+    m_chart->setMargins({0, 0, 0, 0});
+    m_chart->layout()->setContentsMargins(0, 4, 8, 0);
+    m_chart->setBackgroundVisible(false);
+    m_chart->addAxis(m_time, Qt::AlignBottom);
+    m_chart->addAxis(m_value, Qt::AlignLeft);
+    m_time->setTickType(QValueAxis::TicksDynamic);
+    m_time->setTickAnchor(0);
+    m_value->setLabelFormat(u"%g"_s);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(2);
+    column->addWidget(m_heading);
+    column->addSpacerItem(m_gap);
+    column->addWidget(m_view, 1);
+    setTheme(m_theme);
+}
+
+QString TimeChart::heading() const {
+    return m_heading->text();
+}
+
+int TimeChart::headingHeight() const {
+    return m_heading->heightForWidth(width());
+}
+
+void TimeChart::setHeadingRoom(int height) {
+    const int gap = std::max(height - headingHeight(), 0);
+    if (gap == m_gap->sizeHint().height()) return;
+    m_gap->changeSize(0, gap, QSizePolicy::Minimum, QSizePolicy::Fixed);
+    layout()->invalidate();
+}
+
+void TimeChart::setTheme(const Theme& theme) {
+    m_theme = theme;
+    m_view->setTheme(theme);
+    applyPalette();
+}
+
+void TimeChart::setContent(const ChartContent& content, const QList<FaultBand>& faults, const TimeSpan& span) {
+    m_content = content;
+    matchSeries();
+    double highest = 0;
+    for (qsizetype i = 0; i < content.curves.size(); ++i) {
+        const QList<QPointF>& points = content.curves[i].points;
+        m_series[i]->replace(points);
+        for (const QPointF& point : points)
+            highest = std::max(highest, point.y());
+    }
+    for (qsizetype i = content.curves.size(); i < m_series.size(); ++i)
+        m_series[i]->clear();
+    // The highest value of the axis is twice a round number, so that the label in the middle is round, too.
+    const double half = niceCeiling(highest / 2);
+    m_value->setRange(0, 2 * half);
+    // The quarters of the axis have labels only if their values are whole numbers.
+    const bool tall = m_view->height() >= LinesForQuarters * fontMetrics().height();
+    m_value->setTickCount(tall && std::fmod(half, 2) == 0 ? 5 : 3);
+    scaleTime(span);
+    m_view->setContent(content, faults, m_topic.empty);
+    sayHeading();
+    m_view->setAccessibleName(tr("%1, %2").arg(m_topic.title, m_topic.unit));
+}
+
+/// Shortens the legend if the heading would otherwise take too much height from the plot.
+void TimeChart::sayHeading() {
+    const std::pair sized{headingWords(false, true), size()};
+    if (std::exchange(m_sized, sized) != sized) {
+        for (const bool brief : {false, true}) {
+            m_heading->setWords(headingWords(brief, true));
+            m_brief = brief;
+            m_headingRoom = headingHeight();
+            if (m_headingRoom <= height() / MostOfHeading) break;
+        }
+    }
+    m_heading->setWords(headingWords(m_brief, false));
+    m_heading->setMinimumHeight(m_headingRoom);
+}
+
+QString TimeChart::headingWords(bool brief, bool widest) const {
+    return u"<b>%1</b> %2 %3"_s.arg(m_topic.title, m_topic.unit, legend(brief, widest));
+}
+
+void TimeChart::scaleTime(const TimeSpan& span) {
+    m_span = span;
+    const double length = inSeconds(span.length());
+    const int most = std::max(2, int(width() / (ColumnsPerLabel * fontMetrics().horizontalAdvance(u'0'))));
+    const double step = niceStep(length, most);
+    m_time->setRange(inSeconds(span.from), inSeconds(span.to));
+    m_time->setTickInterval(step);
+    m_time->setLabelFormat(u"%.%1f s"_s.arg(decimalsOf(step)));
+    m_view->setSpan(inSeconds(span.from), inSeconds(span.to));
+}
+
+/// Adds series until there is one for each curve, and sets their pens. Availability has one series without points.
+/// Series are reused, because creating a series costs more than filling it.
+void TimeChart::matchSeries() {
+    const bool lanes = m_topic.hasLanes;
+    while (m_series.size() < std::max<qsizetype>(m_content.curves.size(), lanes ? 1 : 0)) {
+        auto* series = new QLineSeries(this);
+        m_chart->addSeries(series);
+        series->attachAxis(m_time);
+        series->attachAxis(m_value);
+        m_series.append(series);
+    }
+    for (qsizetype i = 0; i < m_content.curves.size(); ++i)
+        m_series[i]->setPen(penOf(m_content.curves[i].look, m_theme));
+}
+
+QString TimeChart::legend(bool brief, bool widest) const {
+    QStringList parts;
+    for (const Curve& curve : m_content.curves) {
+        if (curve.goesOn) continue;
+        const QPen pen = penOf(curve.look, m_theme);
+        const QString value = curve.points.isEmpty() ? u"–"_s : m_topic.text(curve.points.last().y());
+        const QString latest = widest ? u"00000"_s : value;
+        const bool alone = curve.name.isEmpty();
+        const QString name = alone ? latest : brief ? curve.brief : tr("%1 %2").arg(curve.name, latest);
+        // <nobr> keeps the symbol of a curve and its name on one line.
+        parts << u"<nobr>%1 %2</nobr>"_s.arg(coloured(pen.color(), glyphOf(pen)), name.toHtmlEscaped());
+    }
+    if (m_content.lanes.isEmpty()) return parts.join(u"&nbsp; "_s);
+    for (const Service service :
+         {Service::Serving, Service::NotServing, Service::ReadOnly, Service::Frozen, Service::Down}) {
+        const bool occurs = std::any_of(m_content.lanes.begin(), m_content.lanes.end(), [&](const ServiceLane& lane) {
+            return std::any_of(lane.stretches.begin(), lane.stretches.end(),
+                               [&](const ServiceLane::Stretch& stretch) { return stretch.service == service; });
+        });
+        if (!occurs) continue;
+        parts << u"<nobr>%1 %2</nobr>"_s.arg(coloured(colourOf(service, m_theme), glyphOf(service)),
+                                             ChartWords::service(service));
+    }
+    return parts.join(u"&nbsp; "_s);
+}
+
+void TimeChart::applyPalette() {
+    const QFont small = resized(font(), 0.85);
+    for (QValueAxis* axis : {m_time, m_value}) {
+        axis->setLabelsBrush(m_theme.muted);
+        axis->setGridLineColor(m_theme.grid);
+        axis->setLinePenColor(m_theme.border);
+        axis->setLabelsFont(small);
+    }
+    if (m_topic.hasLanes) {
+        // PlotView writes the ids of the nodes in the place of the labels; transparent labels reserve the room.
+        m_value->setLabelsBrush(QBrush(Qt::transparent));
+        m_value->setLabelFormat(u"nnn"_s);
+        m_value->setGridLineVisible(false);
+    }
+    matchSeries();
+}
+
+void TimeChart::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) applyPalette();
+}
+
+void TimeChart::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    if (m_span.to > m_span.from) scaleTime(m_span);
+}
+
+}  // namespace qs::app
+
+#include "moc_time_chart.cpp"

@@ -1,0 +1,299 @@
+#include "app/views/history/events/command_console.h"
+
+#include <QAbstractItemView>
+#include <QApplication>
+#include <QCompleter>
+#include <QFontDatabase>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QSettings>
+#include <QStringListModel>
+#include <QToolButton>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <utility>
+
+#include "app/model/clients/placed_clients.h"
+#include "app/model/store/text.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/long_line_edit.h"
+#include "app/views/history/events/completion.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int LinesShown = 8;
+constexpr int TellMs = 100;
+constexpr qsizetype MostHistory = 200;
+constexpr int MostPaths = 300;
+const QString HistoryKey = u"console/history"_s;
+
+/// Appends the paths of the znodes below `at`, parents first, until `out` has MostPaths.
+void addPaths(const tree::Tree& tree, const std::string& at, QStringList& out) {
+    for (const std::string& name : tree.children(at)) {
+        if (out.size() >= MostPaths) return;
+        const std::string path = (at == "/" ? at : at + "/") + name;
+        out.append(QString::fromStdString(path));
+        addPaths(tree, path, out);
+    }
+}
+
+/// The line as the history keeps it, which is stored in a file: with the hash of a password. A line that is no command
+/// may hold one, too, and ends before it.
+QString withoutPassword(const QString& line) {
+    const QString word = u" auth "_s;
+    const auto command = command::parse(line.toStdString());
+    if (!command) return line.left(line.contains(word) ? line.indexOf(word) + word.size() - 1 : line.size());
+    const auto* request = std::get_if<command::ClientRequest>(&*command);
+    const bool proves = request && request->verb == command::ClientVerb::Auth;
+    return proves ? QString::fromStdString(command::recordText(*command)) : line;
+}
+
+/// The lines of earlier windows. Those of an older version of this program may hold passwords.
+QStringList storedHistory() {
+    QStringList out;
+    const QStringList stored = QSettings().value(HistoryKey).toStringList();
+    for (const QString& line : stored)
+        out << withoutPassword(line);
+    if (out != stored) QSettings().setValue(HistoryKey, out);
+    return out;
+}
+
+}  // namespace
+
+CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveFacts& live, QWidget* parent)
+    : QWidget(parent),
+      m_index(index),
+      m_sink(sink),
+      m_live(live),
+      m_line(new QLineEdit(this)),
+      m_answer(new Label(this)),
+      m_log(new LongLineEdit(this)),
+      m_more(new QToolButton(this)),
+      m_words(new QStringListModel(this)),
+      m_completer(new QCompleter(m_words, this)),
+      m_history(storedHistory()),
+      m_at(m_history.size()) {
+    makeLog();
+    makeLine();
+    auto* row = new QHBoxLayout;
+    row->addWidget(m_more);
+    row->addWidget(m_line, 1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(16, 0, 16, 16);
+    column->setSpacing(4);
+    column->addWidget(m_log);
+    column->addLayout(row);
+    column->addWidget(m_answer);
+    connect(&m_live, &LiveFacts::told, this, [this] {
+        if (!m_tell.isActive()) m_tell.start();
+    });
+    connect(&m_live, &LiveFacts::answered, this, [this](const QString&, bool ok, const QString& text) {
+        if (!ok) explain(text);
+    });
+    writeLines();
+}
+
+void CommandConsole::makeLog() {
+    m_log->setObjectName(u"consoleLog"_s);
+    m_log->setAccessibleName(tr("Commands and answers"));
+    m_log->setReadOnly(true);
+    m_log->setUndoRedoEnabled(false);
+    m_log->setMaximumBlockCount(static_cast<int>(LiveFacts::MostLines));
+    m_log->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
+    m_log->setFixedHeight(QFontMetrics(m_log->font()).lineSpacing() * LinesShown);
+    m_log->setPlaceholderText(tr("Every command stands here as text, typed or clicked, with its answer."));
+    m_log->hide();
+    m_tell.setSingleShot(true);
+    m_tell.setInterval(TellMs);
+    connect(&m_tell, &QTimer::timeout, this, &CommandConsole::writeLines);
+    m_more->setObjectName(u"consoleMore"_s);
+    m_more->setCheckable(true);
+    m_more->setArrowType(Qt::UpArrow);
+    m_more->setAutoRaise(true);
+    m_more->setAccessibleName(tr("Show commands and answers"));
+    m_more->setToolTip(tr("Commands and answers so far"));
+    connect(m_more, &QToolButton::toggled, this, [this](bool on) {
+        m_log->setVisible(on);
+        m_more->setArrowType(on ? Qt::DownArrow : Qt::UpArrow);
+    });
+}
+
+void CommandConsole::makeLine() {
+    m_line->setObjectName(u"console"_s);
+    m_line->setAccessibleName(tr("Command"));
+    m_line->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
+    m_line->setPlaceholderText(tr("Command, for example: kill leader"));
+    m_line->setClearButtonEnabled(true);
+    m_line->setToolTip(
+        tr("kill, restart, freeze, thaw NODES\n"
+           "cut, heal A->B or A<->B; heal all\n"
+           "hold, release, deliver, drop, duplicate [KIND] A->B; hold timers NODES; fire TIMER NODES\n"
+           "disk NODES full, failing, slow N, hold, sync, crash N, poweroff N, lying, wipe, rot, ok\n"
+           "client NAME at NODES; client NAME: create PATH DATA\n"
+           "drop, expire, cut, heal client NAME; delay client NAME TIME\n"
+           "NODES: a number, several with commas, leader, all\n"
+           "Tab completes a word, Up and Down walk the history."));
+    m_line->installEventFilter(this);
+    m_completer->setWidget(m_line);
+    m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
+    m_answer->setObjectName(u"consoleAnswer"_s);
+    m_answer->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_answer->setWordWrap(true);
+    m_answer->hide();
+    connect(m_line, &QLineEdit::returnPressed, this, &CommandConsole::run);
+    connect(m_line, &QLineEdit::textEdited, this, [this] {
+        if (m_completer->popup()->isVisible()) complete();
+    });
+    connect(m_completer, qOverload<const QString&>(&QCompleter::activated), this, &CommandConsole::takeCompletion);
+}
+
+void CommandConsole::takeTextOf(const CommandConsole& before) {
+    m_line->setText(before.m_line->text());
+}
+
+void CommandConsole::focusLine() {
+    if (!m_line->hasFocus()) m_before = QApplication::focusWidget();
+    m_line->setFocus(Qt::ShortcutFocusReason);
+    m_line->selectAll();
+}
+
+void CommandConsole::run() {
+    const QString text = m_line->text().trimmed();
+    if (text.isEmpty()) return;
+    const QString kept = withoutPassword(text);
+    if (m_history.isEmpty() || m_history.last() != kept) m_history.append(kept);
+    if (m_history.size() > MostHistory) m_history.removeFirst();
+    QSettings().setValue(HistoryKey, m_history);
+    m_at = m_history.size();
+    if (text.startsWith(u"say ")) {
+        m_line->clear();
+        return emit m_live.sayAsked(text.mid(4).remove(u'"').trimmed());
+    }
+    if (text == u"help") return tell(m_line->toolTip());
+    if (text == u"status") return tell(statusWords());
+    const auto command = command::parse(text.toStdString());
+    if (!command) return explain(inWindowLanguage(command.error()));
+    m_line->clear();
+    m_draft.clear();
+    m_answer->hide();
+    m_sink.submit(*command);
+}
+
+void CommandConsole::tell(const QString& answer) {
+    m_line->clear();
+    m_draft.clear();
+    m_answer->setText(answer);
+    m_answer->show();
+}
+
+/// The state of every node at the moment that the window shows, a line each.
+QString CommandConsole::statusWords() const {
+    QStringList out;
+    for (const auto& [id, node] : m_index.nodes()) {
+        out << QString::fromStdString(
+            trace::standingWords(id, node.zab.role, node.zab.epoch, node.logged, node.serving, node.frozen));
+    }
+    return out.join(u'\n');
+}
+
+void CommandConsole::explain(const QString& problem) {
+    m_answer->setText(tr("Not done: %1").arg(problem));
+    m_answer->setVisible(!problem.isEmpty());
+}
+
+/// Appends the lines that are new since the last call, in one step: a run at full speed causes thousands a second.
+void CommandConsole::writeLines() {
+    m_tell.stop();
+    const auto& lines = m_live.lines();
+    const quint64 fresh = std::min<quint64>(m_live.linesTold() - m_written, lines.size());
+    m_written = m_live.linesTold();
+    if (fresh == 0) return;
+    const QStringList text(lines.end() - static_cast<std::ptrdiff_t>(fresh), lines.end());
+    m_log->appendText(text.join(u'\n'));
+}
+
+bool CommandConsole::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::ShortcutOverride && m_line->text().isEmpty()) {
+        // On an empty line the undo keys belong to the window, which undoes faults.
+        const auto* key = static_cast<QKeyEvent*>(event);
+        return key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo);
+    }
+    if (event->type() == QEvent::KeyPress && !m_completer->popup()->isVisible()) {
+        if (walk(static_cast<QKeyEvent*>(event)->key())) return true;
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+/// Moves the focus back to where it was before focusLine(). False: that is unknown, or hidden by now.
+bool CommandConsole::leaveLine() {
+    if (!m_before || !m_before->isVisible()) return false;
+    m_before->activateWindow();  // it may belong to a panel that floats
+    m_before->setFocus(Qt::OtherFocusReason);
+    return true;
+}
+
+bool CommandConsole::walk(int key) {
+    if (key == Qt::Key_Escape) return leaveLine();
+    if (key == Qt::Key_Up || key == Qt::Key_Down) {
+        recall(key == Qt::Key_Up ? -1 : 1);
+        return true;
+    }
+    // On an empty line, Tab moves the focus to the next control, as everywhere.
+    if (key != Qt::Key_Tab || m_line->text().isEmpty()) return false;
+    complete();
+    return true;
+}
+
+void CommandConsole::complete() {
+    Vocabulary words;
+    words.protocol = m_index.setting().protocol;
+    for (const auto& [id, node] : m_index.nodes())
+        words.nodes.append(QString::fromStdString(toString(id)));
+    for (const QString& line : m_history) {
+        const QStringList parts = line.split(u' ', Qt::SkipEmptyParts);
+        if (parts.size() < 2 || parts.first() != u"client") continue;
+        const QString name = parts.at(1).endsWith(u':') ? parts.at(1).chopped(1) : parts.at(1);
+        if (!words.clients.contains(name)) words.clients.append(name);
+    }
+    if (m_requests) {
+        for (const PlacedClient& client : clientsAt(m_index.live(), *m_requests))
+            if (command::isClientName(client.name)) words.clients.append(QString::fromStdString(client.name));
+    }
+    for (const auto& [name, fault] : m_index.live().clientFaults())
+        words.clients.append(QString::fromStdString(name));
+    words.clients.removeDuplicates();
+    const NodeId shown = m_index.leader() ? m_index.leader() : m_index.nodes().begin()->first;
+    addPaths(m_index.node(shown).tree, "/", words.paths);
+    const Completions found = completionsOf(m_line->text(), m_line->cursorPosition(), words);
+    m_completedFrom = found.from;
+    m_completer->popup()->hide();
+    if (found.words.isEmpty()) return;
+    if (found.words.size() == 1) return takeCompletion(found.words.first());
+    m_words->setStringList(found.words);
+    m_completer->popup()->setCurrentIndex(m_completer->completionModel()->index(0, 0));
+    m_completer->complete();
+}
+
+void CommandConsole::takeCompletion(const QString& word) {
+    const QString rest = m_line->text().mid(m_line->cursorPosition());
+    const bool open = word.endsWith(u'>') || word.endsWith(u'=');
+    const QString begin =
+        m_line->text().left(m_completedFrom) + word + (open || rest.startsWith(u' ') ? u""_s : u" "_s);
+    m_line->setText(begin + rest);
+    m_line->setCursorPosition(static_cast<int>(begin.size()));
+}
+
+void CommandConsole::recall(int step) {
+    if (m_at == m_history.size()) m_draft = m_line->text();
+    m_at = std::clamp<qsizetype>(m_at + step, 0, m_history.size());
+    m_line->setText(m_at == m_history.size() ? m_draft : m_history.at(m_at));
+}
+
+}  // namespace qs::app
+
+#include "moc_command_console.cpp"

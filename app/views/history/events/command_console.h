@@ -1,0 +1,73 @@
+// Command line with completion and history. Above it is the log of LiveFacts: the commands that the ensemble answered,
+// typed or clicked, with the answers. A command with a syntax error is not sent; the error is shown below the line.
+#pragma once
+
+#include <QPointer>
+#include <QStringList>
+#include <QTimer>
+#include <QWidget>
+
+#include "app/model/history/trace_index.h"
+#include "app/model/run/live_facts.h"
+#include "app/model/store/command_sink.h"
+
+class QCompleter;
+class QLabel;
+class QLineEdit;
+class QStringListModel;
+class QToolButton;
+
+namespace qs::app {
+
+class LongLineEdit;
+class RequestLedger;
+
+class CommandConsole : public QWidget {
+    Q_OBJECT
+public:
+    CommandConsole(const TraceIndex& index, CommandSink& sink, LiveFacts& live, QWidget* parent = nullptr);
+
+    /// Lets Tab complete the names of all clients of the run. Requires: `requests` outlive the console.
+    void setClients(const RequestLedger& requests) { m_requests = &requests; }
+    /// Takes over the command that was typed into another console and not given.
+    void takeTextOf(const CommandConsole& before);
+    /// Moves the keyboard focus to the line. Esc moves it back.
+    void focusLine();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void makeLog();
+    void makeLine();
+    void run();
+    void writeLines();
+    void tell(const QString& answer);
+    QString statusWords() const;
+    void explain(const QString& problem);
+    bool walk(int key);
+    bool leaveLine();
+    void recall(int step);
+    void complete();
+    void takeCompletion(const QString& word);
+
+    const TraceIndex& m_index;
+    CommandSink& m_sink;
+    LiveFacts& m_live;
+    const RequestLedger* m_requests = nullptr;  ///< null: only the names that were typed are known
+    QLineEdit* m_line;
+    QPointer<QWidget> m_before;  ///< widget that had the focus before focusLine()
+    QLabel* m_answer;
+    LongLineEdit* m_log;
+    QToolButton* m_more;
+    QStringListModel* m_words;
+    QCompleter* m_completer;
+    qsizetype m_completedFrom = 0;
+    quint64 m_written = 0;  ///< number of lines of LiveFacts::linesTold() that the log shows or has dropped
+    QTimer m_tell;
+    QStringList m_history;
+    qsizetype m_at = 0;  ///< position in the history; m_history.size(): the new line
+    QString m_draft;     ///< text of the new line while the user looks at older ones
+};
+
+}  // namespace qs::app

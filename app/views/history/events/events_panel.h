@@ -1,0 +1,26 @@
+// The panel of events: what happened, line by line, and below it the command line.
+#pragma once
+
+#include <QWidget>
+
+#include "app/model/run/context.h"
+
+namespace qs::app {
+
+class CommandConsole;
+class EventList;
+
+class EventsPanel : public QWidget {
+    Q_OBJECT
+public:
+    explicit EventsPanel(const Context& context, QWidget* parent = nullptr);
+
+    EventList& list() { return *m_list; }
+    CommandConsole& console() { return *m_console; }
+
+private:
+    EventList* m_list;
+    CommandConsole* m_console;
+};
+
+}  // namespace qs::app

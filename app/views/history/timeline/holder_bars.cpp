@@ -1,0 +1,84 @@
+#include "app/views/history/timeline/holder_bars.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+#include <array>
+
+#include "app/model/recipes/lock_picture.h"
+#include "app/model/store/text.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr std::size_t MostOtherBars = 512;
+
+struct HolderBars {
+    Q_DECLARE_TR_FUNCTIONS(HolderBars)
+};
+
+QString holdsInWords(const QString& who, Zxid token) {
+    return HolderBars::tr("%1 holds it, token %2", "a client, the lock").arg(who, spelt(token));
+}
+
+/// Adds the bars of the Lab's own clients. If two think that they hold the lock, the one with the older token is wrong.
+void addOwnBars(std::vector<HolderBar>& out, const BandIndex& band, const TraceIndex& index) {
+    const VirtualTime end = index.live().now();
+    const std::vector<Holding>& holdings = band.holdings();
+    for (auto each = holdings.begin(); each != holdings.end(); ++each) {
+        const QString who = spelt(index.tables().text(each->client));
+        const auto next = std::next(each);
+        out.push_back({who, holdsInWords(who, each->token), each->token, band.placeOf(each->from, end, each->first),
+                       each->last == 0 ? band.length() : band.placeOf(each->until, end, each->last),
+                       next != holdings.end() && next->from < each->until});
+    }
+}
+
+void addOtherBars(std::vector<HolderBar>& out, const std::string& path, const BandIndex& band, const TraceIndex& index,
+                  const ClientFacts& clients) {
+    const VirtualTime end = index.live().now();
+    const auto placeOf = [&](VirtualTime at) { return at >= end ? band.length() : band.placeOf(at, end); };
+    const std::vector<Tenure>& tenures = clients.locks.tenures();
+    const std::size_t most = out.size() + MostOtherBars;
+    for (auto each = tenures.rbegin(); each != tenures.rend() && out.size() < most; ++each) {
+        if (each->path != path || index.live().recipes().clientOf(each->session)) continue;
+        const QString who = holderOf(*each, clients.requests);
+        out.push_back({who, holdsInWords(who, each->token), each->token, placeOf(each->from), placeOf(each->until)});
+        if (!each->isLost) continue;
+        const VirtualTime over = std::min(workEndOf(*each, clients), each->until + ExpiryLedger::AwaitedFor);
+        if (over <= each->until) continue;
+        const QString words = HolderBars::tr("%1 may not know", "a client, that it has lost the lock").arg(who);
+        out.push_back({who, words, each->token, placeOf(each->until), placeOf(over), true});
+    }
+}
+
+/// A new holder has the line of the last one, unless that one still takes the lock for its own. If both lines are
+/// taken, it gets the line of the older bar.
+void giveLanes(std::vector<HolderBar>& bars) {
+    std::array<const HolderBar*, 2> last{};
+    const HolderBar* before = nullptr;
+    for (HolderBar& bar : bars) {
+        const auto isTaken = [&](int lane) {
+            const HolderBar* other = last.at(static_cast<std::size_t>(lane));
+            return other && other->token != bar.token && other->right > bar.left;
+        };
+        const int lane = before ? before->lane : 0;
+        bar.lane = isTaken(lane) ? 1 - lane : lane;
+        before = last.at(static_cast<std::size_t>(bar.lane)) = &bar;
+    }
+}
+
+}  // namespace
+
+std::vector<HolderBar> holderBarsOf(const std::string& path, const BandIndex& band, const TraceIndex& index,
+                                    const ClientFacts& clients) {
+    std::vector<HolderBar> out;
+    const trace::RecipeChanged* own = index.live().recipes().group(command::Recipe::Lock);
+    if (own && index.tables().text(own->path) == path) addOwnBars(out, band, index);
+    addOtherBars(out, path, band, index, clients);
+    std::ranges::stable_sort(out, {}, &HolderBar::token);
+    giveLanes(out);
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,150 @@
+#include "app/views/history/timeline/timeline_panel.h"
+
+#include <QHBoxLayout>
+#include <QMenu>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include "app/model/store/text.h"
+#include "app/model/text/record_words.h"
+#include "app/ui/widgets/elided_label.h"
+#include "app/views/history/timeline/overview_strip.h"
+#include "app/views/history/timeline/timeline_view.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+TimelinePanel::TimelinePanel(const TraceIndex& index, ViewState& state, QWidget* parent)
+    : QWidget(parent),
+      m_index(index),
+      m_state(state),
+      m_view(new TimelineView(index, state, this)),
+      m_overview(new OverviewStrip(index, *m_view, this)),
+      m_tools(new QWidget(this)),
+      m_selected(new ElidedLabel(this)) {
+    m_selected->setObjectName(u"timelineSelected"_s);
+    m_selected->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_selected->setForegroundRole(QPalette::PlaceholderText);
+    makeTools();
+    auto* foot = new QHBoxLayout;
+    foot->setSpacing(12);
+    foot->addWidget(m_selected, 1);
+    foot->addWidget(m_overview, 1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(4);
+    column->addWidget(m_view, 1);
+    column->addLayout(foot);
+    connect(m_view, &TimelineView::axisChanged, this, &TimelinePanel::refresh);
+    connect(&m_state, &ViewState::changed, this, &TimelinePanel::showSelected);
+    setFocusProxy(m_view);
+    refresh();
+    showSelected();
+}
+
+void TimelinePanel::makeTools() {
+    m_byTime = addTool(u"timelineByTime"_s, tr("Time"), tr("As far apart as it took, in virtual time"));
+    m_byEvents = addTool(u"timelineByEvents"_s, tr("Events"), tr("One step for each event, however long it took"));
+    auto* out = addTool(u"timelineZoomOut"_s, tr("−"), tr("Zoom out (-, or Ctrl and the wheel)"));
+    out->setAccessibleName(tr("Zoom out"));
+    auto* in = addTool(u"timelineZoomIn"_s, tr("+"), tr("Zoom in (+, or Ctrl and the wheel)"));
+    in->setAccessibleName(tr("Zoom in"));
+    auto* all = addTool(u"timelineFit"_s, tr("All"), tr("The whole run"));
+    m_follow = addTool(u"timelineFollow"_s, tr("Follow"), tr("The newest moment stays in view (End)"));
+    auto* messages = addTool(u"timelineMessages"_s, tr("Messages"), tr("Which kinds of messages are shown"));
+    messages->setPopupMode(QToolButton::InstantPopup);
+    messages->setMenu(makeMessagesMenu());
+    m_cause = addTool(u"timelineCause"_s, Icon::Cause, tr("Select what caused the selected event (Ctrl+Left)"));
+    m_effect = addTool(u"timelineEffect"_s, Icon::Effect, tr("Select what it caused (Ctrl+Right)"));
+    for (auto* toggle : {m_byTime, m_byEvents, m_follow})
+        toggle->setCheckable(true);
+    auto* rows = new QVBoxLayout(m_tools);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setSpacing(2);
+    for (const QList<QToolButton*>& buttons :
+         {QList<QToolButton*>{m_byTime, m_byEvents, out, in, all}, {m_follow, messages, m_cause, m_effect}}) {
+        auto* row = new QHBoxLayout;
+        row->setSpacing(2);
+        for (QToolButton* button : buttons)
+            row->addWidget(button);
+        row->addStretch();
+        rows->addLayout(row);
+    }
+    connect(m_byTime, &QToolButton::clicked, m_view, [this] { m_view->setAxisMode(AxisMode::Time); });
+    connect(m_byEvents, &QToolButton::clicked, m_view, [this] { m_view->setAxisMode(AxisMode::Events); });
+    connect(out, &QToolButton::clicked, m_view, [this] { m_view->zoomBy(0.5); });
+    connect(in, &QToolButton::clicked, m_view, [this] { m_view->zoomBy(2); });
+    connect(all, &QToolButton::clicked, m_view, &TimelineView::fit);
+    connect(m_follow, &QToolButton::clicked, m_view, &TimelineView::setFollow);
+    connect(m_cause, &QToolButton::clicked, m_view, &TimelineView::selectCause);
+    connect(m_effect, &QToolButton::clicked, m_view, &TimelineView::selectEffect);
+}
+
+QToolButton* TimelinePanel::addTool(const QString& name, const QString& text, const QString& tip) {
+    auto* button = new QToolButton(m_tools);
+    button->setObjectName(name);
+    button->setText(text);
+    button->setToolTip(tip);
+    button->setAutoRaise(true);
+    button->setFocusPolicy(Qt::TabFocus);
+    return button;
+}
+
+QToolButton* TimelinePanel::addTool(const QString& name, Icon icon, const QString& tip) {
+    QToolButton* button = addTool(name, QString(), tip);
+    button->setIcon(lineIcon(icon));
+    button->setIconSize({16, 16});
+    button->setAccessibleName(tip);
+    return button;
+}
+
+QMenu* TimelinePanel::makeMessagesMenu() {
+    auto* menu = new QMenu(this);
+    for (int i = 0; i <= static_cast<int>(LastMessageKind); ++i) {
+        const auto kind = static_cast<MessageKind>(i);
+        QAction* action = menu->addAction(latin(toString(kind)));
+        action->setCheckable(true);
+        action->setChecked(m_state.shows(kind));
+        connect(action, &QAction::toggled, this, [this, kind](bool on) { m_state.setShown(kind, on); });
+        connect(&m_state, &ViewState::filterChanged, action,
+                [this, kind, action] { action->setChecked(m_state.shows(kind)); });
+    }
+    return menu;
+}
+
+void TimelinePanel::setTheme(const Theme& theme) {
+    m_view->setTheme(theme);
+    m_overview->setTheme(theme);
+}
+
+void TimelinePanel::setClients(const ClientFacts& clients) {
+    m_clients = &clients;
+    m_view->setClients(clients);
+    showSelected();
+}
+
+void TimelinePanel::toggleAxis() {
+    m_view->setAxisMode(m_view->axis().mode() == AxisMode::Time ? AxisMode::Events : AxisMode::Time);
+}
+
+void TimelinePanel::refresh() {
+    m_byTime->setChecked(m_view->axis().mode() == AxisMode::Time);
+    m_byEvents->setChecked(m_view->axis().mode() == AxisMode::Events);
+    m_follow->setChecked(m_view->follows());
+}
+
+void TimelinePanel::showSelected() {
+    const RecordStore& records = m_index.records();
+    const quint64 seq = m_state.selectedRecord();
+    const bool any = records.contains(seq);
+    m_cause->setEnabled(any && records.at(seq).cause != 0);
+    m_effect->setEnabled(any && !records.effectsOf(seq).empty());
+    const QString text = any ? RecordWords::line(records.at(seq), records.tables(), m_clients)
+                             : tr("Click an event to see what caused it.");
+    m_selected->setText(text);
+}
+
+}  // namespace qs::app
+
+#include "moc_timeline_panel.cpp"

@@ -1,0 +1,57 @@
+// The timeline: the space-time diagram, and below it a line about the selected event and the overview strip. The
+// buttons that belong to it stand wherever its owner puts them.
+#pragma once
+
+#include <QWidget>
+
+#include "app/model/history/trace_index.h"
+#include "app/model/store/view_state.h"
+#include "app/ui/style/icons.h"
+#include "app/ui/style/theme.h"
+
+class QLabel;
+class QMenu;
+class QToolButton;
+
+namespace qs::app {
+
+class ClientFacts;
+class OverviewStrip;
+class TimelineView;
+
+class TimelinePanel : public QWidget {
+    Q_OBJECT
+public:
+    TimelinePanel(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
+
+    void setTheme(const Theme& theme);
+    /// Sets the clients of the run, so that each has its name here. Requires: `clients` outlives the panel.
+    void setClients(const ClientFacts& clients);
+    void toggleAxis();
+    /// The buttons for axis, zoom, messages and causes. The caller places them.
+    QWidget* tools() const { return m_tools; }
+    TimelineView& view() { return *m_view; }
+
+private:
+    void makeTools();
+    QToolButton* addTool(const QString& name, const QString& text, const QString& tip);
+    QToolButton* addTool(const QString& name, Icon icon, const QString& tip);
+    QMenu* makeMessagesMenu();
+    void refresh();
+    void showSelected();
+
+    const TraceIndex& m_index;
+    ViewState& m_state;
+    const ClientFacts* m_clients = nullptr;
+    TimelineView* m_view;
+    OverviewStrip* m_overview;
+    QWidget* m_tools;
+    QToolButton* m_byTime;
+    QToolButton* m_byEvents;
+    QToolButton* m_follow;
+    QToolButton* m_cause;
+    QToolButton* m_effect;
+    QLabel* m_selected;
+};
+
+}  // namespace qs::app

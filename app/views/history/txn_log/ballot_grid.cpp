@@ -1,0 +1,64 @@
+#include "app/views/history/txn_log/ballot_grid.h"
+
+#include <QHeaderView>
+#include <QTableView>
+#include <QVBoxLayout>
+
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/wrapped_label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+BallotGrid::BallotGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
+    : QWidget(parent), m_table(index), m_words(new WrappedLabel(this)), m_view(new QTableView(this)) {
+    m_words->setForegroundRole(QPalette::PlaceholderText);
+    m_view->setObjectName(u"ballotGrid"_s);
+    m_view->setAccessibleName(tr("Votes of the acceptors, by ballot"));
+    m_view->setModel(&m_table);
+    m_view->setFrameShape(QFrame::NoFrame);
+    m_view->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_view->setTabKeyNavigation(false);
+    m_view->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
+    m_view->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_view->horizontalHeader()->setMinimumSectionSize(scaled(72));
+    m_view->horizontalHeader()->setHighlightSections(false);
+    m_view->verticalHeader()->setHighlightSections(false);
+    setFocusProxy(m_view);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(16, 0, 16, 16);
+    column->addWidget(m_words);
+    column->addWidget(m_view, 1);
+    connect(&index, &TraceIndex::updated, this, [this] {
+        if (isVisible()) refresh();
+    });
+    connect(&index, &TraceIndex::momentChanged, this, &BallotGrid::refresh);
+    connect(m_view, &QTableView::activated, this, [this, &index, &state](const QModelIndex& cell) {
+        const std::uint64_t record = m_table.recordOf(cell);
+        if (record == 0) return;
+        state.selectRecord(record);
+        state.setCursor(Cursor{index.records().at(record).at, record});
+    });
+    refresh();
+}
+
+void BallotGrid::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    refresh();
+}
+
+/// The newest ballot comes into view when it begins.
+void BallotGrid::refresh() {
+    const int before = m_table.columnCount();
+    m_table.refresh();
+    const int count = m_table.columnCount();
+    m_words->setWords(count == 0 ? tr("No ballot has begun. Each one will be a column here, each acceptor a row.")
+                                 : tr("A row for each acceptor, a column for each ballot."));
+    m_view->setVisible(count > 0);
+    if (count > before) m_view->scrollTo(m_table.index(0, count - 1));
+}
+
+}  // namespace qs::app
+
+#include "moc_ballot_grid.cpp"

@@ -1,0 +1,132 @@
+#include "app/views/history/txn_log/ballot_table.h"
+
+#include <QPixmap>
+#include <algorithm>
+
+#include "app/model/store/text.h"
+#include "app/model/text/paxos_words.h"
+#include "app/ui/style/type.h"
+
+namespace qs::app {
+
+BallotTable::BallotTable(const TraceIndex& index, QObject* parent)
+    : QAbstractTableModel(parent), m_index(index), m_acceptors(index.setting().paxos.acceptors.nodes()) {
+    refresh();
+}
+
+std::vector<BallotTable::Column> BallotTable::columnsNow() const {
+    const PaxosPicture& paxos = m_index.shown().paxos();
+    std::vector<Column> out;
+    for (const auto& [ballot, votes] : paxos.ballots())
+        out.push_back({ballot, votes, votes.value.index != 0 && paxos.rules().isQuorum(votes.accepted)});
+    return out;
+}
+
+void BallotTable::refresh() {
+    std::vector<Column> now = columnsNow();
+    if (now == m_columns) return;
+    const bool isSame = std::ranges::equal(now, m_columns, {}, &Column::ballot, &Column::ballot);
+    if (!isSame) beginResetModel();
+    m_columns = std::move(now);
+    if (!isSame) return endResetModel();
+    emit dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
+    emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
+}
+
+void BallotTable::setTheme(const Theme& theme) {
+    beginResetModel();
+    m_theme = theme;
+    endResetModel();
+}
+
+std::uint64_t BallotTable::recordOf(const QModelIndex& cell) const {
+    const RecordStore& records = m_index.records();
+    const Ballot ballot = at(cell.column()).ballot;
+    std::uint64_t promised = 0;
+    for (std::uint64_t seq = m_index.shown().seq(); seq > 0; --seq) {
+        const trace::Record& record = records.at(seq);
+        const auto* begun = trace::as<trace::BallotBegun>(record);
+        if (begun && begun->ballot == ballot) break;
+        if (record.node != acceptorOf(cell.row())) continue;
+        const auto* accepted = trace::as<trace::ValueAccepted>(record);
+        if (accepted && accepted->ballot == ballot) return seq;
+        const auto* promise = trace::as<trace::BallotPromised>(record);
+        if (promise && promise->ballot == ballot) promised = seq;
+    }
+    return promised;
+}
+
+int BallotTable::rowCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : static_cast<int>(m_acceptors.size());
+}
+
+int BallotTable::columnCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : static_cast<int>(m_columns.size());
+}
+
+ValueItem BallotTable::valueOf(const Column& column) const {
+    if (column.votes.value.index == 0) return {};
+    return {spelt(m_index.tables().text(column.votes.value)), m_index.shown().paxos().numberOf(column.votes.value)};
+}
+
+QVariant BallotTable::mark(const Column& column) const {
+    const int side = scaled(14);
+    QPixmap out(2 * side, 2 * side);  // sharp at a scale of 200 %
+    out.setDevicePixelRatio(2);
+    out.fill(Qt::transparent);
+    QPainter p(&out);
+    p.setRenderHint(QPainter::Antialiasing);
+    const int number = valueOf(column).number;
+    paintValueMark(p, number, QPointF(side, side) / 2, side * 0.36, valueColour(number, m_theme));
+    return out;
+}
+
+QString BallotTable::wordsOf(const Column& column, NodeId acceptor) const {
+    if (column.votes.accepted.contains(acceptor)) return valueOf(column).name;
+    return column.votes.promised.contains(acceptor) ? tr("promised") : QString();
+}
+
+QString BallotTable::explain(const Column& column) const {
+    const QString proposer = spokenName(column.ballot.proposer(), m_index.tables());
+    const ValueItem value = valueOf(column);
+    if (!value) return tr("Ballot %1 of %2 has no value yet.").arg(spelt(column.ballot), proposer);
+    return (column.isChosen ? tr("Ballot %1 of %2: a quorum has accepted %3.")
+                            : tr("Ballot %1 of %2: no quorum has accepted %3."))
+        .arg(spelt(column.ballot), proposer, value.name);
+}
+
+QVariant BallotTable::data(const QModelIndex& cell, int role) const {
+    if (!cell.isValid()) return {};
+    const Column& column = at(cell.column());
+    const NodeId acceptor = acceptorOf(cell.row());
+    const bool hasAccepted = column.votes.accepted.contains(acceptor);
+    switch (role) {
+        case Qt::DisplayRole:
+            return wordsOf(column, acceptor);
+        case Qt::ToolTipRole:
+            return explain(column);
+        case Qt::DecorationRole:
+            return hasAccepted ? mark(column) : QVariant();
+        case Qt::ForegroundRole:
+            return hasAccepted ? valueColour(valueOf(column).number, m_theme) : m_theme.muted;
+        case Qt::BackgroundRole:
+            return hasAccepted && column.isChosen ? valueFill(valueOf(column).number, m_theme) : QVariant();
+        default:
+            return {};
+    }
+}
+
+QVariant BallotTable::headerData(int section, Qt::Orientation orientation, int role) const {
+    const int count = orientation == Qt::Vertical ? rowCount() : columnCount();
+    if (section < 0 || section >= count) return {};
+    if (orientation == Qt::Vertical)
+        return role == Qt::DisplayRole ? nameOf(acceptorOf(section), m_index.tables()) : QVariant();
+    const Column& column = at(section);
+    if (role == Qt::DisplayRole)
+        return column.isChosen ? tr("%1 chosen", "a ballot").arg(spelt(column.ballot)) : spelt(column.ballot);
+    return role == Qt::ToolTipRole ? explain(column) : QVariant();
+}
+
+}  // namespace qs::app
+
+#include "moc_ballot_table.cpp"

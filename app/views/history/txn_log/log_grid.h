@@ -1,0 +1,106 @@
+// The log grid: the logs of all replicas at the shown moment, with a row for each replica and a column for each
+// transaction. It paints only the visible cells, from cached pictures, so painting does not slow down as the logs grow.
+#pragma once
+
+#include <QAbstractScrollArea>
+#include <QTimer>
+
+#include "app/model/history/trace_index.h"
+#include "app/model/store/view_state.h"
+#include "app/ui/style/theme.h"
+#include "app/views/history/txn_log/cell_glyphs.h"
+#include "app/views/history/txn_log/grid_geometry.h"
+#include "app/views/history/txn_log/log_ledger.h"
+
+class QMenu;
+
+namespace qs::app {
+
+class LogGrid : public QAbstractScrollArea {
+    Q_OBJECT
+public:
+    LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
+
+    void setTheme(const Theme& theme);
+    const LogLedger& ledger() const { return m_ledger; }
+    GridGeometry geometryNow() const;
+    /// True if the grid scrolls with the newest transaction of the shown moment.
+    bool follows() const { return m_follow; }
+    /// Makes the cells wider (+1) or narrower (-1). The content at pixel `x` of the viewport keeps its place, unless
+    /// follows() is true: then the newest transaction stays in view.
+    void zoomBy(int steps, int x);
+    /// The visible columns of an epoch, and their heading: "epoch 2", or "2" if they are narrow, or nothing. The
+    /// heading of the last epoch may be wider than its columns.
+    struct EpochHead {
+        Epoch epoch;
+        QRect place;
+        QString words;
+        bool known = false;  ///< at the shown moment, its first visible transaction existed
+    };
+    std::vector<EpochHead> epochHeads() const;
+    /// The cell that the keyboard acts on; none until a cell is chosen.
+    std::optional<GridCell> currentCell() const;
+
+    QSize sizeHint() const override { return {700, 200}; }
+    QSize minimumSizeHint() const override;
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void mouseDoubleClickEvent(QMouseEvent* event) override;
+    void wheelEvent(QWheelEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+    void contextMenuEvent(QContextMenuEvent* event) override;
+    bool viewportEvent(QEvent* event) override;
+    void scrollContentsBy(int dx, int dy) override;
+    void changeEvent(QEvent* event) override;
+    void focusInEvent(QFocusEvent* event) override;
+    void focusOutEvent(QFocusEvent* event) override;
+
+private:
+    static constexpr int LegendShapeWidth = 18;
+
+    void onUpdated();
+    void onMomentChanged();
+    void followState();
+    void remeasure();
+    void layOutLegend();
+    void refreshBars();
+    void showNewest();
+    void setCurrent(GridCell cell);
+    void step(int rows, int columns);
+    void selectCurrent();
+    void goTo(std::uint64_t seq);
+    void fillMenu(QMenu& menu, GridCell cell);
+    /// Seq of the last record, up to the shown moment, that changed the cell's transaction on its replica; 0: none. The
+    /// commit concerns all replicas and does not count.
+    std::uint64_t recordOf(GridCell cell) const;
+    /// Whether the transaction opens a session: its column is quieter than that of a write.
+    bool isQuiet(trace::TxnRef txn) const { return opensSession(txn, m_index.tables()); }
+    trace::TxnRef txnAt(std::size_t column) const { return m_ledger.columns()[column]; }
+    std::uint64_t shownSeq() const { return m_index.shown().seq(); }
+    void paintHead(QPainter& p, const GridGeometry& grid) const;
+    void paintEpochs(QPainter& p, const GridGeometry& grid) const;
+    void paintRows(QPainter& p, const GridGeometry& grid) const;
+    void paintCells(QPainter& p, const GridGeometry& grid);
+    void paintMarks(QPainter& p, const GridGeometry& grid) const;
+    void paintGutter(QPainter& p, const GridGeometry& grid) const;
+    void paintCorner(QPainter& p, const GridGeometry& grid) const;
+    void paintLegend(QPainter& p, const GridGeometry& grid) const;
+
+    const TraceIndex& m_index;
+    ViewState& m_state;
+    LogLedger m_ledger;
+    QTimer m_more;  ///< calls onUpdated() again while m_ledger has records left to read
+    Theme m_theme = lightTheme();
+    CellGlyphs m_glyphs;
+    GridMetrics m_metrics;
+    std::vector<QRect> m_legend;  ///< place of each step in the legend, from Written on, relative to the foot
+    int m_zoom = 2;
+    bool m_follow = true;
+    std::size_t m_row = 0;
+    trace::TxnRef m_txn;  ///< transaction of the current cell; m_row is the cell's row
+};
+
+}  // namespace qs::app

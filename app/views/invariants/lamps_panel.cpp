@@ -1,0 +1,160 @@
+#include "app/views/invariants/lamps_panel.h"
+
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include "app/ui/style/icons.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/steady_scroll_area.h"
+#include "app/views/invariants/lamp_row.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+LampsPanel::LampsPanel(QWidget* parent)
+    : QWidget(parent),
+      m_summary(new Label(this)),
+      m_scroll(new SteadyScrollArea(this)),
+      m_column(new QVBoxLayout),
+      m_empty(new Label),
+      m_untested(new QToolButton) {
+    m_summary->setObjectName(u"lampSummary"_s);
+    m_summary->setContentsMargins(16, 0, 16, 8);
+    m_summary->setWordWrap(true);
+    m_summary->setTextFormat(Qt::RichText);
+    m_summary->hide();
+    m_empty->setText(tr("The checks report as soon as the ensemble runs."));
+    m_empty->setWordWrap(true);
+    m_column->setContentsMargins(m_scroll->panelMargins());
+    m_column->setSpacing(8);
+    m_column->setSizeConstraint(QLayout::SetMinimumSize);
+    m_column->addWidget(m_empty);
+    m_untested->setObjectName(u"lampsUntested"_s);
+    m_untested->setCheckable(true);
+    m_untested->setFocusPolicy(Qt::TabFocus);
+    m_untested->setAutoRaise(true);
+    m_untested->setIcon(lineIcon(Icon::Forward));
+    m_untested->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_untested->hide();
+    connect(m_untested, &QToolButton::toggled, this, [this](bool on) {
+        m_untested->setIcon(lineIcon(on ? Icon::Open : Icon::Forward));
+        for (const auto& [id, row] : m_rows)
+            place(*row);
+    });
+    m_column->addWidget(m_untested);
+    m_column->addStretch();
+    auto* lamps = new QWidget;
+    lamps->setLayout(m_column);
+    m_scroll->setWidget(lamps);
+    auto* whole = new QVBoxLayout(this);
+    whole->setContentsMargins(0, 0, 0, 0);
+    whole->setSpacing(0);
+    whole->addWidget(m_summary);
+    whole->addWidget(m_scroll);
+}
+
+void LampsPanel::follow(const TraceIndex& index) {
+    m_index = &index;
+    connect(&index, &TraceIndex::updated, this, [this] {
+        if (isVisible()) takeNews();
+    });
+    connect(&index, &TraceIndex::momentChanged, this, [this] { setPast(!m_index->isLive()); });
+    takeNews();
+    setPast(!index.isLive());
+}
+
+void LampsPanel::takeNews() {
+    const auto& findings = m_index->findings();
+    addFindings({findings.begin() + static_cast<std::ptrdiff_t>(m_found), findings.end()});
+    m_found = findings.size();
+    if (!m_index->checks().empty()) setChecks(m_index->checks());
+}
+
+void LampsPanel::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    if (m_index) takeNews();
+}
+
+void LampsPanel::place(LampRow& row) {
+    const bool untested = row.state() == LampState::NotExercised;
+    const int fold = m_column->indexOf(m_untested);
+    const int at = m_column->indexOf(&row);
+    if (untested && at < fold) m_column->insertWidget(fold, &row);  // below the fold, which moves up by the removal
+    if (!untested && at > fold) m_column->insertWidget(fold, &row);
+    row.setVisible(!untested || m_untested->isChecked());
+}
+
+LampRow* LampsPanel::rowOf(const std::string& id) {
+    LampRow*& row = m_rows[id];
+    if (!row) {
+        row = new LampRow;
+        row->setTheme(m_theme);
+        m_column->insertWidget(m_column->count() - 1, row);
+        row->setVisible(m_untested->isChecked());
+        connect(row, &LampRow::jumpRequested, this, &LampsPanel::jumpRequested);
+        m_empty->hide();
+    }
+    return row;
+}
+
+void LampsPanel::setTheme(const Theme& theme) {
+    m_theme = theme;
+    for (const auto& [id, row] : m_rows) {
+        row->setTheme(theme);
+    }
+    if (!m_rows.empty()) summarise();
+}
+
+void LampsPanel::setPast(bool past) {
+    m_past = past;
+    if (!m_rows.empty()) summarise();
+}
+
+void LampsPanel::setChecks(const std::vector<trace::CheckStatus>& checks) {
+    for (const trace::CheckStatus& status : checks) {
+        LampRow* row = rowOf(std::string(status.id));
+        row->setStatus(status);
+        place(*row);
+    }
+    summarise();
+}
+
+void LampsPanel::addFindings(const std::vector<trace::Finding>& findings) {
+    if (findings.empty()) return;
+    for (const trace::Finding& finding : findings) {
+        LampRow* row = rowOf(finding.check);
+        if (row->state() != LampState::Violated) m_column->insertWidget(0, row);
+        row->setFinding(finding);
+        row->show();
+    }
+    m_scroll->ensureVisible(0, 0);
+    summarise();
+}
+
+void LampsPanel::summarise() {
+    int holds = 0;
+    int waiting = 0;
+    int broken = 0;
+    for (const auto& [id, row] : m_rows) {
+        const LampState state = row->state();
+        ++(state == LampState::Holds ? holds : state == LampState::Violated ? broken : waiting);
+    }
+    QStringList parts;
+    if (broken > 0)
+        parts << u"<span style=\"color: %1\">%2</span>"_s.arg(m_theme.bad.name(), tr("%1 broken").arg(broken));
+    parts << tr("%1 hold").arg(holds);
+    if (waiting > 0) parts << tr("%1 not tested yet").arg(waiting);
+    const QString counts = parts.join(u" · "_s);
+    m_summary->setText(m_past ? tr("In the whole run: %1").arg(counts) : counts);
+    QPalette coloured = palette();
+    coloured.setColor(QPalette::WindowText, m_theme.muted);
+    m_summary->setPalette(coloured);
+    m_summary->show();
+    m_untested->setText(tr("%n not tested yet", nullptr, waiting));
+    m_untested->setVisible(waiting > 0);
+}
+
+}  // namespace qs::app
+
+#include "moc_lamps_panel.cpp"

@@ -1,0 +1,307 @@
+#include "app/views/messages/inbox.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "app/model/run/arrival.h"
+#include "app/model/state/role_timers.h"
+#include "app/model/store/text.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Context of this file's texts for translators.
+class Inbox {
+    Q_DECLARE_TR_FUNCTIONS(Inbox)
+};
+
+bool carriesTxnAbout(const trace::MessageSent& message, const std::string& pattern, const TraceIndex& index) {
+    return message.txn() && tree::isAbout(index.tables().txn(message.txn())->body, pattern);
+}
+
+bool concerns(const trace::HoldChanged& hold, const InboxItem& item, const TraceIndex& index) {
+    const std::string& path = index.tables().text(hold.path);
+    return hold.from == item.from && hold.to == item.node && (hold.anyKind || hold.kind == item.message.kind) &&
+           (hold.zxid == Zxid{} || hold.zxid == item.message.zxid()) &&
+           (path.empty() || carriesTxnAbout(item.message, path, index));
+}
+
+const trace::HoldChanged* holdOf(const InboxItem& item, const TraceIndex& index) {
+    const auto& holds = index.holds();
+    const auto it =
+        std::find_if(holds.begin(), holds.end(), [&](const trace::HoldChanged& h) { return concerns(h, item, index); });
+    return it == holds.end() ? nullptr : &*it;
+}
+
+command::MessageSelector selectorOf(const InboxItem& item) {
+    command::MessageSelector out;
+    out.from = command::only(item.from);
+    out.to = command::only(item.node);
+    out.kind = item.message.kind;
+    return out;
+}
+
+/// Selects messages with the item's sender, receiver and kind, and with its zxid if it has one.
+command::MessageSelector byContent(const InboxItem& item) {
+    command::MessageSelector out = selectorOf(item);
+    if (item.message.zxid() != Zxid{}) out.zxid = item.message.zxid();
+    return out;
+}
+
+/// Whether messages of the kind recur with the same content: a vote is sent again until an election ends.
+bool recurs(MessageKind kind) {
+    return kind == MessageKind::Notification || trace::isHeartbeat(kind);
+}
+
+/// Selects the message of `item` alone. If another message may have the same sender, receiver, kind and zxid, the
+/// selector also names the MessageSent record of the item.
+command::MessageSelector thisOne(const InboxItem& item, const TraceIndex& index) {
+    command::MessageSelector out = byContent(item);
+    const auto isTwin = [&item](const auto& f) {
+        const FlightView& flight = f.second;
+        return f.first != item.sent && flight.from == item.from && flight.message.to == item.node &&
+               flight.message.kind == item.message.kind && flight.message.zxid() == item.message.zxid();
+    };
+    // Messages without a zxid, such as forwarded requests, recur, too. Of messages that recur, another may be under way
+    // when the command runs.
+    const bool unique =
+        out.zxid && !recurs(item.message.kind) && std::none_of(index.flights().begin(), index.flights().end(), isTwin);
+    if (!unique) out.sent = item.sent;
+    return out;
+}
+
+/// Selects the message of `item`, the first that waits in its connection. If another connection of the same link holds
+/// a message of the same kind, the selector also names the MessageSent record of the item.
+command::MessageSelector thisFirst(const InboxItem& item, const TraceIndex& index) {
+    command::MessageSelector out = selectorOf(item);
+    const bool twins = std::any_of(index.flights().begin(), index.flights().end(), [&item](const auto& f) {
+        const FlightView& flight = f.second;
+        return flight.held && flight.from == item.from && flight.message.to == item.node &&
+               flight.message.kind == item.message.kind && flight.message.connection != item.message.connection;
+    });
+    if (twins) out.sent = item.sent;
+    return out;
+}
+
+QString outsideWhy() {
+    return Inbox::tr(
+        "Outside the model: a connection neither loses nor repeats single messages. Allow it above first.");
+}
+
+QString noTimer() {
+    return Inbox::tr("Only a message can be lost or come twice.");
+}
+
+QString span(VirtualTime t) {
+    return QString::fromStdString(toString(t));
+}
+
+/// Sender, channel and connection. A datagram overtakes others, so it has a lane of its own, by its seq.
+using Lane = std::tuple<NodeId, trace::Channel, std::uint64_t>;
+
+/// Whether a timer of Paxos was cancelled, which the trace does not record: its time is over, or a quorum has accepted
+/// in the ballot whose messages it would repeat.
+bool wasCancelled(TimerKind kind, const TimerView& timer, NodeId node, const TraceIndex& index) {
+    if (kind != TimerKind::Repeat && kind != TimerKind::Backoff && kind != TimerKind::Ask) return false;
+    if (timer.due < index.now()) return true;
+    const PaxosPicture& paxos = index.shown().paxos();
+    const PaxosNodeView& view = paxos.node(node);
+    const auto ballot = paxos.ballots().find(view.ballot);
+    return kind == TimerKind::Repeat && view.learned.index != 0 && ballot != paxos.ballots().end() &&
+           paxos.rules().isQuorum(ballot->second.accepted);
+}
+
+InboxItem::State stateOf(const FlightView& flight, const InboxItem& item, bool first, const TraceIndex& index) {
+    using enum InboxItem::State;
+    if (!flight.held) {
+        if (index.node(item.node).frozen && flight.endAt <= index.now()) return AtFrozen;
+        return first ? OnItsWay : After;
+    }
+    if (index.linkCut(item.from, item.node)) return Cut;
+    return first ? Held : Behind;
+}
+
+}  // namespace
+
+std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewState& view) {
+    std::vector<InboxItem> out;
+    std::set<Lane> begun;
+    for (const auto& [sent, flight] : index.flights()) {
+        if (flight.message.to != node) continue;
+        InboxItem item;
+        item.node = node;
+        item.sent = sent;
+        item.message = flight.message;
+        item.from = flight.from;
+        item.due = flight.endAt;
+        const trace::Channel channel = flight.message.channel;
+        const std::uint64_t lane = channel == trace::Channel::Datagram ? sent : flight.message.connection;
+        const bool first = begun.insert({flight.from, channel, lane}).second;
+        item.state = stateOf(flight, item, first, index);
+        if (view.shows(item.message.kind) || flight.held) out.push_back(item);
+    }
+    const NodeView& self = index.node(node);
+    for (const auto& [kind, timer] : self.timers) {
+        if (!runsInRole(kind, self) || wasCancelled(kind, timer, node, index)) continue;
+        InboxItem item;
+        item.node = node;
+        item.timer = kind;
+        item.state = self.timersHeld ? InboxItem::State::WaitsToBe : InboxItem::State::Running;
+        item.due = timer.due;
+        out.push_back(item);
+    }
+    return out;
+}
+
+// --- Offers --------------------------------------------------------------------------------------------------------
+
+Offer deliverOffer(const InboxItem& item, const TraceIndex& index) {
+    using enum InboxItem::State;
+    switch (item.state) {
+        case Held:
+            return {command::Deliver{thisFirst(item, index)}};
+        case OnItsWay:
+            return {arrivalOf(item.from, item.message, item.sent)};
+        case AtFrozen:
+            return {{}, Inbox::tr("It has arrived: the process is frozen and does not read it.")};
+        case After:
+        case Behind:
+            return {{}, Inbox::tr("First in, first out: what was sent before it on this connection goes first.")};
+        case Cut:
+            return {{}, Inbox::tr("The link is cut: heal it first.")};
+        case Running:
+        case WaitsToBe:
+            if (index.node(item.node).frozen) return {{}, Inbox::tr("The process is frozen.")};
+            return {command::FireTimer{item.timer, command::only(item.node)}};
+    }
+    return {};
+}
+
+Offer holdOffer(const InboxItem& item) {
+    using enum InboxItem::State;
+    if (item.state == Running) return {command::HoldTimers{command::only(item.node)}};
+    if (item.state == WaitsToBe) return {{}, Inbox::tr("The timers of this node are held already.")};
+    if (item.state == AtFrozen) return {{}, Inbox::tr("It has arrived: no hold reaches it.")};
+    if (item.state != OnItsWay && item.state != After) return {{}, Inbox::tr("It waits already.")};
+    return {command::Hold{byContent(item)}};
+}
+
+Offer releaseOffer(const InboxItem& item, const TraceIndex& index) {
+    using enum InboxItem::State;
+    if (item.state == WaitsToBe) return {command::ReleaseTimers{command::only(item.node)}};
+    if (item.state == Cut) return {command::Heal{command::only(item.from), command::only(item.node), false}};
+    const trace::HoldChanged* hold = item.isTimer() ? nullptr : holdOf(item, index);
+    if (!hold && item.state == Behind) return {{}, Inbox::tr("No hold is on this one: it waits behind another.")};
+    if (!hold) return {{}, Inbox::tr("Nothing holds it.")};
+    command::MessageSelector held = selectorOf(item);
+    if (hold->anyKind) held.kind.reset();
+    if (hold->zxid != Zxid{}) held.zxid = hold->zxid;
+    held.path = index.tables().text(hold->path);
+    return {command::Release{held}};
+}
+
+bool isOutsideModel(const InboxItem& item) {
+    return !trace::losesMessages(item.message.channel);
+}
+
+Offer dropOffer(const InboxItem& item, const TraceIndex& index, bool outside) {
+    if (item.isTimer()) return {{}, noTimer()};
+    if (item.state == InboxItem::State::AtFrozen) return {{}, Inbox::tr("It has arrived: it is lost no more.")};
+    if (isOutsideModel(item) && !outside) return {{}, outsideWhy()};
+    return {command::Drop{thisOne(item, index)}};
+}
+
+Offer duplicateOffer(const InboxItem& item, const TraceIndex& index, bool outside) {
+    if (item.isTimer()) return {{}, noTimer()};
+    if (item.state == InboxItem::State::AtFrozen) return {{}, Inbox::tr("It has arrived.")};
+    if (isOutsideModel(item) && !outside) return {{}, outsideWhy()};
+    return {command::Duplicate{thisOne(item, index)}};
+}
+
+Offer permitted(const Offer& offer, const TraceIndex& index, const CommandSink& sink) {
+    if (!index.isLive()) return {{}, Inbox::tr("This is the past: nothing can be changed in it.")};
+    const QString whyNot = offer.command ? sink.whyNot(*offer.command) : QString();
+    return whyNot.isEmpty() ? offer : Offer{{}, whyNot};
+}
+
+// --- Words ---------------------------------------------------------------------------------------------------------
+
+namespace {
+
+QString ballotWords(MessageKind kind, const trace::SentBallot& content, const trace::Tables& tables) {
+    QString out = latin(toString(kind));
+    if (content.ballot) out += u' ' + spelt(content.ballot);
+    const QString value = spelt(tables.text(content.value));
+    if (content.isFaulty) return Inbox::tr("%1, cannot read its vote").arg(out);
+    if (content.asksBallot) return Inbox::tr("%1 for a ballot").arg(out);
+    if (kind == MessageKind::Promise && content.other)
+        return Inbox::tr("%1: %2 in %3, for %4", "an acceptor has accepted a value in a ballot")
+            .arg(latin(toString(kind)), value, spelt(content.other), spelt(content.ballot));
+    if (kind == MessageKind::Promise) return Inbox::tr("%1: nothing", "an acceptor has accepted nothing").arg(out);
+    if (kind == MessageKind::Reject) return Inbox::tr("%1, promised %2").arg(out, spelt(content.other));
+    return value.isEmpty() ? out : out + u' ' + value;
+}
+
+}  // namespace
+
+QString inboxWords(const InboxItem& item, const TraceIndex& index) {
+    if (item.isTimer())
+        return item.timer == TimerKind::Repeat ? Inbox::tr("timer: send again")
+                                               : Inbox::tr("timer %1").arg(latin(toString(item.timer)));
+    const trace::MessageSent& m = item.message;
+    if (const auto* vote = m.vote()) {
+        return vote->voteFor ? Inbox::tr("vote for %1, round %2")
+                                   .arg(QString::fromStdString(toString(vote->voteFor)))
+                                   .arg(vote->round)
+                             : Inbox::tr("question who leads");
+    }
+    if (const auto* ballot = m.ballot()) return ballotWords(m.kind, *ballot, index.tables());
+    QString out = latin(toString(m.kind));
+    if (m.zxid() != Zxid{}) out += u' ' + QString::fromStdString(toString(m.zxid()));
+    if (m.txn()) out += u' ' + QString::fromStdString(tree::describe(index.tables().txn(m.txn())->body));
+    return out;
+}
+
+QString inboxState(const InboxItem& item, VirtualTime now) {
+    using enum InboxItem::State;
+    const VirtualTime left{std::max<std::int64_t>(item.due.us - now.us, 0)};
+    switch (item.state) {
+        case OnItsWay:
+        case After:
+            return Inbox::tr("%1 left").arg(span(left));
+        case AtFrozen:
+            return Inbox::tr("not read: frozen");
+        case Held:
+            return Inbox::tr("held, first");
+        case Behind:
+            return Inbox::tr("waits in line");
+        case Cut:
+            return Inbox::tr("link is cut");
+        case Running:
+            return left.us > 0 ? Inbox::tr("%1 left").arg(span(left)) : Inbox::tr("set anew");
+        case WaitsToBe:
+            return left.us > 0 ? Inbox::tr("held, %1 left").arg(span(left)) : Inbox::tr("held");
+    }
+    return {};
+}
+
+// --- Manual mode ---------------------------------------------------------------------------------------------------
+
+bool holdsAll(const trace::HoldChanged& hold) {
+    return hold.anyKind && hold.zxid == Zxid{} && hold.path.index == 0;
+}
+
+bool isManual(const TraceIndex& index) {
+    std::set<std::pair<NodeId, NodeId>> held;
+    for (const trace::HoldChanged& h : index.holds()) {
+        if (holdsAll(h)) held.insert({h.from, h.to});
+    }
+    const std::size_t nodes = index.nodes().size();
+    return held.size() == nodes * (nodes - 1) &&
+           std::all_of(index.nodes().begin(), index.nodes().end(), [](const auto& n) { return n.second.timersHeld; });
+}
+
+}  // namespace qs::app

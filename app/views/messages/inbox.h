@@ -1,0 +1,70 @@
+// The inbox of a replica: messages under way to it, and its timers. For each item and each possible action there is an
+// offer: a command, or the reason why there is none. ZAB's connections are first in, first out, so only the first
+// waiting message of a connection can be delivered. The fault model allows loss and repetition of single messages for
+// votes alone.
+#pragma once
+
+#include <QString>
+#include <optional>
+#include <vector>
+
+#include "app/model/history/trace_index.h"
+#include "app/model/store/command_sink.h"
+#include "app/model/store/view_state.h"
+#include "engine/trace/command/command.h"
+
+namespace qs::app {
+
+struct InboxItem {
+    enum class State {
+        OnItsWay,   ///< a message that arrives next in its connection
+        After,      ///< a message on its way behind another one in its connection
+        AtFrozen,   ///< a message that has arrived at a frozen process
+        Held,       ///< a message kept by a hold, and the first in its connection
+        Behind,     ///< a message that waits behind a held one in its connection
+        Cut,        ///< a message that waits because the link is cut
+        Running,    ///< a timer that runs
+        WaitsToBe,  ///< a timer that is held; its time may be over
+    };
+    NodeId node;             ///< the replica that the inbox belongs to
+    std::uint64_t sent = 0;  ///< seq of the MessageSent record; 0: a timer
+    trace::MessageSent message{};
+    NodeId from;
+    trace::TimerKind timer{};
+    State state = State::OnItsWay;
+    VirtualTime due;  ///< time of arrival for OnItsWay, After and AtFrozen; for a timer, the time at which it runs out
+    bool isTimer() const { return sent == 0; }
+    /// Whether this item and `o` are the same message or timer, whatever their states.
+    bool sameAs(const InboxItem& o) const { return node == o.node && sent == o.sent && timer == o.timer; }
+};
+
+/// Messages to `node` in the order of sending, then its timers. Messages of kinds that the view hides are left out
+/// unless they wait for a hold or a cut.
+std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewState& view);
+
+/// A command, or the reason why there is none.
+struct Offer {
+    std::optional<command::Command> command = {};
+    QString why = {};  ///< the reason; empty: there is a command
+};
+Offer deliverOffer(const InboxItem& item, const TraceIndex& index);
+Offer holdOffer(const InboxItem& item);
+Offer releaseOffer(const InboxItem& item, const TraceIndex& index);
+/// `outside`: faults outside the fault model are allowed.
+Offer dropOffer(const InboxItem& item, const TraceIndex& index, bool outside);
+Offer duplicateOffer(const InboxItem& item, const TraceIndex& index, bool outside);
+bool isOutsideModel(const InboxItem& item);
+/// The offer, unless the window shows the past or `sink` refuses such commands.
+Offer permitted(const Offer& offer, const TraceIndex& index, const CommandSink& sink);
+
+/// The item in words, like "PROPOSAL 1:5 create /a", "vote for 3, round 2" or "timer syncLimit".
+QString inboxWords(const InboxItem& item, const TraceIndex& index);
+/// The state of the item in words, like "on its way, 0.006 s left".
+QString inboxState(const InboxItem& item, VirtualTime now);
+
+/// Whether the hold keeps all messages of its link, not only those of one kind, zxid or path.
+bool holdsAll(const trace::HoldChanged& hold);
+/// Whether all messages and all timers are held.
+bool isManual(const TraceIndex& index);
+
+}  // namespace qs::app

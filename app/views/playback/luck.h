@@ -1,0 +1,51 @@
+// Arranges events that chance seldom brings at the right moment, for demonstrations. An arrangement consists of
+// ordinary commands and a goal at which the run pauses for an instant, so the trace, the console and a recording show
+// all of it. Until its moment comes, an arrangement is a fault like others: LiveFacts::trap() names it.
+#pragma once
+
+#include <QObject>
+#include <vector>
+
+#include "app/model/history/trace_index.h"
+#include "app/model/store/command_sink.h"
+#include "app/views/playback/transport.h"
+
+namespace qs::app {
+
+class Luck : public QObject {
+    Q_OBJECT
+public:
+    Luck(Transport& transport, CommandSink& sink, const TraceIndex& index, LiveFacts& live, QObject* parent = nullptr);
+
+    /// Kills the leader as soon as it counts the next acknowledgement. Unless a quorum has acknowledged by then, the
+    /// fate of the proposal is open.
+    void killLeaderAtNextAck();
+    /// Holds the votes of the best candidate until another server has won an election. A present leader loses its
+    /// connections, which starts the election.
+    void withholdBestVote();
+    /// Whether an arrangement waits for its goal. It survives a pause; another arrangement replaces it.
+    bool pending() const { return !m_then.empty(); }
+
+    /// Takes the arrangement back. Votes that it withholds go on.
+    void disarm();
+
+private:
+    /// `trap`: the arrangement in words. `endsAtOnce`: disarm() submits `then`, which ends what has begun already.
+    void arrange(const RunGoal& goal, std::vector<command::Command> then, const QString& trap, bool endsAtOnce);
+    bool refuses();
+    void look();
+    NodeId bestCandidate() const;
+
+    Transport& m_transport;
+    CommandSink& m_sink;
+    const TraceIndex& m_index;
+    LiveFacts& m_live;
+    RunGoal m_goal;
+    std::vector<command::Command> m_then;  ///< commands to submit when the goal is met
+    bool m_endsAtOnce = false;             ///< disarm() submits m_then
+    std::uint64_t m_seen = 0;              ///< sequence number of the last record checked against the goal
+    bool m_underWay = false;               ///< the transport bar runs to m_goal and will pause there
+    bool m_goOn = false;                   ///< the run must resume after the pause at the goal
+};
+
+}  // namespace qs::app

@@ -1,0 +1,299 @@
+#include "app/views/playback/narrator.h"
+
+#include <QAction>
+#include <QCoreApplication>
+#include <QKeyEvent>
+#include <algorithm>
+
+#include "app/common/calm.h"
+#include "app/model/history/caption_causes.h"
+#include "app/model/store/command_sink.h"
+#include "app/model/store/text.h"
+#include "app/model/text/caption_words.h"
+#include "app/model/text/paxos_words.h"
+#include "app/ui/style/icons.h"
+#include "engine/trace/command/command.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Time between two updates while the run goes on. Without it, captions would flicker past.
+constexpr int CaptionRefreshMs = 400;
+/// A notice stands at least so long, so that it can be read: a time, and more for each sign.
+constexpr int LeastNoticeMs = 4000;
+constexpr int NoticeSignMs = 100;
+/// An event stands at least so long, so that it can be read: a time, and more for each sign, Chinese ones more.
+constexpr int LeastEventMs = 800;
+constexpr int EventSignMs = 30;
+constexpr int HanziMs = 90;
+constexpr int MostEventMs = 8000;
+constexpr int SameDeedMs = 500;  ///< answers to commands that were given together arrive within this time
+
+}  // namespace
+
+Narrator::Narrator(const Context& context, QObject* parent)
+    : QObject(parent),
+      m_index(context.run.index),
+      m_requests(context.run.clients.requests),
+      m_state(context.run.state),
+      m_live(context.live),
+      m_back(
+          makeAction(tr("&Back to the sentence before"), tr("Back"), QKeySequence(u"Alt+Left"_s), &Narrator::goBack)),
+      m_forward(makeAction(tr("&Forward to the next sentence"), tr("Forward"), QKeySequence(u"Alt+Right"_s),
+                           &Narrator::goForward)),
+      m_why(makeAction(tr("&Why: to the cause"), tr("Why?"), QKeySequence(u"Ctrl+Left"_s), &Narrator::goToCause)),
+      m_present(
+          makeAction(tr("&Return to the present"), tr("Return"), QKeySequence(u"Ctrl+End"_s), &Narrator::goToPresent)),
+      m_wasPaused(context.live.pace().paused) {
+    m_back->setIcon(lineIcon(Icon::Back));
+    m_forward->setIcon(lineIcon(Icon::Forward));
+    m_why->setIcon(lineIcon(Icon::Cause));
+    m_back->setToolTip(tr("Shows the moment of the sentence before (Alt+Left)"));
+    m_present->setToolTip(tr("Shows the newest moment again, and follows it (Ctrl+End)"));
+    m_timer.setSingleShot(true);
+    m_leastNotice.setSingleShot(true);
+    m_leastNotice.setTimerType(Qt::PreciseTimer);  // its remaining time tells how old the notice is
+    connect(&m_timer, &QTimer::timeout, this, &Narrator::refreshInTime);
+    connect(&m_leastNotice, &QTimer::timeout, this, &Narrator::refreshNow);
+    connect(&m_index, &TraceIndex::updated, this, &Narrator::refreshLater);
+    connect(&m_index, &TraceIndex::momentChanged, this, &Narrator::refreshNow);
+    connect(&context.live, &LiveFacts::noticed, this, &Narrator::takeNotice);
+    connect(&context.live, &LiveFacts::answered, this, &Narrator::dropByDeed);
+    connect(&context.live, &LiveFacts::timeChanged, this, &Narrator::dropWithPause);
+    connect(&context.live, &LiveFacts::timeChanged, this, &Narrator::refreshForward);
+    connect(&context.live, &LiveFacts::failed, this, &Narrator::refreshNow);
+    connect(&context.live, &LiveFacts::refreshAsked, this, &Narrator::refreshNow);
+    refreshNow();
+}
+
+QAction* Narrator::makeAction(const QString& text, const QString& shortText, const QKeySequence& keys,
+                              void (Narrator::*act)()) {
+    auto* action = new QAction(text, this);
+    action->setIconText(shortText);
+    action->setShortcut(keys);
+    connect(action, &QAction::triggered, this, act);
+    return action;
+}
+
+void Narrator::refreshLater() {
+    if (m_index.isLive() && !m_timer.isActive()) m_timer.start(CaptionRefreshMs);
+}
+
+/// The reason often stays the same from event to event, and is read once.
+int Narrator::readingMs(const Words& words, const Words& before) {
+    int out = LeastEventMs;
+    for (const QChar sign : words.title + words.what + (words.why == before.why ? QString() : words.why))
+        out += sign.unicode() > 0x2E80 ? HanziMs : EventSignMs;
+    return std::min(out, MostEventMs);
+}
+
+/// Lets the words stand until they can be read. Of the events that come meanwhile, only the newest is told. What a
+/// scenario says, and what follows a command of the user, is told at once, and so is the value that a proposer takes
+/// over: time stands for that sentence.
+void Narrator::refreshInTime() {
+    const quint64 seq = m_index.shown().seq();
+    const Caption* caption = m_index.captions().at(seq);
+    const bool isUrgent = m_index.captions().saying(seq) || (caption && calm::isTakenOver(caption->record));
+    const qint64 left = m_said.isValid() && !isUrgent && !m_live.pace().paused ? m_readingMs - m_said.elapsed() : 0;
+    if (left > 0) return m_timer.start(static_cast<int>(std::min<qint64>(left, CaptionRefreshMs)));
+    refreshNow();
+}
+
+void Narrator::refreshNow() {
+    const CaptionLog& log = m_index.captions();
+    const quint64 seq = m_index.shown().seq();
+    const Caption* caption = log.at(seq);
+    const bool isNews = caption && caption->record.seq != m_noticedAt;
+    if (isNews && !m_leastNotice.isActive()) dropNotice();
+    m_back->setEnabled(log.before(seq).has_value());
+    refreshForward();
+    m_present->setEnabled(!m_index.isLive());
+    const bool caused = causeShown() != 0;
+    m_why->setEnabled(caused);
+    m_why->setToolTip(caused ? tr("Shows the moment of the event that caused this one (Ctrl+Left)")
+                             : tr("Nothing that happened before caused this."));
+    const Words words = wordsNow();
+    if (words == m_words) return;
+    m_readingMs = readingMs(words, m_words);
+    m_words = words;
+    if (caption || commandShown()) {
+        m_said.start();
+    } else {
+        m_said.invalidate();  // that nothing has happened need not stand until it is read
+    }
+    emit changed();
+}
+
+/// In the present, the run itself goes on to the next sentence.
+void Narrator::refreshForward() {
+    const bool live = m_index.isLive();
+    m_forward->setEnabled(!live || (!m_live.isRealTime() && m_live.failure().isEmpty()));
+    m_forward->setToolTip(
+        live ? tr("Lets the run go on until there is something new to say, and pauses it there (Alt+Right)")
+             : tr("Shows the moment of the next sentence; after the last one, the present (Alt+Right)"));
+}
+
+Narrator::Words Narrator::wordsNow() const {
+    const quint64 seq = m_index.shown().seq();
+    if (m_index.isLive() && !m_live.failure().isEmpty())
+        return {tr("The ensemble has ended."), asSentence(m_live.failure()), {}};
+    const Words event = eventWords(seq);
+    const QString brief = (event.title + u' ' + event.what).trimmed();
+    if (const trace::Saying* saying = m_index.captions().saying(seq))
+        return {{}, tr("\u201c%1\u201d").arg(inWindowLanguage(saying->words)), brief};
+    return event;
+}
+
+Narrator::Words Narrator::eventWords(quint64 seq) const {
+    if (const auto* command = commandShown()) return commandWords(*command);
+    const Caption* caption = m_index.captions().at(seq);
+    if (!caption) return {{}, tr("Nothing has happened yet."), {}};
+    const CaptionText text = wordsOf(*caption, m_index, m_requests);
+    const QString broken = brokenPromise(seq);
+    // The picture of Paxos has that sentence as its headline.
+    const bool isHeadline = m_index.setting().protocol == Protocol::Paxos && text.why == standingSentence(m_index);
+    const QString why = isHeadline ? QString() : text.why;
+    return {tr("%1.", "a title before its sentence").arg(text.title), text.what, broken.isEmpty() ? why : broken};
+}
+
+/// The newest promise that was broken up to the record `seq`; empty: all hold.
+QString Narrator::brokenPromise(quint64 seq) const {
+    const std::vector<trace::Finding>& all = m_index.findings();
+    const auto newest =
+        std::find_if(all.rbegin(), all.rend(), [seq](const trace::Finding& each) { return each.record <= seq; });
+    if (newest == all.rend()) return {};
+    // In Paxos, a promise is a message of an acceptor.
+    const bool isPaxos = m_index.setting().protocol == Protocol::Paxos;
+    return asSentence(
+        (isPaxos ? tr("A rule is broken: %1") : tr("A promise is broken: %1")).arg(inWindowLanguage(newest->text)));
+}
+
+/// The words for a command, at which the causes of most events end.
+Narrator::Words Narrator::commandWords(const trace::CommandIssued& command) const {
+    const auto title = [&] {
+        switch (command.source) {
+            case trace::CommandSource::User:
+                return tr("You did this.");
+            case trace::CommandSource::Scenario:
+                return tr("The scenario did this.");
+            case trace::CommandSource::OutsideClient:
+                return tr("A program did this.");
+            case trace::CommandSource::Campaign:
+                break;
+        }
+        return tr("The campaign did this.");
+    };
+    const std::string& text = m_index.tables().text(command.text);
+    const QString effect = effectOf(text);
+    const QString brief = briefCommand(spelt(text));
+    if (effect.isEmpty()) return {title(), brief, tr("Nothing in the ensemble caused it.")};
+    return {title(), effect, tr("The command: %1").arg(brief)};
+}
+
+/// Caption of the effect of the command `text`: the request of a client, or the first event that the command caused.
+/// Empty: the command caused none that has a caption.
+QString Narrator::effectOf(const std::string& text) const {
+    const Result<command::Command> parsed = command::parse(text);
+    const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
+    if (request) return tr("Client %1 asked for it.").arg(spelt(request->client));
+    constexpr int Most = 8;  // a command shows its effect soon
+    const CaptionLog& log = m_index.captions();
+    const quint64 seq = m_index.shown().seq();
+    auto each = std::ranges::upper_bound(log.captions(), seq, {}, [](const Caption& c) { return c.record.seq; });
+    for (int i = 0; i < Most && each != log.captions().end(); ++i, ++each)
+        if (causeOf(*each, log, m_index.records()) == seq) return asSentence(wordsOf(*each, m_index, m_requests).title);
+    return {};
+}
+
+void Narrator::takeNotice(const QString& notice) {
+    const Caption* caption = m_index.captions().at(m_index.shown().seq());
+    m_notice = asSentence(notice);
+    m_noticedAt = caption ? caption->record.seq : 0;
+    m_leastNotice.start(LeastNoticeMs + NoticeSignMs * static_cast<int>(m_notice.size()));
+    QCoreApplication::instance()->installEventFilter(this);
+    emit noticeChanged();
+}
+
+void Narrator::dropNotice() {
+    if (m_notice.isEmpty()) return;
+    m_notice.clear();
+    QCoreApplication::instance()->removeEventFilter(this);
+    emit noticeChanged();
+}
+
+/// A command that was given together with the refused one does not take its refusal away.
+void Narrator::dropByDeed() {
+    m_said.invalidate();
+    dropOlderNotice();
+}
+
+void Narrator::dropOlderNotice() {
+    if (m_leastNotice.interval() - m_leastNotice.remainingTime() > SameDeedMs) dropNotice();
+}
+
+/// A notice ends when the user pauses or continues, having read it.
+void Narrator::dropWithPause() {
+    const bool paused = m_live.pace().paused;
+    if (std::exchange(m_wasPaused, paused) != paused) dropNotice();
+}
+
+/// Installed while a notice stands. Esc keeps its meaning for the view that has the keyboard.
+bool Narrator::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Escape) dropNotice();
+    return QObject::eventFilter(watched, event);
+}
+
+const trace::CommandIssued* Narrator::commandShown() const {
+    const quint64 seq = m_index.shown().seq();
+    if (m_index.isLive() || !m_index.records().contains(seq)) return nullptr;
+    return trace::as<trace::CommandIssued>(m_index.records().at(seq));
+}
+
+quint64 Narrator::causeShown() const {
+    const Caption* shown = commandShown() ? nullptr : m_index.captions().at(m_index.shown().seq());
+    return shown ? causeOf(*shown, m_index.captions(), m_index.records()) : 0;
+}
+
+/// Selects the event of which the sentence tells, not the messages that left after it.
+void Narrator::go(const Cursor& moment) {
+    dropNotice();
+    const Caption* caption = m_index.captions().at(moment.record);
+    m_state.selectRecord(caption && caption->last == moment.record ? caption->record.seq : moment.record);
+    m_state.setCursor(moment);
+}
+
+void Narrator::goBack() {
+    if (const auto moment = m_index.captions().before(m_index.shown().seq())) go(*moment);
+}
+
+void Narrator::goForward() {
+    if (m_index.isLive()) {
+        dropNotice();
+        return emit m_live.nextSentenceAsked();
+    }
+    if (const auto moment = m_index.captions().after(m_index.shown().seq())) {
+        go(*moment);
+    } else {
+        goToPresent();
+    }
+}
+
+void Narrator::goToCause() {
+    const quint64 cause = causeShown();
+    if (cause == 0) return;
+    const Caption* caption = m_index.captions().at(cause);
+    const bool isTold = caption && caption->record.seq == cause;
+    go(isTold ? m_index.captions().momentOf(*caption) : Cursor{m_index.records().at(cause).at, cause});
+}
+
+void Narrator::goToPresent() {
+    dropNotice();
+    m_state.setCursor({});
+}
+
+}  // namespace qs::app
+
+#include "moc_narrator.cpp"

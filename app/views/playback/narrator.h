@@ -1,0 +1,94 @@
+// Finds the words for the sentence bar: the newest notable event up to the shown moment, or what the scenario says
+// there. The actions walk from event to event: back, forward, to the cause, and to the present. In the present, forward
+// lets the run go on to its next event. The narrator also keeps the notice to the user, which goes with the next act of
+// the user, on Esc, and once it was read with the next event.
+#pragma once
+
+#include <QElapsedTimer>
+#include <QObject>
+#include <QTimer>
+
+#include "app/model/run/context.h"
+
+class QAction;
+
+namespace qs::app {
+
+class Narrator : public QObject {
+    Q_OBJECT
+public:
+    /// Three parts of what there is to say: the event in a few words, in a sentence, and the reason. Each may be empty.
+    struct Words {
+        QString title;
+        QString what;
+        QString why;
+        bool operator==(const Words&) const = default;
+    };
+
+    explicit Narrator(const Context& context, QObject* parent = nullptr);
+
+    /// Time in milliseconds for which `words` stand after `before`, so that they can be read.
+    static int readingMs(const Words& words, const Words& before);
+
+    const Words& words() const { return m_words; }
+    /// A sentence that is about no event of the run; empty: there is none.
+    const QString& notice() const { return m_notice; }
+    QAction* back() const { return m_back; }
+    QAction* forward() const { return m_forward; }
+    QAction* why() const { return m_why; }
+    QAction* present() const { return m_present; }
+    void refreshNow();
+    void dropNotice();
+    /// Drops a notice that is not about the deed just done.
+    void dropOlderNotice();
+
+signals:
+    void changed();
+    void noticeChanged();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    QAction* makeAction(const QString& text, const QString& shortText, const QKeySequence& keys,
+                        void (Narrator::*act)());
+    void refreshLater();
+    void refreshInTime();
+    void refreshForward();
+    Words wordsNow() const;
+    Words eventWords(quint64 seq) const;
+    QString brokenPromise(quint64 seq) const;
+    Words commandWords(const trace::CommandIssued& command) const;
+    QString effectOf(const std::string& text) const;
+    /// The command, if the past is shown right after one; else null.
+    const trace::CommandIssued* commandShown() const;
+    /// Seq of the record that caused the shown event; 0: there is none.
+    quint64 causeShown() const;
+    void takeNotice(const QString& notice);
+    void dropByDeed();
+    void dropWithPause();
+    void go(const Cursor& moment);
+    void goBack();
+    void goForward();
+    void goToCause();
+    void goToPresent();
+
+    const TraceIndex& m_index;
+    const RequestLedger& m_requests;
+    ViewState& m_state;
+    LiveFacts& m_live;
+    QAction* m_back;
+    QAction* m_forward;
+    QAction* m_why;
+    QAction* m_present;
+    Words m_words;
+    int m_readingMs = 0;   ///< time that it takes to read m_words
+    QElapsedTimer m_said;  ///< since m_words changed; not valid: they may change at once
+    QString m_notice;
+    quint64 m_noticedAt = 0;  ///< record of the caption at which the notice came
+    QTimer m_leastNotice;     ///< runs while the notice is too new to give way to an event that the user did not cause
+    bool m_wasPaused;
+    QTimer m_timer;
+};
+
+}  // namespace qs::app

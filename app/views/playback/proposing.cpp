@@ -1,0 +1,63 @@
+#include "app/views/playback/proposing.h"
+
+#include <QMenu>
+#include <algorithm>
+
+#include "app/model/store/text.h"
+#include "app/model/text/paxos_words.h"
+#include "app/ui/style/icons.h"
+
+namespace qs::app {
+
+Proposing::Proposing(const Context& context, QObject* parent) : QObject(parent), m_context(context) {}
+
+NodeId Proposing::nextProposer() const {
+    const Picture& picture = m_context.run.index.live();
+    NodeId out;
+    for (const NodeId node : picture.paxos().rules().proposers.nodes()) {
+        if (!picture.node(node).alive || picture.node(node).frozen) continue;
+        if (!out || picture.paxos().node(node).ballot < picture.paxos().node(out).ballot) out = node;
+    }
+    return out;
+}
+
+std::string Proposing::nextValue() const {
+    const auto& index = m_context.run.index;
+    const auto& known = index.live().paxos().values();
+    const auto isNew = [&](const char* value) {
+        return std::ranges::none_of(known, [&](trace::TextRef ref) { return index.tables().text(ref) == value; });
+    };
+    const auto next = std::ranges::find_if(Values, isNew);
+    return next == Values.end() ? Values.front() : *next;
+}
+
+QString Proposing::whyNot() const {
+    const NodeId node = nextProposer();
+    return node ? m_context.sink.whyNot(next()) : tr("No proposer runs now.");
+}
+
+QString Proposing::wordsFor(NodeId node, const std::string& value) const {
+    return tr("Propose %1 at %2").arg(spelt(value), nameOf(node, m_context.run.index.tables()));
+}
+
+void Proposing::proposeNext() {
+    if (whyNot().isEmpty()) m_context.sink.submit(next());
+}
+
+void Proposing::fillMenu(QMenu& menu, NodeId node) {
+    constexpr std::size_t Offered = 3;
+    const TraceIndex& index = m_context.run.index;
+    const NodeView& view = index.live().node(node);
+    for (std::size_t i = 0; i < Offered; ++i) {
+        const command::Propose command = propose(node, Values[i]);
+        const QString why = view.alive && !view.frozen ? m_context.sink.whyNot(command) : tr("The node does not run.");
+        QAction* action = menu.addAction(lineIcon(Icon::Write), wordsFor(node, Values[i]), this,
+                                         [this, command] { m_context.sink.submit(command); });
+        action->setEnabled(why.isEmpty());
+        action->setToolTip(why);
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_proposing.cpp"

@@ -1,0 +1,370 @@
+#include "app/views/playback/transport.h"
+
+#include <QAction>
+#include <QActionGroup>
+#include <QMenu>
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <utility>
+
+#include "app/model/run/arrival.h"
+#include "app/ui/style/icons.h"
+#include "app/views/playback/past_player.h"
+#include "app/views/playback/run_until_dialog.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The speeds to choose from: 1, 2 and 5 of each decade.
+constexpr std::array<double, 16> Speeds{0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000};
+constexpr double Fast = 10;
+
+/// Makes one choice of the menu's entries: at most one of them is checked, and the menu shows that.
+void chooseOne(QMenu& menu) {
+    auto* group = new QActionGroup(&menu);
+    for (QAction* action : menu.actions())
+        group->addAction(action);
+}
+
+}  // namespace
+
+QString speedText(double speed) {
+    if (speed <= 0) return u"0x"_s;
+    if (speed >= 1) return u"%1x"_s.arg(speed, 0, 'g', speed >= 1000 ? 4 : 3);
+    const double inverse = 1 / speed;
+    if (inverse < 1.5) return u"%1x"_s.arg(speed, 0, 'g', 2);
+    if (std::abs(inverse - std::round(inverse)) < 0.01) return u"1/%1x"_s.arg(std::round(inverse));
+    return u"%1x"_s.arg(speed, 0, 'g', 2);
+}
+
+QString paceText(const Pace& pace) {
+    if (pace.byHand) return Transport::tr("by hand");
+    if (pace.automatic) return Transport::tr("calm pace");
+    return pace.speed == 1 ? Transport::tr("real time") : speedText(pace.speed);
+}
+
+Transport::Transport(const TraceIndex& index, ViewState& state, LiveFacts& live, QWidget& window)
+    : QObject(&window),
+      m_index(index),
+      m_state(state),
+      m_live(live),
+      m_window(window),
+      m_past(new PastPlayer(index, state, live, this)),
+      m_pause(new QAction(this)),
+      m_stepEvent(new QAction(lineIcon(Icon::StepEvent), tr("Step &event"), this)),
+      m_stepMessage(new QAction(lineIcon(Icon::StepMessage), tr("&Step"), this)),
+      m_record(new QAction(lineIcon(Icon::Record), tr("Reco&rd"), this)),
+      m_untilMenu(new QMenu(tr("Run &until"), &window)),
+      m_paceMenu(new QMenu(tr("Pa&ce"), &window)) {
+    m_pause->setObjectName(u"transportPause"_s);
+    m_pause->setShortcut(Qt::Key_Space);
+    m_stepEvent->setObjectName(u"transportStepEvent"_s);
+    m_stepEvent->setShortcut(Qt::Key_F10);
+    m_stepEvent->setToolTip(tr("Pauses; then handles the next event (F10)"));
+    m_stepMessage->setObjectName(u"transportStepMessage"_s);
+    m_stepMessage->setIconText(tr("Step"));
+    m_stepMessage->setShortcut(Qt::Key_F11);
+    m_stepMessage->setToolTip(tr("Pauses; then goes on to the next message that is no heartbeat (F11)"));
+    m_record->setObjectName(u"transportRecord"_s);
+    m_record->setCheckable(true);
+    m_record->setShortcut(Qt::Key_F9);
+    m_record->setToolTip(
+        tr("Record what you do (F9). Pressed again, it is saved as a scenario file that plays the same run."));
+    m_newestSentence = newestSentence();
+    makeUntilMenu();
+    makePaceMenu();
+    connect(m_pause, &QAction::triggered, this, &Transport::toggle);
+    connect(m_past, &PastPlayer::playingChanged, this, &Transport::refresh);
+    connect(m_stepEvent, &QAction::triggered, this, [this] {
+        if (isRealTime() || returnToPresent()) return;
+        if (!pace().paused) return setPaused(true);
+        emit stepEventAsked();
+    });
+    connect(m_stepMessage, &QAction::triggered, this, &Transport::step);
+    connect(m_record, &QAction::triggered, this, [this](bool on) {
+        m_live.setRecording(on);
+        emit recordingAsked(on);
+    });
+    connect(&m_live, &LiveFacts::timeChanged, this, &Transport::refresh);
+    connect(&m_live, &LiveFacts::failed, this, &Transport::refresh);
+    connect(&m_live, &LiveFacts::byHandAsked, this, &Transport::setByHand);
+    connect(&m_live, &LiveFacts::nextSentenceAsked, this, &Transport::goToNextSentence);
+    connect(&m_index, &TraceIndex::updated, this, &Transport::stopAtSentence);
+    connect(&m_index, &TraceIndex::momentChanged, this, &Transport::followMoment);
+    connect(&m_index, &TraceIndex::momentChanged, this, &Transport::refreshTip);
+    refresh();
+}
+
+QList<QAction*> Transport::actions() const {
+    return {m_pause, m_stepMessage, m_stepEvent, m_untilMenu->menuAction(), m_paceMenu->menuAction()};
+}
+
+void Transport::makeUntilMenu() {
+    m_untilMenu->setObjectName(u"transportUntilMenu"_s);
+    const auto add = [this](const QString& words, const RunGoal& goal) {
+        m_untilMenu->addAction(words, this, [this, goal] { runUntil(goal); });
+    };
+    add(tr("A &leader establishes its epoch"), next<trace::EpochEstablished>());
+    add(tr("The next &proposal"), next<trace::Proposed>());
+    add(tr("The next &commit"), next<trace::Committed>());
+    add(tr("A &role changes"), RunGoal{RunGoal::What::RoleChange});
+    add(tr("A client is &answered"), next<trace::ClientReturn>());
+    add(tr("A promise is &broken"), RunGoal{RunGoal::What::Finding});
+    m_untilMenu->addSeparator();
+    for (const int seconds : {1, 10, 60}) {
+        m_untilMenu->addAction(tr("&%n virtual second(s) from now", nullptr, seconds), this, [this, seconds] {
+            RunGoal goal;
+            goal.moment = m_index.live().now() + VirtualTime::ofMs(1000 * seconds);
+            runUntil(goal);
+        });
+    }
+    m_untilMenu->addSeparator();
+    m_untilMenu->addAction(tr("Run until &something else..."), Qt::Key_F7, this, &Transport::askForGoal);
+}
+
+QAction* Transport::addPace(QMenu& menu, const QString& title, const Pace& pace) {
+    QAction* action = menu.addAction(title, this, [this, pace] {
+        Pace wanted = m_live.pace();
+        wanted.paused = wanted.paused && !wanted.byHand;
+        wanted.byHand = false;
+        wanted.automatic = pace.automatic;
+        wanted.speed = pace.speed;
+        choose(wanted);
+    });
+    action->setCheckable(true);
+    const auto show = [this, action, pace] {
+        const Pace& now = m_live.pace();
+        const bool same = now.automatic == pace.automatic && (pace.automatic || now.speed == pace.speed);
+        action->setChecked(same && !now.byHand);
+    };
+    connect(&m_live, &LiveFacts::timeChanged, action, show);
+    connect(action, &QAction::triggered, action, show);  // a click on the present pace must not uncheck it
+    show();
+    return action;
+}
+
+QAction* Transport::addSwitch(const QString& title, bool Pace::*part, void (Transport::*set)(bool)) {
+    QAction* action = m_paceMenu->addAction(title);
+    action->setCheckable(true);
+    connect(action, &QAction::triggered, this, set);
+    connect(&m_live, &LiveFacts::timeChanged, action,
+            [this, action, part] { action->setChecked(m_live.pace().*part); });
+    action->setChecked(m_live.pace().*part);
+    return action;
+}
+
+void Transport::makePaceMenu() {
+    m_paceMenu->setObjectName(u"transportPaceMenu"_s);
+    addPace(*m_paceMenu, tr("&Calm: slow while messages are under way"), {false, true, 1});
+    m_realTime = addPace(*m_paceMenu, tr("&Real time"), {false, false, 1});
+    addPace(*m_paceMenu, tr("&Fast (10x)"), {false, false, Fast});
+    addSwitch(tr("By &hand: each message waits for you"), &Pace::byHand, &Transport::setByHand);
+    chooseOne(*m_paceMenu);
+    m_paceMenu->addSeparator();
+    m_stops = addSwitch(tr("&Stop at each sentence"), &Pace::stopsAtSentences, &Transport::setStops);
+    m_stops->setIcon(lineIcon(Icon::Sentence));
+    m_stops->setIconVisibleInMenu(false);
+    m_paceMenu->addSeparator();
+    QMenu* others = m_paceMenu->addMenu(tr("&Other speeds"));
+    for (const double speed : Speeds)
+        addPace(*others, u'&' + speedText(speed), {false, false, speed});
+    chooseOne(*others);
+    m_paceMenu->addAction(tr("S&lower"), QKeySequence(u"Ctrl+Down"_s), this, [this] { changeSpeed(-1); });
+    m_paceMenu->addAction(tr("F&aster"), QKeySequence(u"Ctrl+Up"_s), this, [this] { changeSpeed(1); });
+}
+
+void Transport::choose(const Pace& pace) {
+    m_afterGoal.reset();
+    if (pace == m_live.pace() || isRealTime()) return;
+    m_toGoal = false;
+    m_live.setPace(pace);
+    emit paceChosen(pace);
+}
+
+void Transport::setPaused(bool paused) {
+    if (!paused) returnToPresent();
+    Pace wanted = pace();
+    wanted.paused = paused;
+    wanted.byHand = wanted.byHand && paused;
+    if (paused && std::exchange(m_stopsOnce, false)) wanted.stopsAtSentences = false;
+    choose(wanted);
+}
+
+void Transport::toggle() {
+    if (m_past->isPlaying()) {
+        m_waits = false;
+        m_past->stop();
+    } else if (pace().paused && !m_index.isLive()) {
+        m_waits = true;
+        m_past->play();
+    } else {
+        setPaused(!pace().paused);
+    }
+}
+
+/// Time waits for whoever looks at the past, unless it is on its way to a goal, or a program from outside is connected,
+/// which would wait for its answers.
+void Transport::followMoment() {
+    if (m_index.isLive()) {
+        if (std::exchange(m_waits, false)) setPaused(false);
+    } else if (!pace().paused && !m_toGoal && !isRealTime() && m_live.clients().isEmpty()) {
+        Pace wanted = pace();
+        wanted.paused = true;
+        choose(wanted);
+        m_waits = true;
+    }
+}
+
+/// Shows the present again, and leaves the run paused if it is. False: the present is shown already.
+bool Transport::returnToPresent() {
+    m_waits = false;
+    m_past->stop();
+    if (m_index.isLive()) return false;
+    m_state.setCursor({});
+    return true;
+}
+
+void Transport::setByHand(bool on) {
+    returnToPresent();
+    Pace wanted = pace();
+    wanted.paused = wanted.byHand = on;
+    choose(wanted);
+}
+
+void Transport::setStops(bool on) {
+    m_stopsOnce = false;
+    Pace wanted = pace();
+    wanted.stopsAtSentences = on;
+    choose(wanted);
+}
+
+void Transport::goToNextSentence() {
+    if (isRealTime()) return;
+    returnToPresent();
+    Pace wanted = pace();
+    m_stopsOnce = m_stopsOnce || !wanted.stopsAtSentences;
+    wanted.paused = wanted.byHand = false;
+    wanted.stopsAtSentences = true;
+    choose(wanted);
+}
+
+/// A caption that only grows, such as one more follower that has joined, is no new sentence.
+quint64 Transport::newestSentence() const {
+    const CaptionLog& log = m_index.captions();
+    const quint64 caption = log.captions().empty() ? 0 : log.captions().back().first;
+    const trace::Saying* said = log.saying(m_index.live().seq());
+    return std::max<quint64>(caption, said ? said->after + 1 : 0);
+}
+
+void Transport::stopAtSentence() {
+    const quint64 newest = newestSentence();
+    if (newest <= m_newestSentence) return;
+    m_newestSentence = newest;
+    if (!pace().stopsAtSentences || m_toGoal) return;
+    m_waits = false;
+    setPaused(true);
+}
+
+void Transport::step() {
+    if (isRealTime() || returnToPresent()) return;
+    if (!pace().paused) return setPaused(true);
+    if (pace().byHand && m_index.setting().protocol == Protocol::Paxos) return stepByHand();
+    emit stepMessageAsked();
+}
+
+void Transport::stepByHand() {
+    const auto next = nextStep(m_index.live(), m_state.selectedRecord(), m_live);
+    if (next) return emit stepByHandAsked(*next);
+    emit m_live.noticed(tr("No message is under way. Propose a value."));
+}
+
+void Transport::showStopped() {
+    Pace now = pace();
+    now.paused = true;
+    if (std::exchange(m_stopsOnce, false)) now.stopsAtSentences = false;
+    m_toGoal = m_waits = false;
+    m_live.setPace(now);
+    emit goalMet();
+    if (const auto after = std::exchange(m_afterGoal, {})) choose(*after);
+}
+
+void Transport::runUntil(const RunGoal& goal) {
+    m_afterGoal.reset();
+    if (isRealTime()) return;
+    returnToPresent();
+    Pace now = pace();
+    now.paused = now.byHand = false;
+    m_toGoal = true;
+    m_live.setPace(now);
+    emit goalChosen(goal);
+}
+
+void Transport::hurryTo(const RunGoal& goal) {
+    if (isRealTime()) return;
+    const Pace before = pace();
+    runUntil(goal);
+    m_afterGoal = before;
+}
+
+/// A pace that is set anew cancels the goal.
+void Transport::dropGoal() {
+    if (!pace().paused && !isRealTime()) emit paceChosen(pace());
+}
+
+void Transport::askForGoal() {
+    RunUntilDialog dialog(m_index.membership().all(), m_index.live().now(), &m_window);
+    if (dialog.exec() == QDialog::Accepted && dialog.goal()) runUntil(*dialog.goal());
+}
+
+void Transport::changeSpeed(int direction) {
+    const double from = pace().automatic ? 1 : pace().speed;
+    double wanted = from;
+    if (direction > 0) {
+        const auto faster = std::find_if(Speeds.begin(), Speeds.end(), [&](double each) { return each > from; });
+        wanted = faster == Speeds.end() ? Speeds.back() : *faster;
+    } else {
+        const auto slower = std::find_if(Speeds.rbegin(), Speeds.rend(), [&](double each) { return each < from; });
+        wanted = slower == Speeds.rend() ? Speeds.front() : *slower;
+    }
+    Pace chosen = pace();
+    chosen.paused = chosen.paused && !chosen.byHand;
+    chosen.byHand = chosen.automatic = false;
+    chosen.speed = wanted;
+    choose(chosen);
+}
+
+void Transport::refreshTip() {
+    const bool paused = pace().paused && !m_past->isPlaying();
+    const QString goesOn = m_index.isLive() ? tr("Lets virtual time run (Space)")
+                                            : tr("Plays the run on from this moment, up to the present (Space)");
+    m_pause->setToolTip(isRealTime() ? tr("Server processes run in real time, which cannot stand still")
+                        : paused     ? goesOn
+                                     : tr("Stops virtual time (Space)"));
+}
+
+void Transport::refresh() {
+    const bool paused = pace().paused && !m_past->isPlaying();
+    const bool runs = !isRealTime() && m_live.failure().isEmpty();
+    m_pause->setText(paused ? tr("&Continue") : tr("&Pause"));
+    m_pause->setIconText(paused ? tr("Continue") : tr("Pause"));
+    refreshTip();
+    // Each new icon paints the button again.
+    if (std::exchange(m_shownPaused, paused) != paused)
+        m_pause->setIcon(lineIcon(paused ? Icon::Continue : Icon::Pause));
+    m_record->setChecked(m_live.isRecording());
+    m_record->setText(m_live.isRecording() ? tr("Save &recording...") : tr("Reco&rd"));
+    for (QAction* action :
+         {m_pause, m_stepEvent, m_stepMessage, m_record, m_untilMenu->menuAction(), m_paceMenu->menuAction()})
+        action->setEnabled(runs);
+    for (QMenu* menu : {m_untilMenu, m_paceMenu})
+        for (QAction* action : menu->actions())
+            action->setEnabled(runs);
+}
+
+}  // namespace qs::app
+
+#include "moc_transport.cpp"

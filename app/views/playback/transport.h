@@ -1,0 +1,122 @@
+// Controls virtual time: pause, steps, pace, run until, record. It holds the actions for menus and buttons, and emits
+// what the user chooses. In the past, Continue plays the recorded run. If the pace asks for it, it pauses the run at
+// each new sentence. The pace itself stands in LiveFacts, so that it outlives a window.
+#pragma once
+
+#include <QObject>
+#include <optional>
+
+#include "app/common/run_goal.h"
+#include "app/model/history/trace_index.h"
+#include "app/model/run/live_facts.h"
+#include "engine/trace/command/command.h"
+
+class QAction;
+class QMenu;
+class QWidget;
+
+namespace qs::app {
+
+class PastPlayer;
+
+class Transport : public QObject {
+    Q_OBJECT
+public:
+    /// `window` becomes the parent of this object, its menus and its dialogs.
+    Transport(const TraceIndex& index, ViewState& state, LiveFacts& live, QWidget& window);
+
+    const Pace& pace() const { return m_live.pace(); }
+    bool isRealTime() const { return m_live.isRealTime(); }
+    QAction* pauseAction() const { return m_pause; }
+    /// Pauses or, in a pause, goes to the next message.
+    QAction* stepAction() const { return m_stepMessage; }
+    QAction* recordAction() const { return m_record; }
+    /// Actions for the menu of the ensemble: pause or resume, both steps, run until, pace.
+    QList<QAction*> actions() const;
+    QMenu* paceMenu() const { return m_paceMenu; }
+    /// Lets time run as fast as it does for a program outside.
+    QAction* realTimeAction() const { return m_realTime; }
+    /// The switch by which the run stops at each sentence.
+    QAction* stopsAction() const { return m_stops; }
+
+public slots:
+    /// Continuing also ends the delivery by hand, and leads from the past to the present at once.
+    void setPaused(bool paused);
+    /// `on`: pauses, and lets each message wait for the user. Off: lets the run go on at the pace before.
+    void setByHand(bool on);
+    /// Pauses the run or, if it is paused already, lets it go on to the next message. By hand no time passes, and with
+    /// Paxos the step is nextStep(). In the past: goes to the present.
+    void step();
+    /// Lets the run go on until there is something new to say, and pauses it there.
+    void goToNextSentence();
+    void choose(const qs::app::Pace& pace);
+    /// Shows the run as paused, because it has reached its goal, and emits goalMet().
+    void showStopped();
+    /// Emits goalChosen(), so that the run goes on until it meets the goal. Does nothing in real time.
+    void runUntil(const qs::app::RunGoal& goal);
+    /// Lets the run go to the goal as fast as it can, and on from there at the pace that it has now. Does nothing in
+    /// real time.
+    void hurryTo(const qs::app::RunGoal& goal);
+    /// Gives up the goal of the run, which goes on at its pace.
+    void dropGoal();
+    /// Takes the next speed of 1, 2 and 5 of each decade. `direction`: below 0 the next slower one, above 0 the next
+    /// faster one.
+    void changeSpeed(int direction);
+
+signals:
+    void paceChosen(const qs::app::Pace& pace);
+    void stepEventAsked();
+    void stepMessageAsked();
+    /// The user takes one step by hand, such as to let one message arrive, and no other.
+    void stepByHandAsked(const qs::command::Command& step);
+    void goalChosen(const qs::app::RunGoal& goal);
+    /// The run has reached its goal, and is paused. Emitted by showStopped() alone.
+    void goalMet();
+    /// `on`: record the user's commands from this moment on; off: end the recording and save it.
+    void recordingAsked(bool on);
+
+private:
+    void makeUntilMenu();
+    void makePaceMenu();
+    QAction* addPace(QMenu& menu, const QString& title, const Pace& pace);
+    QAction* addSwitch(const QString& title, bool Pace::*part, void (Transport::*set)(bool));
+    void setStops(bool on);
+    /// First record of the newest sentence; 0: nothing is said yet.
+    quint64 newestSentence() const;
+    void stopAtSentence();
+    void followMoment();
+    /// Pauses or continues. In the past, plays the recorded run on from there; at the present the run itself goes on.
+    void toggle();
+    bool returnToPresent();
+    void askForGoal();
+    void stepByHand();
+    void refreshTip();
+    void refresh();
+
+    const TraceIndex& m_index;
+    ViewState& m_state;
+    LiveFacts& m_live;
+    QWidget& m_window;
+    PastPlayer* m_past;
+    QAction* m_pause;
+    QAction* m_stepEvent;
+    QAction* m_stepMessage;
+    QAction* m_record;
+    QMenu* m_untilMenu;
+    QMenu* m_paceMenu;
+    QAction* m_realTime = nullptr;
+    QAction* m_stops = nullptr;
+    std::optional<bool> m_shownPaused;  ///< state that the icon of m_pause shows
+    quint64 m_newestSentence = 0;       ///< last value of newestSentence()
+    std::optional<Pace> m_afterGoal;    ///< pace at which the run goes on after its goal; none: it stays paused
+    bool m_toGoal = false;              ///< the run goes on until it meets a goal, whatever is said on the way
+    bool m_stopsOnce = false;           ///< the run stops at the next sentence alone, not at each
+    bool m_waits = false;               ///< the run is paused only while the past is shown
+};
+
+/// The speed as text: "1x", "1/20x", "2x"; "0x" for a paused run.
+QString speedText(double speed);
+/// The pace in one or two words, like "calm pace" or "10x".
+QString paceText(const Pace& pace);
+
+}  // namespace qs::app

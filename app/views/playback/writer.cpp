@@ -1,0 +1,251 @@
+#include "app/views/playback/writer.h"
+
+#include <QComboBox>
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
+#include <algorithm>
+#include <array>
+
+#include "app/model/store/text.h"
+#include "app/ui/style/icons.h"
+#include "app/views/common/client_deeds.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+std::string valueAfter(const std::string& value) {
+    const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
+    constexpr std::size_t Longest = 4;
+    if (value.empty() || value.size() > Longest || !std::all_of(value.begin(), value.end(), isLetter)) return "a";
+    std::string out = value;
+    for (auto c = out.rbegin(); c != out.rend(); ++c) {
+        if (*c != 'z') {
+            ++*c;
+            return out;
+        }
+        *c = 'a';
+    }
+    return "a" + out;
+}
+
+std::string clientNameAt(NodeId node, int count) {
+    static constexpr std::array Names{"amy",  "ben", "cleo", "dan", "emma", "finn", "gina", "hugo", "iris",
+                                      "jack", "kim", "leo",  "mia", "nick", "olga", "paul", "rosa", "sam"};
+    const std::size_t index = node.value - 1U;
+    std::string out = index < Names.size() ? Names[index] : "at" + toString(node);
+    if (count > 1) out += "-" + std::to_string(count);
+    return out;
+}
+
+Writer::Writer(const Context& context, QWidget& window)
+    : QObject(&window), m_context(context), m_window(window), m_client(context.sink, context.run.clients.requests) {
+    connect(&context.run.clients, &ClientFacts::answered, this, &Writer::takeAnswer);
+}
+
+QString Writer::whyNot() const {
+    return m_context.sink.whyNot(command::ClientRequest{});
+}
+
+/// Forgets a create that did not succeed, so that the next write creates the znode.
+void Writer::takeAnswer(const RequestAnswer& answer) {
+    const bool failed = !answer.known || answer.error != tree::ErrorCode::Ok;
+    if (failed && m_created == std::pair(answer.client, answer.request.path)) m_created = {};
+}
+
+const tree::Znode* Writer::find(const std::string& path) const {
+    const Picture& picture = m_context.run.index.live();
+    const NodeView* newest = nullptr;
+    for (const auto& [id, node] : picture.nodes())
+        if (!newest || newest->applied < node.applied) newest = &node;
+    return newest->tree.find(path);
+}
+
+std::string Writer::nextValue() const {
+    const tree::Znode* znode = find(UsualPath);
+    const std::string known = znode && znode->data ? std::string(*znode->data) : std::string();
+    // A value that was written and is not committed yet counts, so that two quick clicks write two values. A text that
+    // somebody typed has no successor, and counts least.
+    const auto rank = [](const std::string& value) {
+        return valueAfter(value) == "a" ? std::pair(std::size_t{0}, std::string()) : std::pair(value.size(), value);
+    };
+    return valueAfter(std::max(known, m_last, [&](const auto& a, const auto& b) { return rank(a) < rank(b); }));
+}
+
+void Writer::writeNext() {
+    writeNextAt({});
+}
+
+NodeId Writer::nextNode() const {
+    const RequestLedger& requests = m_context.run.clients.requests;
+    return nodeOf(windowClient(requests), m_context.run.index.live(), requests);
+}
+
+void Writer::writeNextAt(NodeId node) {
+    writeValueAfter(Wanted{UsualPath, {}, node});
+}
+
+void Writer::writeValueAfter(Wanted wanted) {
+    wanted.data = nextValue();
+    write(wanted);
+    m_last = wanted.data;
+}
+
+void Writer::readAt(NodeId node) {
+    command::ClientRequest request;
+    request.path = UsualPath;
+    askAt(node, std::move(request));
+}
+
+void Writer::putClientAt(NodeId node) {
+    m_context.sink.submit(startAt(node, newClientAt(node)));
+}
+
+void Writer::write(const Wanted& wanted) {
+    const std::string client = !wanted.client.empty() ? wanted.client
+                               : wanted.node          ? clientAt(wanted.node)
+                                                      : windowClient(m_context.run.clients.requests);
+    const std::pair created(client, wanted.path);
+    const bool exists = find(wanted.path) || m_created == created;
+    command::ClientRequest request = exists ? setRequest(wanted.path, wanted.data, -1)
+                                            : createRequest(wanted.path, wanted.data, CreateMode::Persistent);
+    m_created = created;
+    if (!wanted.client.empty()) {
+        request.client = wanted.client;
+        m_context.sink.submit(request);
+    } else if (wanted.node) {
+        askAt(wanted.node, std::move(request));
+    } else {
+        m_client.ask(std::move(request));
+    }
+}
+
+// --- Clients that stay at a node -----------------------------------------------------------------------------------
+
+void Writer::askAt(NodeId node, command::ClientRequest request) {
+    request.client = clientAt(node);
+    if (!m_context.run.clients.requests.hasStarted(request.client))
+        m_context.sink.submit(startAt(node, request.client));
+    m_context.sink.submit(request);
+}
+
+std::string Writer::clientAt(NodeId node) const {
+    const std::string there = clientOfNode(node, m_context.run.clients.requests);
+    return there.empty() ? newClientAt(node) : there;
+}
+
+std::string Writer::newClientAt(NodeId node) const {
+    int count = 1;
+    while (m_context.run.clients.requests.hasStarted(clientNameAt(node, count)))
+        ++count;
+    return clientNameAt(node, count);
+}
+
+/// The client withdraws a request that the node has not taken after two ticks: an election takes less.
+command::ClientStart Writer::startAt(NodeId node, const std::string& client) const {
+    command::ClientStart out{client, command::only(node)};
+    out.readOnly = true;
+    out.patience = VirtualTime{2 * m_context.run.index.setting().limits.tick.us};
+    return out;
+}
+
+void Writer::fillMenu(QMenu& menu, NodeId node) {
+    const QString why = whyNot();
+    const auto add = [&](Icon icon, const QString& text, auto act) {
+        QAction* action = menu.addAction(lineIcon(icon), text, this, act);
+        action->setEnabled(why.isEmpty());
+        action->setToolTip(why);
+        return action;
+    };
+    const QString path = latin(UsualPath);
+    QAction* next = add(Icon::Write, tr("Write here"), [this, node] { writeNextAt(node); });
+    QAction* read = add(Icon::Watch, tr("Read here"), [this, node] { readAt(node); });
+    QAction* put = add(Icon::Client, tr("Put a client here"), [this, node] { putClientAt(node); });
+    add(Icon::Write, tr("Write something else here..."), [this, node] { ask(node); });
+    if (!why.isEmpty()) return;
+    next->setToolTip(tr("Writes the next value to %1").arg(path));
+    read->setToolTip(tr("Reads %1 as this node knows it").arg(path));
+    put->setToolTip(commandText(startAt(node, newClientAt(node))));
+}
+
+/// The reason for which a client of this program takes no requests at this moment; empty: it takes them.
+QString Writer::whyNoRequest(const std::string& client) const {
+    const auto& clients = m_context.run.index.live().recipes().clients();
+    const auto known = clients.find(client);
+    if (known == clients.end()) return {};
+    if (known->second.session) return tr("It runs a recipe, and takes no requests. The tab Recipes has more for it.");
+    return known->second.state == trace::ClientState::Frozen ? tr("It is frozen.") : QString();
+}
+
+void Writer::fillClientMenu(QMenu& menu, const ChosenClient& client) {
+    const QString noRequest = client.outside ? QString() : whyNoRequest(client.name);
+    const auto add = [&](Icon icon, const QString& text, const QString& tip, const command::Command& needed, auto act) {
+        QString why = m_context.sink.whyNot(needed);
+        if (why.isEmpty() && std::holds_alternative<command::ClientRequest>(needed)) why = noRequest;
+        QAction* action = menu.addAction(lineIcon(icon), text, this, act);
+        action->setEnabled(why.isEmpty());
+        action->setToolTip(why.isEmpty() ? tip : why);
+    };
+    const auto offer = [&](Icon icon, const QString& text, const command::Command& command) {
+        add(icon, text, commandText(command), command, [this, command] { m_context.sink.submit(command); });
+    };
+    if (!client.outside) {
+        command::ClientRequest read;
+        read.client = client.name;
+        read.path = UsualPath;
+        add(Icon::Write, tr("Write"), tr("Writes the next value to %1").arg(latin(UsualPath)), read,
+            [this, name = client.name] {
+                writeValueAfter(Wanted{UsualPath, {}, {}, name});
+            });
+        offer(Icon::Watch, tr("Read"), read);
+        menu.addSeparator();
+    }
+    for (const ClientDeed& deed : clientDeeds(client.name, client.outside, m_context.run.index.live()))
+        offer(deed.icon, deed.words, deed.command);
+    if (client.outside) return;
+    const auto& clients = m_context.run.index.live().recipes().clients();
+    const auto known = clients.find(client.name);
+    const bool isFrozen = known != clients.end() && known->second.state == trace::ClientState::Frozen;
+    using enum command::ClientAct::What;
+    offer(Icon::Freeze, isFrozen ? tr("Thaw it") : tr("Freeze it"),
+          command::ClientAct{isFrozen ? Thaw : Freeze, client.name});
+    offer(Icon::Close, tr("End its session"), closeRequest(client.name));
+}
+
+void Writer::ask(NodeId at) {
+    auto* dialog = new QDialog(&m_window);
+    dialog->setObjectName(u"write"_s);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(tr("Write"));
+    auto* path = new QLineEdit(latin(UsualPath), dialog);
+    auto* data = new QLineEdit(QString::fromStdString(nextValue()), dialog);
+    auto* node = new QComboBox(dialog);
+    node->addItem(tr("any node"), 0);
+    for (const auto& [id, view] : m_context.run.index.nodes())
+        node->addItem(tr("node %1").arg(id.value), int{id.byte()});
+    node->setCurrentIndex(node->findData(int{(at ? at : nextNode()).byte()}));
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, dialog);
+    buttons->button(QDialogButtonBox::Ok)->setText(tr("Write"));
+    auto* form = new QFormLayout(dialog);
+    form->addRow(tr("&Path"), path);
+    form->addRow(tr("&Data"), data);
+    form->addRow(tr("&At"), node);
+    form->addRow(buttons);
+    connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    connect(dialog, &QDialog::accepted, this, [this, path, data, node] {
+        write({path->text().trimmed().toStdString(), data->text().toStdString(),
+               NodeId::ofByte(static_cast<std::uint8_t>(node->currentData().toUInt()))});
+    });
+    dialog->open();
+    data->setFocus();
+    data->selectAll();
+}
+
+}  // namespace qs::app
+
+#include "moc_writer.cpp"

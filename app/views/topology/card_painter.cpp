@@ -1,0 +1,227 @@
+// Places and paints the cards of clients.
+#include <QFontMetricsF>
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+#include "app/ui/style/icons.h"
+#include "app/ui/style/type.h"
+#include "app/views/topology/client_cards.h"
+#include "app/views/topology/geometry.h"
+
+namespace qs::app {
+
+namespace {
+
+// Lengths at scale 1.
+constexpr qreal CardHeight = 78;
+constexpr qreal GreatestWidth = 290;                            ///< for a request with many words
+constexpr std::array<qreal, 4> CardWidths{230, 200, 170, 150};  ///< a card has the first that finds a good place
+constexpr qreal MuchNearer = 0.6;  ///< a narrower card is better if its distance from the node is less than this part
+constexpr qreal CardGap = 10;      ///< least distance to nodes, labels, other cards and the rim of the island
+constexpr qreal CardStep = 12;     ///< distance between two places that are tried
+constexpr qreal LinkCost = 2000;   ///< a card on a link is as bad as one so much further away
+constexpr qreal LabelCost = 120;   ///< the same for a tie through a label
+constexpr qreal MessageHalf = 18;  ///< half of the width of a message with its arrow
+constexpr qreal CardPadding = 10;
+constexpr qreal PlugSize = 20;
+constexpr qreal SignSize = 14;
+
+/// The width at which the request can be read to its end.
+qreal widthOf(const ClientCard& card, qreal scale) {
+    const qreal words = QFontMetricsF(typeFont(Type::Table)).horizontalAdvance(card.request) + 2;
+    return std::clamp(words + 2 * CardPadding * scale, CardWidths.front() * scale, GreatestWidth * scale);
+}
+
+/// The least width at which the answer is not cut.
+qreal leastWidthOf(const ClientCard& card, qreal scale) {
+    const qreal words = QFontMetricsF(typeFont(Type::Table, true)).horizontalAdvance(card.answer) + 2;
+    return words + (SignSize + 5 + 2 * CardPadding) * scale;
+}
+
+/// Part of the scene in which a card of the node may stand.
+QRectF roomOf(NodeId node, const Layout& layout, const QRectF& area) {
+    const QRectF& box = layout.islandOf(node).box;
+    return box.isNull() ? area.adjusted(CardGap, CardGap, -CardGap, -CardGap)
+                        : box.adjusted(CardGap, IslandTitleHeight * layout.scale, -CardGap, -CardGap);
+}
+
+/// Looks for the best free place for the card of one node.
+class PlaceSearch {
+public:
+    PlaceSearch(NodeId node, const Layout& layout, const std::vector<QRectF>& taken)
+        : m_centre(layout.centres.at(node)), m_layout(layout), m_taken(taken) {
+        const std::vector<NodeId> members = layout.islandOf(node).nodes.nodes();
+        for (const NodeId a : members)
+            for (const NodeId b : members)
+                if (a < b) m_links.emplace_back(layout.centres.at(a), layout.centres.at(b));
+    }
+
+    struct Found {
+        QRectF place;
+        bool isOnLink = false;  ///< the card hides messages
+    };
+    /// None: there is no room.
+    std::optional<Found> in(const QRectF& room, QSizeF size) {
+        const qreal step = CardStep * m_layout.scale;
+        for (qreal y = room.top(); y + size.height() <= room.bottom(); y += step)
+            for (qreal x = room.left(); x + size.width() <= room.right(); x += step)
+                attempt({{x, y}, size});
+        return m_best;
+    }
+
+private:
+    void attempt(const QRectF& place) {
+        const qreal gap = CardGap * m_layout.scale;
+        const QRectF wide = place.adjusted(-gap, -gap, gap, gap);
+        const QPointF way = place.center() - m_centre;
+        qreal cost = std::hypot(way.x(), way.y());
+        if (m_best && cost >= m_cost) return;
+        const auto hits = [&wide](const QRectF& box) { return box.intersects(wide); };
+        if (std::any_of(m_taken.begin(), m_taken.end(), hits)) return;
+        // A tie through another node would seem to belong to that one.
+        const QLineF tie(m_centre, place.center());
+        for (const auto& [id, centre] : m_layout.centres)
+            if (centre != m_centre && distanceToSegment(centre, tie) < m_layout.nodeRadius + gap / 2) return;
+        // Messages travel along the links, and the tie should not run through labels.
+        const qreal half = MessageHalf * m_layout.scale;
+        const QRectF near = place.adjusted(-half, -half, half, half);
+        const bool isOnLink = std::ranges::any_of(m_links, [&](const QLineF& link) { return crosses(link, near); });
+        if (isOnLink) cost += LinkCost * m_layout.scale;
+        for (const QRectF& box : m_taken)
+            if (!box.contains(m_centre) && crosses(tie, box)) cost += LabelCost * m_layout.scale;
+        if (m_best && cost >= m_cost) return;
+        m_best = {place, isOnLink};
+        m_cost = cost;
+    }
+
+    QPointF m_centre;
+    const Layout& m_layout;
+    const std::vector<QRectF>& m_taken;
+    std::vector<QLineF> m_links;
+    std::optional<Found> m_best;
+    qreal m_cost = 0;
+};
+
+QColor signColour(AnswerSign sign, const Theme& theme) {
+    switch (sign) {
+        case AnswerSign::Good:
+            return theme.good;
+        case AnswerSign::Bad:
+            return theme.bad;
+        case AnswerSign::Unknown:
+            return theme.looking;
+        case AnswerSign::Waits:
+        case AnswerSign::Past:
+            break;
+    }
+    return theme.muted;
+}
+
+Icon iconOf(AnswerSign sign) {
+    if (sign == AnswerSign::Good) return Icon::Tick;
+    return sign == AnswerSign::Bad || sign == AnswerSign::Past ? Icon::Close : Icon::Clock;
+}
+
+/// Writes one line of a card. Text that is too long is cut in the middle.
+void writeIn(QPainter& p, const QRectF& line, const QString& text, const QFont& font, const QColor& colour) {
+    p.setFont(font);
+    p.setPen(colour);
+    p.drawText(line, Qt::AlignLeft | Qt::AlignVCenter,
+               QFontMetricsF(font).elidedText(text, Qt::ElideMiddle, line.width()));
+}
+
+void paintCard(QPainter& p, const ClientCard& card, const QRectF& place, qreal scale, const Theme& theme) {
+    p.setPen(QPen(theme.request, 1.6));
+    p.setBrush(theme.surface);
+    p.drawRoundedRect(place, 6, 6);
+    const QRectF inside = place.adjusted(CardPadding * scale, CardPadding * scale * 0.7, -CardPadding * scale,
+                                         -CardPadding * scale * 0.7);
+    const qreal height = inside.height() / 3;
+    const auto line = [&](int row, qreal indent) {
+        return QRectF(inside.left() + indent, inside.top() + height * row, inside.width() - indent, height);
+    };
+    const qreal plug = PlugSize * scale;
+    const QRectF box(inside.left(), line(0, 0).center().y() - plug / 2, plug, plug);
+    p.setPen(QPen(theme.request, 1.2));
+    p.setBrush(theme.clientSoft);
+    p.drawRoundedRect(box, 4, 4);
+    paintIcon(p, Icon::Client, box.adjusted(3, 3, -3, -3), theme.request);
+    const QString more = card.others == 0 ? QString() : QStringLiteral("+%1").arg(card.others);
+    const QFont small = typeFont(Type::Small);
+    const qreal moreWidth = more.isEmpty() ? 0 : QFontMetricsF(small).horizontalAdvance(more) + 6;
+    writeIn(p, line(0, plug + 7 * scale).adjusted(0, 0, -moreWidth, 0), card.client, small, theme.muted);
+    writeIn(p, line(0, inside.width() - moreWidth + 6), more, small, theme.muted);
+    writeIn(p, line(1, 0), card.request, typeFont(Type::Table), theme.text);
+    if (card.answer.isEmpty()) return;
+    const QColor colour = signColour(card.sign, theme);
+    const qreal sign = SignSize * scale;
+    paintIcon(p, iconOf(card.sign), {inside.left(), line(2, 0).center().y() - sign / 2, sign, sign}, colour);
+    writeIn(p, line(2, sign + 5 * scale), card.answer, typeFont(Type::Table, true), colour);
+}
+
+/// The place for a card: the widest that is on no link, unless a narrower one is much nearer to its node. No card is so
+/// narrow that its answer is cut, unless the island is. None: there is no room.
+std::optional<QRectF> placeFor(const ClientCard& card, const Layout& layout, const QRectF& room,
+                               const std::vector<QRectF>& taken) {
+    const QPointF node = layout.centres.at(card.node);
+    const auto distance = [&node](const QRectF& place) { return QLineF(node, place.center()).length(); };
+    std::vector<qreal> widths{widthOf(card, layout.scale)};
+    const qreal least = leastWidthOf(card, layout.scale);
+    for (const qreal width : CardWidths)
+        widths.push_back(std::max(least, width * layout.scale));
+    std::optional<PlaceSearch::Found> best;
+    for (const qreal width : widths) {
+        const QSizeF size(std::min(width, room.width()), CardHeight * layout.scale);
+        const auto found = PlaceSearch(card.node, layout, taken).in(room, size);
+        if (!found || (best && found->isOnLink && !best->isOnLink)) continue;
+        const bool isFreer = best && best->isOnLink && !found->isOnLink;
+        if (!best || isFreer || distance(found->place) < MuchNearer * distance(best->place)) best = found;
+    }
+    return best ? std::optional(best->place) : std::nullopt;
+}
+
+}  // namespace
+
+void placeCards(CardPlaces& places, const std::vector<ClientCard>& cards, const Layout& layout, const QRectF& area,
+                const std::vector<QRectF>& taken) {
+    std::erase_if(places, [&](const auto& place) {
+        return std::none_of(cards.begin(), cards.end(), [&](const auto& card) { return card.node == place.first; });
+    });
+    std::vector<QRectF> boxes = taken;
+    for (const auto& [node, place] : places)
+        boxes.push_back(place);
+    for (const ClientCard& card : cards) {
+        if (places.contains(card.node)) continue;
+        const std::optional<QRectF> found = placeFor(card, layout, roomOf(card.node, layout, area), boxes);
+        if (!found) continue;
+        places[card.node] = *found;
+        boxes.push_back(*found);
+    }
+}
+
+QRectF cardBox(const QRectF& place, QPointF node) {
+    return (place | QRectF(node, QSizeF(1, 1))).adjusted(-2, -2, 2, 2);
+}
+
+void paintTies(QPainter& p, const std::vector<ClientCard>& cards, const CardPlaces& places, const Layout& layout,
+               const Theme& theme) {
+    p.setRenderHint(QPainter::Antialiasing);
+    for (const ClientCard& card : cards) {
+        const auto place = places.find(card.node);
+        if (place == places.end()) continue;
+        p.setPen(QPen(theme.request, 1.8, card.symbol.connection ? Qt::SolidLine : Qt::DotLine));
+        p.drawLine(layout.centres.at(card.node), place->second.center());
+    }
+}
+
+void paintCards(QPainter& p, const std::vector<ClientCard>& cards, const CardPlaces& places, const Layout& layout,
+                const Theme& theme) {
+    p.setRenderHint(QPainter::Antialiasing);
+    for (const ClientCard& card : cards) {
+        const auto place = places.find(card.node);
+        if (place != places.end()) paintCard(p, card, place->second, layout.scale, theme);
+    }
+}
+
+}  // namespace qs::app

@@ -1,0 +1,181 @@
+#include "app/views/topology/client_cards.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+
+#include "app/model/clients/window_client.h"
+#include "app/model/store/text.h"
+#include "app/model/store/znode_text.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Time for which an answer is news. After it, the card is folded into the symbol of its client.
+constexpr VirtualTime NewsFor = VirtualTime::ofMs(8000);
+
+struct CardWords {
+    Q_DECLARE_TR_FUNCTIONS(CardWords)
+};
+
+VirtualTime newsAt(const PlacedClient& client) {
+    if (client.lostAt) return *client.lostAt;
+    if (!client.last) return VirtualTime{};
+    return client.last->at.isNever() ? client.last->askedAt : client.last->at;
+}
+
+/// The command of the request without the client's name: "set /hello "c"".
+QString requestWords(const RequestAnswer& asked, bool outside) {
+    QString text = WindowClient::text(asked.request).section(QStringLiteral(": "), 1);
+    // The data that an outside client writes are not known.
+    if (outside && text.endsWith(QStringLiteral(" \"\""))) text.chop(3);
+    return text;
+}
+
+/// `isOver`: the client is served again.
+QString refusalWords(trace::GivenUp reason, bool isOver) {
+    switch (reason) {
+        case trace::GivenUp::NoServer:
+            return isOver ? CardWords::tr("was refused: the node did not answer")
+                          : CardWords::tr("refused: the node does not answer");
+        case trace::GivenUp::NoQuorum:
+            return isOver ? CardWords::tr("was refused: no quorum") : CardWords::tr("refused: no quorum");
+        case trace::GivenUp::NoLeader:
+            return isOver ? CardWords::tr("was refused: no leader") : CardWords::tr("refused: no leader yet");
+        case trace::GivenUp::Unknown:
+            break;
+    }
+    return CardWords::tr("no answer: unknown");
+}
+
+/// A card has one line for the answer, so several lines of data, such as siblings, stand beside each other.
+QString readWords(const ReadResult& read) {
+    const QString text = QString::fromStdString(read.data.value_or("")).replace(u'\n', QStringLiteral(" | ")).left(40);
+    const QString data = read.data ? QStringLiteral("\"%1\"").arg(text) : CardWords::tr("a value");
+    if (read.behind == 0) return CardWords::tr("read %1").arg(data);
+    return CardWords::tr("read %1: %n write(s) old", nullptr, read.behind).arg(data);
+}
+
+bool isWrite(command::ClientVerb verb) {
+    using enum command::ClientVerb;
+    return verb == Create || verb == Set || verb == Delete || verb == Multi || verb == SetAcl;
+}
+
+/// Whether the client was refused, and has found a server since.
+bool isOver(const PlacedClient& client) {
+    return client.connection && client.last->withdrawn && client.since > client.last->at;
+}
+
+AnswerSign signOf(const RequestAnswer& last) {
+    if (last.at.isNever()) return AnswerSign::Waits;
+    if (!last.known) return AnswerSign::Unknown;
+    return last.withdrawn || last.error != tree::ErrorCode::Ok ? AnswerSign::Bad : AnswerSign::Good;
+}
+
+QString answerWords(const PlacedClient& client, bool stands) {
+    const RequestAnswer& last = *client.last;
+    constexpr tree::ErrorCode NotReadOnly{-119};
+    switch (signOf(last)) {
+        case AnswerSign::Waits:
+            return stands ? CardWords::tr("waits: time stands still") : CardWords::tr("waits for an answer");
+        case AnswerSign::Unknown:
+            return CardWords::tr("no answer: unknown");
+        case AnswerSign::Past:
+        case AnswerSign::Bad:
+            if (last.withdrawn) return refusalWords(*last.withdrawn, isOver(client));
+            return last.error == NotReadOnly ? CardWords::tr("refused: the node only reads")
+                                             : reasonInWords(last.error);
+        case AnswerSign::Good:
+            break;
+    }
+    if (last.read) return readWords(*last.read);
+    return isWrite(last.request.verb) ? CardWords::tr("written") : CardWords::tr("done");
+}
+
+QString whoAndWhere(const PlacedClient& client) {
+    const QString name = client.outside                            ? spelt(client.name)
+                         : client.name == WindowClient::ClientName ? CardWords::tr("your client")
+                                                                   : CardWords::tr("client %1").arg(spelt(client.name));
+    if (!client.connection && !client.stays) return CardWords::tr("%1, not connected").arg(name);
+    if (client.link == ClientLink::Cut)
+        return CardWords::tr("%1, cut off from node %2").arg(name, QString::number(client.node.value));
+    if (client.link == ClientLink::Delayed)
+        return CardWords::tr("%1, delayed, at node %2").arg(name, QString::number(client.node.value));
+    return CardWords::tr("%1, at node %2").arg(name, QString::number(client.node.value));
+}
+
+ClientCard cardOf(const PlacedClient& client, const CardMoment& moment) {
+    ClientCard out;
+    out.node = client.node;
+    out.name = client.name;
+    out.symbol = symbolOf(client);
+    out.client = whoAndWhere(client);
+    if (client.last) out.request = requestWords(*client.last, client.outside);
+    const bool isWritten =
+        client.last && signOf(*client.last) == AnswerSign::Good && isWrite(client.last->request.verb);
+    if (isWritten && moment.isGone && moment.isGone(client.last->zxid)) {
+        out.answer = CardWords::tr("was written, and is lost");
+        out.sign = AnswerSign::Bad;
+        return out;
+    }
+    if (client.lostAt) {
+        out.answer = isWritten && !client.last->request.ephemeral ? CardWords::tr("written; its session is lost")
+                                                                  : CardWords::tr("session lost");
+        out.sign = AnswerSign::Bad;
+        return out;
+    }
+    if (client.isFrozen) {
+        out.answer = CardWords::tr("is frozen", "a client");
+        return out;
+    }
+    if (!client.last) return out;
+    if (isWritten && client.last->at < moment.cutAt) {  // on an island it would seem to be that island's answer
+        out.answer = CardWords::tr("written before the cut");
+        out.sign = AnswerSign::Past;
+        return out;
+    }
+    out.answer = answerWords(client, moment.stands);
+    out.sign = isOver(client) ? AnswerSign::Past : signOf(*client.last);
+    return out;
+}
+
+/// Errors are nothing special to a program outside, which goes on by itself.
+bool hasNews(const PlacedClient& client, VirtualTime now) {
+    if (client.lostAt) return client.since <= *client.lostAt || now - client.since < NewsFor;
+    if (client.isFrozen || client.link != ClientLink::Good) return true;
+    if (!client.last) return false;
+    const VirtualTime answered = client.last->at;
+    const AnswerSign sign = signOf(*client.last);
+    if (sign == AnswerSign::Waits || sign == AnswerSign::Unknown || now - answered < NewsFor) return true;
+    if (sign == AnswerSign::Good || client.outside) return false;
+    return client.since <= answered || now - client.since < NewsFor;
+}
+
+}  // namespace
+
+ClientItem symbolOf(const PlacedClient& client) {
+    return {client.connection, client.outside, isWindowClient(client.name)};
+}
+
+std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const CardMoment& moment, NodeId selected) {
+    std::map<NodeId, std::size_t> chosen;  // index of the client with the latest news, by node
+    std::map<NodeId, int> count;
+    for (std::size_t i = 0; i < clients.size(); ++i) {
+        const PlacedClient& client = clients[i];
+        if (client.name.empty() || !(hasNews(client, moment.now) || client.node == selected)) continue;
+        ++count[client.node];
+        const auto [best, isFirst] = chosen.try_emplace(client.node, i);
+        if (!isFirst && newsAt(clients[best->second]) < newsAt(client)) best->second = i;
+    }
+    std::vector<ClientCard> out;
+    for (const auto& [node, i] : chosen) {
+        out.push_back(cardOf(clients[i], moment));
+        out.back().others = count[node] - 1;
+        clients[i].name.clear();
+        clients[i].node = {};
+    }
+    std::erase_if(clients, [](const PlacedClient& client) { return !client.node; });
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,118 @@
+#include "app/views/topology/geometry.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace qs::app {
+
+namespace {
+
+constexpr qreal LaneOffset = 6;  ///< distance of each direction from the line between the node centres
+constexpr qreal RimGap = 5;      ///< distance between the rim of a node and the end of its links
+
+qreal length(QPointF v) {
+    return std::hypot(v.x(), v.y());
+}
+
+/// The box of the node; nullopt: it is a disc.
+std::optional<QRectF> boxOf(const Layout& layout, NodeId node) {
+    const auto size = layout.boxes.find(node);
+    if (size == layout.boxes.end()) return {};
+    return QRectF(layout.centres.at(node) - QPointF(size->second.width(), size->second.height()) / 2, size->second);
+}
+
+/// The end of the links between the node and `other`: the centre of a disc, or the middle of the side of a box that
+/// faces the other node.
+QPointF endOf(const Layout& layout, NodeId node, NodeId other) {
+    const QPointF c = layout.centres.at(node);
+    const std::optional<QRectF> box = boxOf(layout, node);
+    if (!box) return c;
+    const QPointF d = layout.centres.at(other) - c;
+    if (std::abs(d.x()) >= box->width()) return {d.x() > 0 ? box->right() : box->left(), c.y()};
+    return {c.x(), d.y() > 0 ? box->bottom() : box->top()};
+}
+
+}  // namespace
+
+Camera Camera::zoomed(qreal factor, QPointF view) const {
+    const qreal to = std::clamp(scale * factor, MinScale, MaxScale);
+    return {to, view - toScene(view) * to};
+}
+
+qreal distanceToSegment(QPointF p, const QLineF& line) {
+    const QPointF d = line.p2() - line.p1();
+    const qreal squared = d.x() * d.x() + d.y() * d.y();
+    if (squared <= 0) return length(p - line.p1());
+    const qreal t = std::clamp(QPointF::dotProduct(p - line.p1(), d) / squared, 0.0, 1.0);
+    return length(p - (line.p1() + t * d));
+}
+
+QLineF pairLine(const Layout& layout, NodeId a, NodeId b) {
+    const QLineF whole(endOf(layout, a, b), endOf(layout, b, a));
+    const qreal rim = std::min(layout.nodeRadius / std::max(1.0, whole.length()), 0.5);
+    return {whole.pointAt(layout.boxes.contains(a) ? 0 : rim), whole.pointAt(layout.boxes.contains(b) ? 1 : 1 - rim)};
+}
+
+QLineF linkLine(const Layout& layout, DirectedLink link) {
+    if (!layout.boxes.empty()) return pairLine(layout, link.first, link.second);
+    const QPointF a = layout.centres.at(link.first);
+    const QPointF b = layout.centres.at(link.second);
+    const QPointF d = b - a;
+    const qreal l = std::max(1.0, length(d));
+    const QPointF along = d / l;
+    const QPointF aside(-along.y() * LaneOffset, along.x() * LaneOffset);
+    const qreal trim = std::min(layout.nodeRadius + RimGap, l / 2);
+    return {a + along * trim + aside, b - along * trim + aside};
+}
+
+bool crosses(const QLineF& line, const QRectF& box) {
+    if (box.contains(line.p1()) || box.contains(line.p2())) return true;
+    const QLineF sides[] = {{box.topLeft(), box.topRight()},
+                            {box.topRight(), box.bottomRight()},
+                            {box.bottomRight(), box.bottomLeft()},
+                            {box.bottomLeft(), box.topLeft()}};
+    return std::any_of(std::begin(sides), std::end(sides), [&line](const QLineF& side) {
+        return line.intersects(side, nullptr) == QLineF::BoundedIntersection;
+    });
+}
+
+bool coversNode(const Layout& layout, const QRectF& box) {
+    const qreal r = layout.nodeRadius;
+    return std::any_of(layout.centres.begin(), layout.centres.end(), [&](const auto& node) {
+        const QPointF c = node.second;
+        const QPointF nearest(std::clamp(c.x(), box.left(), box.right()), std::clamp(c.y(), box.top(), box.bottom()));
+        const QPointF away = c - nearest;
+        return QPointF::dotProduct(away, away) < r * r;
+    });
+}
+
+std::optional<NodeId> nodeAt(const Layout& layout, QPointF point) {
+    for (const auto& [id, centre] : layout.centres) {
+        if (const auto box = boxOf(layout, id)) {
+            if (box->contains(point)) return id;
+            continue;
+        }
+        if (length(point - centre) <= layout.nodeRadius + 3) return id;
+    }
+    return std::nullopt;
+}
+
+std::optional<DirectedLink> linkAt(const Layout& layout, QPointF point, qreal reach) {
+    std::optional<DirectedLink> best;
+    qreal nearest = reach;
+    for (const IslandPlace& island : layout.islands) {
+        const std::vector<NodeId> nodes = island.nodes.nodes();
+        for (const NodeId a : nodes) {
+            for (const NodeId b : nodes) {
+                if (a == b) continue;
+                const qreal d = distanceToSegment(point, linkLine(layout, {a, b}));
+                if (d >= nearest) continue;
+                nearest = d;
+                best = DirectedLink{a, b};
+            }
+        }
+    }
+    return best;
+}
+
+}  // namespace qs::app

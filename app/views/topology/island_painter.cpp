@@ -1,0 +1,160 @@
+// Paints the sides of a partition, and the cut between them.
+#include <QFontMetricsF>
+
+#include "app/ui/style/icons.h"
+#include "app/ui/style/type.h"
+#include "app/views/topology/scene_painter.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int TitlePixels = 18;
+constexpr qreal SignRadius = 13;
+constexpr qreal SignAt = 32;  ///< distance of the sign's centre from the left and the upper edge of the island
+
+struct IslandLook {
+    QColor colour;
+    QColor ground;
+    Icon sign;
+};
+
+/// The look of a side that can write is solid and has a tick; all others have a dashed frame and a sign of their own.
+IslandLook lookOf(IslandState state, const Theme& theme) {
+    switch (state) {
+        case IslandState::CanWrite:
+            return {theme.good, theme.goodIsland, Icon::Tick};
+        case IslandState::Electing:
+        case IslandState::LostLeader:
+            return {theme.looking, theme.lookingIsland, Icon::Clock};
+        case IslandState::ReadsOnly:
+            return {theme.looking, theme.lookingIsland, Icon::Watch};
+        case IslandState::CannotCommit:
+        case IslandState::Unconfirmed:
+        case IslandState::Refuses:
+            break;
+    }
+    return {theme.bad, theme.badIsland, Icon::Close};
+}
+
+void paintSign(QPainter& p, Icon sign, QPointF at, qreal scale, const IslandLook& look) {
+    const qreal r = SignRadius * scale;
+    p.setPen(Qt::NoPen);
+    p.setBrush(look.colour);
+    p.drawEllipse(at, r, r);
+    const qreal half = r * (sign == Icon::Clock ? 0.82 : 0.68);
+    paintIcon(p, sign, QRectF(at.x() - half, at.y() - half, 2 * half, 2 * half), look.ground);
+}
+
+/// The lines on cuts that make no sides, at the upper left of the picture.
+struct ReachLines {
+    explicit ReachLines(qreal scale) : title(typeFont(Type::Text, true)), details(typeFont(Type::Text)) {
+        title.setPixelSize(scaled(TitlePixels));
+        first = QFontMetricsF(title).height();
+        second = QFontMetricsF(details).height();
+        corner = QPointF(24, 14) * scale;
+        indent = 32 * scale;
+    }
+    QFont title;
+    QFont details;
+    qreal first;   ///< height of the first line
+    qreal second;  ///< height of the second line
+    QPointF corner;
+    qreal indent;  ///< space for the scissors before the text
+};
+
+void paintReach(QPainter& p, const Reach& reach, const QRectF& box, qreal scale, const Theme& theme) {
+    const ReachLines lines(scale);
+    const qreal size = lines.indent * 0.75;
+    paintIcon(p, Icon::Split, {box.left(), box.top() + (lines.first - size) / 2, size, size}, theme.bad);
+    p.setFont(lines.title);
+    p.setPen(theme.bad);
+    p.drawText(QPointF(box.left() + lines.indent, box.top() + QFontMetricsF(lines.title).ascent()), reach.title);
+    p.setFont(lines.details);
+    p.setPen(theme.muted);
+    p.drawText(QPointF(box.left(), box.top() + lines.first + 4 * scale + QFontMetricsF(lines.details).ascent()),
+               reach.whoLeads);
+}
+
+/// Paints the title in the greatest type that fits into `box`, or in two lines or three.
+void paintTitle(QPainter& p, const IslandItem& island, const QRectF& box, const QColor& colour) {
+    QFont font = typeFont(Type::Text, true);
+    const int least = font.pixelSize();
+    font.setPixelSize(scaled(TitlePixels));
+    const auto fits = [&] { return QFontMetricsF(font).horizontalAdvance(island.title) <= box.width(); };
+    while (font.pixelSize() > least && !fits())
+        font.setPixelSize(font.pixelSize() - 1);
+    p.setFont(font);
+    p.setPen(colour);
+    p.drawText(box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, fits() ? island.title : island.narrowTitle);
+}
+
+/// The place of the scissors in the middle of a gap. The age of the cut stands below them.
+QRectF scissorsBox(const QRectF& gap, qreal scale) {
+    const qreal size = 24 * scale;
+    return {gap.center().x() - size / 2, gap.center().y() - size - 2 * scale, size, size};
+}
+
+void paintGap(QPainter& p, const QRectF& gap, qreal scale, const Theme& theme) {
+    const QRectF scissors = scissorsBox(gap, scale);
+    const qreal x = gap.center().x();
+    p.setPen(QPen(theme.muted, 2 * scale, Qt::CustomDashLine, Qt::RoundCap));
+    QPen pen = p.pen();
+    pen.setDashPattern({0.1, 3.4});
+    p.setPen(pen);
+    p.drawLine(QPointF(x, gap.top() + 8), QPointF(x, scissors.top() - 22 * scale));
+    p.drawLine(QPointF(x, gap.bottom() - 8), QPointF(x, scissors.bottom() + 44 * scale));
+    paintIcon(p, Icon::Split, scissors, theme.muted);
+}
+
+}  // namespace
+
+void paintIslands(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
+    p.setRenderHint(QPainter::Antialiasing);
+    const qreal scale = layout.scale;
+    for (std::size_t i = 0; i < scene.islands.size(); ++i) {
+        const IslandLook look = lookOf(scene.islands[i].state, theme);
+        const QRectF box = layout.islands[i].box;
+        QPen frame(look.colour, 1.5);
+        if (scene.islands[i].state != IslandState::CanWrite) frame.setDashPattern({6, 4});
+        p.setPen(frame);
+        p.setBrush(look.ground);
+        p.drawRoundedRect(box, 24, 24);
+        const qreal middle = SignAt * scale;
+        paintSign(p, look.sign, box.topLeft() + QPointF(middle, middle), scale, look);
+        const qreal left = (SignAt + SignRadius + 9) * scale;
+        paintTitle(p, scene.islands[i], QRectF(box.left() + left, box.top(), box.width() - left - 10, 2 * middle),
+                   look.colour);
+    }
+    for (const QRectF& gap : gapsOf(layout))
+        paintGap(p, gap, scale, theme);
+    if (scene.reach) paintReach(p, *scene.reach, reachBox(scene, layout), scale, theme);
+}
+
+QRectF reachBox(const Scene& scene, const Layout& layout) {
+    if (!scene.reach) return {};
+    const ReachLines lines(layout.scale);
+    const qreal width = std::max(lines.indent + QFontMetricsF(lines.title).horizontalAdvance(scene.reach->title),
+                                 QFontMetricsF(lines.details).horizontalAdvance(scene.reach->whoLeads));
+    return {lines.corner, QSizeF(width, lines.first + 4 * layout.scale + lines.second)};
+}
+
+QRectF ageBox(const QRectF& gap, qreal scale) {
+    const QRectF scissors = scissorsBox(gap, scale);
+    return {gap.left(), scissors.bottom() + 4 * scale, gap.width(), 24 * scale};
+}
+
+void paintAge(QPainter& p, const QString& age, const Layout& layout, const Theme& theme) {
+    p.setFont(typeFont(Type::Table));
+    p.setPen(theme.muted);
+    for (const QRectF& gap : gapsOf(layout))
+        p.drawText(ageBox(gap, layout.scale), Qt::AlignCenter, age);
+}
+
+QColor groundOf(const Scene& scene, NodeId node, const Theme& theme) {
+    for (const IslandItem& island : scene.islands)
+        if (island.nodes.contains(node)) return lookOf(island.state, theme).ground;
+    return theme.surface;
+}
+
+}  // namespace qs::app

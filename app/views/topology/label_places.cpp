@@ -1,0 +1,78 @@
+#include "app/views/topology/label_places.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace qs::app {
+
+namespace {
+
+constexpr qreal FromLane = 10;  ///< distance of a label from the way of the messages, which have room beside it
+constexpr qreal Clearance = 3;  ///< least distance between a label and everything else
+
+/// True if the boxes overlap. Faster than QRectF::intersects(), which also handles empty boxes: thousands are compared
+/// in each frame.
+bool overlap(const QRectF& a, const QRectF& b) {
+    return a.x() < b.x() + b.width() && b.x() < a.x() + a.width() && a.y() < b.y() + b.height() &&
+           b.y() < a.y() + a.height();
+}
+
+/// The box of a label beside the point `at` of a link. The nearest corner of the box, or the middle of its nearest
+/// edge, stands in the direction `side` from there.
+QRectF boxBeside(QPointF at, QPointF side, QSizeF size) {
+    const auto shift = [](qreal part) { return std::clamp(part * 2.5, -1.0, 1.0) / 2; };
+    const QPointF middle =
+        at + side * FromLane + QPointF(shift(side.x()) * size.width(), shift(side.y()) * size.height());
+    return {middle - QPointF(size.width(), size.height()) / 2, size};
+}
+
+}  // namespace
+
+void LabelPlaces::begin(const Scene& scene, const Layout& layout, const std::vector<QRectF>& taken,
+                        const QRectF& covered, const std::vector<QLineF>& ties) {
+    m_scene = &scene;
+    m_layout = &layout;
+    m_taken = &taken;
+    m_covered = covered;
+    m_lines.clear();
+    for (const LinkItem& link : scene.links)
+        m_lines.push_back(pairLine(layout, link.from, link.to));
+    m_lines.insert(m_lines.end(), ties.begin(), ties.end());
+    m_labels.clear();
+    m_tried = 0;
+}
+
+bool LabelPlaces::isFree(const QRectF& box) const {
+    const QRectF wide = box.adjusted(-Clearance, -Clearance, Clearance, Clearance);
+    const auto hits = [&wide](const QRectF& other) { return overlap(wide, other); };
+    return !overlap(wide, m_covered) && !coversNode(*m_layout, wide) && std::ranges::none_of(*m_taken, hits) &&
+           std::ranges::none_of(m_labels, hits, &Label::box);
+}
+
+bool LabelPlaces::isOnOtherLine(const QRectF& box, DirectedLink link) const {
+    const DirectedLink own = std::minmax(link.first, link.second);
+    for (std::size_t i = 0; i < m_lines.size(); ++i) {
+        const bool isOwn =
+            i < m_scene->links.size() && DirectedLink{m_scene->links[i].from, m_scene->links[i].to} == own;
+        if (!isOwn && crosses(m_lines[i], box)) return true;
+    }
+    return false;
+}
+
+std::optional<QRectF> LabelPlaces::add(DirectedLink link, QSizeF size, bool isRepeated) {
+    if (++m_tried > 2 * Most || m_labels.size() == Most) return {};
+    const QLineF lane = linkLine(*m_layout, link);
+    const QPointF side = QPointF(-lane.dy(), lane.dx()) / std::max(1.0, lane.length());
+    std::optional<QRectF> best;
+    for (const qreal part : {0.5, 0.43, 0.57, 0.36, 0.64, 0.29, 0.71, 0.22, 0.78, 0.15, 0.85}) {
+        const QRectF box = boxBeside(lane.pointAt(part), side, size);
+        if (!isFree(box)) continue;
+        const bool isClear = !isOnOtherLine(box, link);
+        if (isClear || (!best && !isRepeated)) best = box;
+        if (isClear) break;
+    }
+    if (best) m_labels.push_back({link, *best});
+    return best;
+}
+
+}  // namespace qs::app

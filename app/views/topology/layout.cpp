@@ -1,0 +1,301 @@
+#include "app/views/topology/layout.h"
+
+#include <QtMath>
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+
+#include "app/views/topology/geometry.h"
+#include "engine/base/check.h"
+
+namespace qs::app {
+
+namespace {
+
+// Lengths at scale 1.
+constexpr qreal GreatestRadius = 44;
+constexpr qreal SmallestRadius = 14;
+constexpr qreal RadiusOfHeight = 0.08;    ///< radius of a node, as part of the height of the canvas
+constexpr qreal RadiusOfDistance = 0.38;  ///< greatest radius, as part of the distance between two nodes
+constexpr int ManyNodes = 6;              ///< number of nodes on an island above which they become smaller
+constexpr qreal LabelWidth = 110;         ///< space for the label beside a node, with the gap between them
+constexpr qreal LabelHeight = 48;         ///< space for the label below or above a node
+constexpr qreal ObserverWidth = 120;
+constexpr qreal IslandGap = 52;    ///< space between two islands, where the cut is shown
+constexpr qreal IslandBase = 104;  ///< part of an island's width that does not depend on its members
+constexpr qreal Margin = 12;
+constexpr qreal ProposalsRoom = 112;  ///< half of the width of three proposals side by side, with a margin
+constexpr qreal LeastForCard = 340;   ///< width of an island that has room for proposals and a card side by side
+constexpr qreal EnoughForCard = 640;  ///< the same with the proposals in the middle
+
+struct Seat {
+    QPointF centre;
+    LabelSide label;
+};
+
+/// Spots for nodes that reach each other, and the place between them.
+struct Group {
+    std::vector<Seat> seats;
+    QPointF middle;
+};
+
+/// Places groups of nodes in an area. The crown of a leader and the labels of all nodes have their space there.
+class Placer {
+public:
+    Placer(qreal radius, qreal scale) : m_r(radius), m_scale(scale) {}
+
+    Group place(std::size_t count, const QRectF& area) const {
+        if (count <= 2) return row(count, area);
+        if (count == 3) return triangle(area);
+        return count == 4 ? diamond(area) : ring(count, area);
+    }
+
+    /// Width of the columns of `count` observers at the right of the area.
+    qreal observersWidth(std::size_t count, const QRectF& area) const {
+        const auto columns = static_cast<qreal>(columnsOf(count, area));
+        return std::min(ObserverWidth * m_scale, area.width() * 0.4 / columns) * columns;
+    }
+
+    /// Places `count` observers at the right of the area. Their links should not run through voters, so the heights are
+    /// tried at which the fewest do, and of these the ones nearest to `preferred`, a part of the area's height.
+    std::vector<Seat> placeObservers(std::size_t count, const QRectF& area, const std::vector<Seat>& voters,
+                                     qreal preferred) const {
+        std::vector<Seat> best = observersAt(count, area, preferred, 1);
+        std::pair<int, qreal> least{std::numeric_limits<int>::max(), 0};
+        for (int spread = 0; spread < 6; ++spread) {
+            for (int step = 0; step <= 32; ++step) {
+                const qreal part = 0.1 + 0.025 * step;
+                const std::vector<Seat> seats = observersAt(count, area, part, 1 + 0.25 * spread);
+                const bool isInside = std::ranges::all_of(seats, [&](const Seat& seat) {
+                    return seat.centre.y() - m_r >= area.top() &&
+                           seat.centre.y() + m_r + LabelHeight * m_scale <= area.bottom();
+                });
+                const std::pair cost{crossings(voters, seats), std::abs(part - preferred) + 0.025 * spread};
+                if (!isInside || cost >= least) continue;
+                least = cost;
+                best = seats;
+            }
+        }
+        return best;
+    }
+
+private:
+    qreal observerStep() const { return 2 * m_r + LabelHeight * m_scale + Margin; }
+    std::size_t columnsOf(std::size_t count, const QRectF& area) const {
+        const auto fit = std::clamp<std::size_t>(static_cast<std::size_t>(area.height() / observerStep()), 1, count);
+        return (count + fit - 1) / fit;
+    }
+
+    /// Seats in columns at the right of the area, around the height `part` of it. `spread`: distance of two seats, as a
+    /// multiple of the least.
+    std::vector<Seat> observersAt(std::size_t count, const QRectF& area, qreal part, qreal spread) const {
+        const std::size_t columns = columnsOf(count, area);
+        const std::size_t rows = (count + columns - 1) / columns;
+        const qreal width = observersWidth(count, area) / static_cast<qreal>(columns);
+        const qreal middle = area.top() + area.height() * part - LabelHeight * m_scale / 2;
+        std::vector<Seat> out;
+        for (std::size_t i = 0; i < count; ++i) {
+            const auto column = static_cast<qreal>(i / rows);
+            const std::size_t inColumn = std::min(rows, count - i / rows * rows);
+            const qreal y = static_cast<qreal>(i % rows) - (static_cast<qreal>(inColumn) - 1) / 2;
+            const qreal x = area.right() - width * (static_cast<qreal>(columns) - column - 0.5);
+            out.push_back({{x, middle + y * observerStep() * spread}, LabelSide::Below});
+        }
+        return out;
+    }
+
+    /// Number of times that a link between a voter and an observer runs through another voter. Those of the last voter
+    /// count more: if all logs are equal, it leads.
+    int crossings(const std::vector<Seat>& voters, const std::vector<Seat>& observers) const {
+        constexpr int OfLast = 4;
+        int out = 0;
+        for (std::size_t i = 0; i < voters.size(); ++i)
+            for (const Seat& observer : observers)
+                for (std::size_t j = 0; j < voters.size(); ++j)
+                    if (j != i && distanceToSegment(voters[j].centre, {voters[i].centre, observer.centre}) < m_r + 6)
+                        out += i + 1 == voters.size() ? OfLast : 1;
+        return out;
+    }
+
+    qreal crown() const { return m_r * 0.62 + 5; }
+    /// Greatest distance of a node from the middle of the area that leaves space for a label beside it.
+    qreal reachBeside(const QRectF& area) const {
+        return std::max(m_r, area.width() / 2 - m_r - LabelWidth * m_scale - Margin);
+    }
+
+    Group row(std::size_t count, const QRectF& area) const {
+        const qreal y = area.top() + std::max(area.height() * 0.42, m_r + crown() + LabelHeight * m_scale);
+        const qreal apart = count == 1 ? 0 : std::clamp(area.width() * 0.225, m_r * 1.3, m_r * 3.4);
+        Group out;
+        for (std::size_t i = 0; i < count; ++i)
+            out.seats.push_back({{area.center().x() + (i == 0 ? -apart : apart), y}, LabelSide::Above});
+        out.middle = {area.center().x(), y + m_r * (count == 1 ? 3.1 : 2.4)};  // below the clients of one node
+        // On a small island, the proposals of a lone leader leave room for the card of a client beside them.
+        const bool isSmall = area.width() > LeastForCard * m_scale && area.width() < EnoughForCard * m_scale;
+        if (count == 1 && isSmall) out.middle.setX(area.left() + ProposalsRoom * m_scale);
+        return out;
+    }
+
+    Group triangle(const QRectF& area) const {
+        const qreal free = area.height() - 2 * m_r - crown() - LabelHeight * m_scale;
+        const qreal high = std::clamp(free, m_r, m_r * 6);
+        const qreal top = area.top() + m_r + crown() + (free - high) / 2;
+        const qreal apart = std::min(area.width() * 0.286, std::max(high * 0.95, m_r * 4.5));
+        const qreal x = area.center().x();
+        return {{{{x - apart, top + high}, LabelSide::Below},
+                 {{x, top}, LabelSide::Right},
+                 {{x + apart, top + high}, LabelSide::Below}},
+                {x, top + high * 0.55}};
+    }
+
+    Group diamond(const QRectF& area) const {
+        const qreal free = area.height() - 2 * m_r - crown() - LabelHeight * m_scale;
+        const qreal half = std::clamp(free, m_r * 2, m_r * 7) / 2;
+        const QPointF middle(area.center().x(), area.top() + m_r + crown() + free / 2);
+        const qreal apart = std::min(std::max(half * 1.45, m_r * 5), area.width() / 2 - m_r - LabelWidth * m_scale / 2);
+        // In a low area the crown of the lowest node needs the place straight above it.
+        const bool isLow = 2 * half < 2 * m_r + crown();
+        const QPointF lean(isLow ? apart * 0.35 : 0, half);
+        return {{{middle - QPointF(apart, 0), LabelSide::Below},
+                 {middle - lean, LabelSide::Right},
+                 {middle + QPointF(apart, 0), LabelSide::Below},
+                 {middle + lean, LabelSide::Below}},
+                middle};
+    }
+
+    Group ring(std::size_t count, const QRectF& area) const {
+        const auto nodes = static_cast<qreal>(count);
+        // Height of a ring of radius 1: with an odd number of nodes, no node stands at its bottom.
+        const qreal whole = 1 + (count % 2 == 0 ? 1 : std::cos(M_PI / nodes));
+        const qreal free = area.height() - 2 * m_r - crown() - Margin;
+        const qreal radius = std::clamp(free / whole, m_r, m_r * std::max(5.4, nodes * 0.8));
+        const qreal wide = std::min(radius * (count > 6 ? 1.6 : 1.2), reachBeside(area));
+        const QPointF middle(area.center().x(), area.top() + m_r + crown() + (free - radius * whole) / 2 + radius);
+        Group out{{}, middle};
+        for (std::size_t i = 0; i < count; ++i) {
+            const qreal angle = 2 * M_PI * static_cast<qreal>(i) / nodes;
+            const bool left = i * 2 > count;
+            out.seats.push_back({middle + QPointF(std::sin(angle) * wide, -std::cos(angle) * radius),
+                                 left ? LabelSide::Left : LabelSide::Right});
+        }
+        return out;
+    }
+
+    qreal m_r;
+    qreal m_scale;
+};
+
+/// Places the nodes in the area, and returns the middle between the voters.
+QPointF placeNodes(Layout& out, NodeSet nodes, const Membership& membership, const QRectF& area) {
+    const Placer placer(out.nodeRadius, out.scale);
+    std::vector<NodeId> voters = nodes.intersect(membership.voters).nodes();
+    std::vector<NodeId> observers = nodes.intersect(membership.observers).nodes();
+    if (voters.empty()) voters.swap(observers);
+    const auto settle = [&out](const std::vector<NodeId>& ids, const std::vector<Seat>& seats) {
+        for (std::size_t i = 0; i < ids.size(); ++i) {
+            out.centres[ids[i]] = seats[i].centre;
+            out.labels[ids[i]] = seats[i].label;
+        }
+    };
+    QRectF forVoters = area;
+    if (!observers.empty()) forVoters.setRight(area.right() - placer.observersWidth(observers.size(), area));
+    const Group group = placer.place(voters.size(), forVoters);
+    settle(voters, group.seats);
+    const qreal preferred = voters.size() <= 2 ? 0.78 : 0.5;  // one or two voters stand above the middle
+    if (!observers.empty()) settle(observers, placer.placeObservers(observers.size(), area, group.seats, preferred));
+    return group.middle;
+}
+
+/// Divides the area into one box for each side, from the left, in as many rows as they need.
+std::vector<QRectF> boxesOf(const std::vector<NodeSet>& sides, const QRectF& area, qreal scale) {
+    if (sides.empty()) return {};
+    const qreal gap = IslandGap * scale;
+    const qreal narrowest = std::clamp(area.width() * 0.24, 150.0, 200 * scale);
+    const auto fit = std::max<std::size_t>(1, static_cast<std::size_t>((area.width() + gap) / (narrowest + gap)));
+    const std::size_t rows = (sides.size() + fit - 1) / fit;
+    const std::size_t columns = (sides.size() + rows - 1) / rows;
+    const qreal height = (area.height() - gap / 2 * static_cast<qreal>(rows - 1)) / static_cast<qreal>(rows);
+    std::vector<QRectF> out;
+    for (std::size_t first = 0; first < sides.size(); first += columns) {
+        const std::size_t end = std::min(first + columns, sides.size());
+        const auto count = static_cast<qreal>(end - first);
+        const qreal width = area.width() - gap * (count - 1);
+        const qreal members = std::accumulate(sides.begin() + static_cast<std::ptrdiff_t>(first),
+                                              sides.begin() + static_cast<std::ptrdiff_t>(end), qreal{0},
+                                              [](qreal sum, const NodeSet& side) { return sum + side.size(); });
+        // Each island has an equal part, and the rest of the width is divided by members.
+        const qreal equal = std::min(std::max(IslandBase * scale, width / count * 0.25), width / count);
+        qreal x = area.left();
+        for (std::size_t i = first; i < end; ++i) {
+            const qreal own = equal + (width - equal * count) * sides[i].size() / members;
+            out.emplace_back(x, area.top() + static_cast<qreal>(first / columns) * (height + gap / 2), own, height);
+            x += own + gap;
+        }
+    }
+    return out;
+}
+
+qreal leastDistance(const Layout& layout) {
+    qreal least = std::numeric_limits<qreal>::max();
+    for (const auto& [a, from] : layout.centres)
+        for (const auto& [b, to] : layout.centres)
+            if (a < b) least = std::min(least, std::hypot(from.x() - to.x(), from.y() - to.y()));
+    return least;
+}
+
+/// The radius of nodes in a canvas whose shorter side is `room` long.
+qreal radiusFor(const Membership& membership, const std::vector<NodeSet>& sides, qreal room, qreal scale) {
+    int most = sides.empty() ? membership.voters.size() : 0;
+    for (const NodeSet& side : sides)
+        most = std::max(most, side.size());
+    const qreal radius = std::clamp(room * RadiusOfHeight, SmallestRadius, GreatestRadius * scale);
+    return most > ManyNodes ? radius * std::sqrt(static_cast<qreal>(ManyNodes) / most) : radius;
+}
+
+}  // namespace
+
+const IslandPlace& Layout::islandOf(NodeId node) const {
+    const auto it =
+        std::find_if(islands.begin(), islands.end(), [node](const IslandPlace& i) { return i.nodes.contains(node); });
+    QS_CHECK(it != islands.end());
+    return *it;
+}
+
+std::vector<QRectF> gapsOf(const Layout& layout) {
+    std::vector<QRectF> out;
+    for (std::size_t i = 1; i < layout.islands.size(); ++i) {
+        const QRectF& left = layout.islands[i - 1].box;
+        const QRectF& right = layout.islands[i].box;
+        if (left.right() < right.left()) out.emplace_back(left.topRight(), right.bottomLeft());
+    }
+    return out;
+}
+
+Layout layoutOf(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size, qreal scale) {
+    const qreal room = std::min(size.height(), size.width());
+    const qreal margin = std::clamp(room * 0.053, 8.0, 32 * scale);
+    const QRectF area = QRectF({}, size).adjusted(margin, margin, -margin, -margin);
+    const std::vector<QRectF> boxes = boxesOf(sides, area, scale);
+    const auto inside = [scale](const QRectF& box) { return box.adjusted(0, IslandTitleHeight * scale, 0, -Margin); };
+    Layout out;
+    out.scale = scale;
+    out.nodeRadius = radiusFor(membership, sides, room, scale);
+    for (const QRectF& box : boxes)
+        out.nodeRadius = std::min(out.nodeRadius, (inside(box).height() - LabelHeight * scale) / 2.8);
+    if (sides.empty())
+        out.islands.push_back({membership.all(), {}, placeNodes(out, membership.all(), membership, area)});
+    for (std::size_t i = 0; i < sides.size(); ++i)
+        out.islands.push_back({sides[i], boxes[i], placeNodes(out, sides[i], membership, inside(boxes[i]))});
+    out.nodeRadius = std::min(out.nodeRadius, leastDistance(out) * RadiusOfDistance);
+    return out;
+}
+
+Layout between(const Layout& from, const Layout& to, qreal done) {
+    Layout out = to;
+    for (auto& [id, centre] : out.centres)
+        centre = from.centres.at(id) * (1 - done) + centre * done;
+    out.nodeRadius = from.nodeRadius * (1 - done) + to.nodeRadius * done;
+    return out;
+}
+
+}  // namespace qs::app

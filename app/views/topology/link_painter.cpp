@@ -1,0 +1,179 @@
+// Paints the links of the topology canvas and their faults.
+#include <QFontMetricsF>
+#include <algorithm>
+#include <cmath>
+
+#include "app/ui/style/icons.h"
+#include "app/ui/style/type.h"
+#include "app/views/topology/scene_painter.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr qreal ScissorsRadius = 13;
+
+void paintArrow(QPainter& p, const QLineF& line, const QColor& colour) {
+    const qreal angle = std::atan2(line.dy(), line.dx());
+    const QPointF tip = line.p2();
+    const auto wing = [&](qreal turn) { return tip - QPointF(std::cos(angle + turn), std::sin(angle + turn)) * 10; };
+    p.setPen(Qt::NoPen);
+    p.setBrush(colour);
+    p.drawPolygon(QPolygonF{tip, wing(0.42), wing(-0.42)});
+}
+
+/// The places that the marks of links leave free: the room for proposals and, as a line of Paxos may pass below an
+/// acceptor, the boxes of nodes.
+std::vector<QRectF> roomsBeside(const Scene& scene, const Layout& layout) {
+    std::vector<QRectF> out = proposalRooms(scene, layout);
+    for (const auto& [node, size] : layout.boxes)
+        out.emplace_back(layout.centres.at(node) - QPointF(size.width(), size.height()) / 2, size);
+    return out;
+}
+
+/// The place of the scissors on a cut link: its middle or, if that is taken, a place further along.
+QPointF scissorsOn(const QLineF& line, const std::vector<QRectF>& taken) {
+    for (const qreal part : {0.5, 0.35, 0.65, 0.78, 0.22}) {
+        const QPointF at = line.pointAt(part);
+        const QRectF box(at - QPointF(ScissorsRadius, ScissorsRadius), QSizeF(2, 2) * ScissorsRadius);
+        if (std::ranges::none_of(taken, [&box](const QRectF& each) { return each.intersects(box); })) return at;
+    }
+    return line.center();
+}
+
+/// Paints a cut link with scissors at `c`. A cut in one direction has an arrow that shows which.
+void paintCut(QPainter& p, const LinkItem& link, const QLineF& line, QPointF c, const Theme& theme) {
+    QPen pen(theme.bad, 2);
+    pen.setDashPattern({4, 3});
+    p.setPen(pen);
+    p.drawLine(line);
+    if (!link.cutBack) paintArrow(p, line, theme.bad);
+    if (!link.cutThere) paintArrow(p, {line.p2(), line.p1()}, theme.bad);
+    p.setPen(Qt::NoPen);
+    p.setBrush(theme.surface);
+    p.drawEllipse(c, ScissorsRadius, ScissorsRadius);
+    const qreal half = ScissorsRadius * 0.8;
+    paintIcon(p, Icon::Split, QRectF(c.x() - half, c.y() - half, 2 * half, 2 * half), theme.bad);
+}
+
+void paintLine(QPainter& p, const LinkItem& link, const QLineF& line, const Theme& theme) {
+    p.setPen(QPen(link.isFaulty() ? theme.bad : theme.link, link.flows ? 2 : 1));
+    p.drawLine(line);
+}
+
+/// Paints the icon of a link fault: for a hold two bars, for a delay a clock face, for a clog a plugged pipe.
+void paintFaultIcon(QPainter& p, LinkFaultKind kind, QPointF c, const QColor& colour) {
+    p.setPen(QPen(colour, 1.8, Qt::SolidLine, Qt::RoundCap));
+    p.setBrush(Qt::NoBrush);
+    switch (kind) {
+        case LinkFaultKind::Hold:
+            p.drawLine(c + QPointF(-2, -4), c + QPointF(-2, 4));
+            p.drawLine(c + QPointF(2.5, -4), c + QPointF(2.5, 4));
+            break;
+        case LinkFaultKind::Delay:
+            p.drawEllipse(c, 5, 5);
+            p.drawLine(c, c + QPointF(0, -3.4));
+            p.drawLine(c, c + QPointF(2.4, 0));
+            break;
+        case LinkFaultKind::Clog:
+            p.drawLine(c + QPointF(-5, -4), c + QPointF(5, -4));
+            p.drawLine(c + QPointF(-5, 4), c + QPointF(5, 4));
+            p.fillRect(QRectF(c.x() - 2.5, c.y() - 4, 5, 8), colour);
+            break;
+    }
+}
+
+/// The direction in which the labels of the link lean, of length 1: away from the place between the nodes, where
+/// proposals stand. Null: `labels`, the box of all labels in the middle of the link, leaves the proposals free, or the
+/// link runs through their place.
+QPointF leanOf(const LinkItem& link, const Layout& layout, const QRectF& labels, const std::vector<QRectF>& taken) {
+    if (std::ranges::none_of(taken, [&labels](const QRectF& each) { return each.intersects(labels); })) return {};
+    const QPointF away = labels.center() - layout.islandOf(link.from).middle;
+    const qreal length = std::hypot(away.x(), away.y());
+    return length < layout.nodeRadius ? QPointF() : away / length;
+}
+
+/// The boxes of the link's faults: one below the other at the middle of the line, or below its scissors. `taken`: the
+/// room for proposals; labels that would cover it lean away from it, as far as the first icon stays on the line.
+std::vector<QRectF> faultBoxes(const LinkItem& link, const Layout& layout, const std::vector<QRectF>& taken) {
+    if (link.faults.empty()) return {};
+    constexpr qreal Gap = 2;
+    constexpr qreal IconRoom = 24;
+    const QFontMetricsF metrics(typeFont(Type::Small));
+    const qreal height = metrics.height() + 4;
+    const QLineF line = pairLine(layout, link.from, link.to);
+    const QPointF middle = layout.boxes.empty() ? line.center() : scissorsOn(line, taken);
+    const qreal all = static_cast<qreal>(link.faults.size()) * (height + Gap) - Gap;
+    const auto widthOf = [&metrics](const LinkFault& fault) {
+        return fault.text.isEmpty() ? IconRoom : metrics.horizontalAdvance(fault.text) + IconRoom + 4;
+    };
+    qreal widest = 0;
+    for (const LinkFault& fault : link.faults)
+        widest = std::max(widest, widthOf(fault));
+    const QPointF lean = leanOf(link, layout, {middle - QPointF(widest, all) / 2, QSizeF(widest, all)}, taken);
+    qreal top = link.isCut() ? middle.y() + ScissorsRadius + Gap : middle.y() - all / 2 + lean.y() * (all - height) / 2;
+    std::vector<QRectF> out;
+    for (const LinkFault& fault : link.faults) {
+        const qreal width = widthOf(fault);
+        out.emplace_back(middle.x() - width / 2 + lean.x() * (width - IconRoom) / 2, top, width, height);
+        top += height + Gap;
+    }
+    return out;
+}
+
+void paintFault(QPainter& p, const LinkFault& fault, const QRectF& chip, const Theme& theme) {
+    const QColor colour = fault.isStaged ? theme.muted : theme.bad;
+    p.setPen(QPen(colour, 1.2));
+    p.setBrush(theme.surface);
+    p.drawRoundedRect(chip, 4, 4);
+    paintFaultIcon(p, fault.kind, QPointF(chip.x() + 12, chip.center().y()), colour);
+    p.setPen(theme.text);
+    p.drawText(chip.adjusted(22, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, fault.text);
+}
+
+}  // namespace
+
+void paintLinks(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
+    p.setRenderHint(QPainter::Antialiasing);
+    const std::vector<QRectF> taken = roomsBeside(scene, layout);
+    // Draws marked links last, so that they lie over the others.
+    for (const bool marked : {false, true}) {
+        for (const LinkItem& link : scene.links) {
+            const QLineF line = pairLine(layout, link.from, link.to);
+            if ((link.isCut() || link.isFaulty()) != marked) continue;
+            if (link.isCut()) {
+                paintCut(p, link, line, scissorsOn(line, taken), theme);
+            } else {
+                paintLine(p, link, line, theme);
+            }
+        }
+    }
+    if (!scene.focused) return;
+    const QLineF line = linkLine(layout, *scene.focused);
+    p.setPen(QPen(theme.accent, 3));
+    p.drawLine(line);
+    paintArrow(p, line, theme.accent);
+}
+
+void paintLinkFaults(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
+    p.setRenderHint(QPainter::Antialiasing);
+    p.setFont(typeFont(Type::Small));
+    const std::vector<QRectF> taken = roomsBeside(scene, layout);
+    for (const LinkItem& link : scene.links) {
+        const std::vector<QRectF> boxes = faultBoxes(link, layout, taken);
+        for (std::size_t i = 0; i < boxes.size(); ++i)
+            paintFault(p, link.faults[i], boxes[i], theme);
+    }
+}
+
+std::vector<QRectF> linkFaultBoxes(const Scene& scene, const Layout& layout) {
+    std::vector<QRectF> out;
+    const std::vector<QRectF> taken = roomsBeside(scene, layout);
+    for (const LinkItem& link : scene.links) {
+        const std::vector<QRectF> boxes = faultBoxes(link, layout, taken);
+        out.insert(out.end(), boxes.begin(), boxes.end());
+    }
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,141 @@
+#include "app/views/topology/message_glyphs.h"
+
+#include <QFontMetricsF>
+#include <QPainterPath>
+#include <algorithm>
+#include <cmath>
+
+#include "app/model/store/text.h"
+#include "app/ui/style/type.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Maximum number of labels in the cache. The cache serves new messages whose label has occurred before; a message in
+/// flight holds a copy of its label.
+constexpr int MaxCached = 500;
+constexpr qreal ShapeScale = 1.25;
+
+QPainterPath shapePath(MessageShape shape, QPointF c) {
+    QPainterPath p;
+    switch (shape) {
+        case MessageShape::Proposal:
+            p.addRoundedRect(QRectF(c.x() - 7, c.y() - 5, 14, 10), 2, 2);
+            break;
+        case MessageShape::Ack:
+            p.addEllipse(c, 5, 5);
+            break;
+        case MessageShape::Commit:
+            p.addPolygon(QPolygonF{c + QPointF(0, -7), c + QPointF(7, 0), c + QPointF(0, 7), c + QPointF(-7, 0)});
+            p.closeSubpath();
+            break;
+        case MessageShape::Vote:
+            p.addPolygon(QPolygonF{c + QPointF(0, -7), c + QPointF(7, 6), c + QPointF(-7, 6)});
+            p.closeSubpath();
+            break;
+        case MessageShape::Sync: {
+            QPolygonF hexagon;
+            for (int i = 0; i < 6; ++i) {
+                const qreal a = M_PI / 3 * i;
+                hexagon << c + QPointF(std::cos(a) * 7, std::sin(a) * 7);
+            }
+            p.addPolygon(hexagon);
+            p.closeSubpath();
+            break;
+        }
+        case MessageShape::Request:
+            p.addRect(QRectF(c.x() - 4.5, c.y() - 4.5, 9, 9));
+            break;
+        case MessageShape::Heartbeat:
+            p.addEllipse(c, 2.5, 2.5);
+            break;
+    }
+    return p;
+}
+
+}  // namespace
+
+QString labelOf(const FlightView& flight) {
+    const trace::MessageSent& m = flight.message;
+    const QString kind = latin(trace::toString(m.kind));
+    if (const trace::SentBallot* ballot = m.ballot())
+        return ballot->ballot ? kind + QLatin1Char(' ') + spelt(ballot->ballot) : kind;
+    const QString zxid = QString::fromStdString(toString(m.zxid()));
+    switch (shapeOf(m.kind)) {
+        case MessageShape::Heartbeat:
+            return {};
+        case MessageShape::Vote:
+            return m.vote()->voteFor ? QStringLiteral("%1 @ %2").arg(m.vote()->voteFor.value).arg(zxid)
+                                     : QStringLiteral("?");
+        case MessageShape::Sync:
+        case MessageShape::Proposal:
+        case MessageShape::Ack:
+        case MessageShape::Commit:
+        case MessageShape::Request:
+            break;
+    }
+    return m.zxid() == Zxid{} ? kind : kind + QLatin1Char(' ') + zxid;
+}
+
+void paintHeading(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& colour) {
+    const QPointF ahead = QPointF(std::cos(angle), std::sin(angle)) * length / 2;
+    const QPointF aside = QPointF(-ahead.y(), ahead.x()) * 1.2;
+    p.setPen(Qt::NoPen);
+    p.setBrush(colour);
+    p.drawPolygon(QPolygonF{middle + ahead, middle - ahead + aside, middle - ahead - aside});
+}
+
+void MessageGlyphs::reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, qreal scale) {
+    m_theme = theme;
+    m_font = resized(font, 0.92);
+    m_ratio = devicePixelRatio;
+    m_scale = scale;
+    m_labels.clear();
+    m_more.clear();
+    for (std::size_t shape = 0; shape < MessageShapeCount; ++shape)
+        m_shapes[shape] = draw(static_cast<MessageShape>(shape));
+}
+
+QPixmap MessageGlyphs::empty(QSizeF size) const {
+    QPixmap pixmap((size * m_scale * m_ratio).toSize());
+    pixmap.setDevicePixelRatio(m_ratio);
+    pixmap.fill(Qt::transparent);
+    return pixmap;
+}
+
+QPixmap MessageGlyphs::label(const QString& text) {
+    if (text.isEmpty()) return {};
+    const auto known = m_labels.constFind(text);
+    if (known != m_labels.constEnd()) return *known;
+    const QFontMetricsF metrics(m_font);
+    const QRectF box(0, 0, std::ceil(metrics.horizontalAdvance(text)) + 4, std::ceil(metrics.height()));
+    QPixmap pixmap = empty(box.size());
+    QPainter p(&pixmap);
+    p.scale(m_scale, m_scale);
+    p.setPen(m_theme.text);
+    p.setFont(m_font);
+    p.drawText(box, Qt::AlignCenter, text);
+    if (m_labels.size() >= MaxCached) m_labels.clear();
+    m_labels.insert(text, pixmap);
+    return pixmap;
+}
+
+QPixmap MessageGlyphs::more(int count) {
+    QPixmap& known = m_more[count];
+    if (known.isNull()) known = label(QStringLiteral("+%1").arg(count));
+    return known;
+}
+
+QPixmap MessageGlyphs::draw(MessageShape shape) const {
+    QPixmap pixmap = empty({2 * Half, 2 * Half});
+    QPainter p(&pixmap);
+    p.setRenderHint(QPainter::Antialiasing);
+    p.scale(m_scale * ShapeScale, m_scale * ShapeScale);
+    p.setPen(QPen(m_theme.surface, 1.2));
+    p.setBrush(colourOf(shape, m_theme));
+    p.drawPath(shapePath(shape, QPointF(Half, Half) / ShapeScale));
+    return pixmap;
+}
+
+}  // namespace qs::app

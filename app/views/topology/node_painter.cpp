@@ -1,0 +1,285 @@
+// Paints the nodes of the topology canvas, with their labels and clients.
+#include <QFontMetricsF>
+#include <QtMath>
+#include <algorithm>
+#include <cmath>
+
+#include "app/ui/style/icons.h"
+#include "app/ui/style/type.h"
+#include "app/views/common/look.h"
+#include "app/views/topology/scene_painter.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr qreal NumberOfRadius = 0.8;  ///< height of a node's number, as part of its radius
+constexpr qreal NameOfRadius = 0.62;   ///< the same for a name like "P1"
+constexpr qreal SatelliteGap = 21;     ///< distance from the rim of a node to the centres of its clients' symbols
+constexpr qreal SatelliteStep = 16;
+constexpr qreal MoreWidth = 4;  ///< greatest width of the "+1234" beside the clients, in line heights
+constexpr qreal SignWidth = 16;
+constexpr qreal FocusGap = 7;  ///< distance from the rim of a node to the ring that shows the focus
+
+qreal crownWidth(qreal nodeRadius) {
+    return nodeRadius * 0.62;
+}
+
+bool isCrowned(const NodeItem& node) {
+    return node.alive && node.role == trace::Role::Leading;
+}
+
+/// Box of the crown above a node.
+QRectF crownBox(QPointF centre, qreal nodeRadius) {
+    const qreal width = crownWidth(nodeRadius);
+    const qreal height = width * 0.66;
+    return {centre.x() - width / 2, centre.y() - nodeRadius - 6 - height, width, height};
+}
+
+void paintCrown(QPainter& p, const QRectF& box, const QColor& colour) {
+    const QPointF base(box.center().x(), box.bottom());
+    const qreal w = box.width() / 2;
+    const qreal h = box.height();
+    p.setPen(Qt::NoPen);
+    p.setBrush(colour);
+    p.drawPolygon(QPolygonF{base + QPointF(-w, 0), base + QPointF(-w, -h * 0.8), base + QPointF(-w * 0.45, -h * 0.42),
+                            base + QPointF(0, -h), base + QPointF(w * 0.45, -h * 0.42), base + QPointF(w, -h * 0.8),
+                            base + QPointF(w, 0)});
+}
+
+QColor fillOf(const NodeItem& node, const Theme& theme) {
+    if (!node.alive) return theme.raised;
+    if (node.role == trace::Role::Leading) return theme.leadingSoft;
+    return node.role == trace::Role::Looking ? theme.lookingSoft : theme.followingSoft;
+}
+
+void paintShape(QPainter& p, const NodeItem& node, QPointF c, qreal r) {
+    if (node.voter) {
+        p.drawEllipse(c, r, r);
+    } else {
+        p.drawRoundedRect(QRectF(c.x() - r, c.y() - r * 0.82, 2 * r, r * 1.64), r * 0.3, r * 0.3);
+    }
+}
+
+/// The label beside a node: its role, its epoch and its faults, each in a line of its own.
+class NodeLabel {
+public:
+    NodeLabel(const NodeItem& node, const Layout& layout) {
+        add(node.roleText, typeFont(Type::Button, true), false);
+        m_details = m_lines.size();
+        add(node.details, typeFont(Type::Text), false);
+        for (const QString& fault : node.faults)
+            add(fault, typeFont(Type::Small), true);
+        place(node, layout);
+    }
+
+    QRectF box() const { return m_box.adjusted(-3, -1, 3, 1); }
+
+    void paint(QPainter& p, const NodeItem& node, const Theme& theme, QColor ground) const {
+        ground.setAlpha(205);  // lines that run behind the text stay visible, but do not disturb it
+        for (std::size_t i = 0; i < m_lines.size(); ++i) {
+            const Line& line = m_lines[i];
+            p.fillRect(line.box.adjusted(-2, 0, 2, 0), ground);
+            if (line.fault) paintSign(p, line.box, theme);
+            p.setFont(line.font);
+            p.setPen(line.fault ? theme.bad : i < m_details ? roleColour(node, theme) : theme.muted);
+            p.drawText(line.box.adjusted(line.fault ? SignWidth : 0, 0, 1, 0), Qt::AlignLeft | Qt::AlignVCenter,
+                       line.text);
+        }
+    }
+
+private:
+    struct Line {
+        QString text;
+        QFont font;
+        bool fault;
+        QRectF box;
+    };
+
+    void add(const QString& text, const QFont& font, bool fault) {
+        if (text.isEmpty()) return;
+        const QFontMetricsF metrics(font);
+        const qreal width = metrics.horizontalAdvance(text) + (fault ? SignWidth : 0);
+        m_lines.push_back({text, font, fault, QRectF(0, 0, width, std::ceil(metrics.height()) + 1)});
+    }
+
+    void place(const NodeItem& node, const Layout& layout) {
+        qreal width = 0;
+        qreal height = 0;
+        for (const Line& line : m_lines) {
+            width = std::max(width, line.box.width());
+            height += line.box.height();
+        }
+        const QPointF c = layout.centres.at(node.id);
+        const qreal r = layout.nodeRadius;
+        const LabelSide side = layout.labels.at(node.id);
+        const bool crowned = isCrowned(node);
+        qreal left = c.x() - width / 2;
+        qreal top = c.y() - height / 2;
+        if (side == LabelSide::Right) left = c.x() + r + 14;
+        if (side == LabelSide::Left) left = c.x() - r - 14 - width;
+        if (side == LabelSide::Below) top = c.y() + r + 8;
+        if (side == LabelSide::Above) top = c.y() - r - 8 - height - (crowned ? crownWidth(r) * 0.66 + 4 : 0);
+        m_box = QRectF(left, top, width, height);
+        for (Line& line : m_lines) {
+            const qreal free = width - line.box.width();
+            const qreal indent = side == LabelSide::Right ? 0 : side == LabelSide::Left ? free : free / 2;
+            line.box.moveTopLeft({left + indent, top});
+            top += line.box.height();
+        }
+    }
+
+    /// Paints the warning triangle before the text of a fault.
+    static void paintSign(QPainter& p, const QRectF& line, const Theme& theme) {
+        const QPointF c(line.left() + 6, line.center().y());
+        p.setPen(QPen(theme.bad, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+        p.setBrush(Qt::NoBrush);
+        p.drawPolygon(QPolygonF{c + QPointF(0, -5), c + QPointF(5.5, 4.5), c + QPointF(-5.5, 4.5)});
+        p.drawLine(c + QPointF(0, -1.5), c + QPointF(0, 2));
+    }
+
+    std::vector<Line> m_lines;
+    std::size_t m_details = 0;  ///< index of the first line after the role
+    QRectF m_box;
+};
+
+/// Paints the clients of a node, each tied to it by a line: filled squares for outside clients, hollow ones for clients
+/// that this program runs. The client through which the window writes has a pencil.
+void paintClients(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme) {
+    const QPointF c = layout.centres.at(node.id);
+    const std::size_t shown = std::min(node.clients.size(), MaxSatellites);
+    for (std::size_t i = 0; i < shown; ++i) {
+        const QPointF at = satellitePoint(layout, node, i);
+        const QLineF tie(c, at);
+        p.setPen(QPen(theme.request, 1));
+        p.drawLine(tie.pointAt((layout.nodeRadius + 2) / tie.length()), at);
+        p.setPen(QPen(theme.request, 1.5));
+        p.setBrush(node.clients[i].outside ? theme.request : theme.surface);
+        const qreal half = node.clients[i].writes ? 8 : 5;
+        const QRectF box(at.x() - half, at.y() - half, 2 * half, 2 * half);
+        p.drawRoundedRect(box, half * 0.4, half * 0.4);
+        if (node.clients[i].writes) paintIcon(p, Icon::Write, box.adjusted(2, 2, -2, -2), theme.request);
+    }
+    if (node.clients.size() == shown) return;
+    p.setFont(typeFont(Type::Small));
+    p.setPen(theme.muted);
+    p.drawText(satellitePoint(layout, node, 0) + QPointF(8, 4), QStringLiteral("+%1").arg(node.clients.size() - shown));
+}
+
+}  // namespace
+
+QColor roleColour(const NodeItem& node, const Theme& theme) {
+    if (!node.alive) return theme.down;
+    return node.frozen ? theme.frozen : colourOf(node.role, theme);
+}
+
+void paintBadge(QPainter& p, const NodeItem& node, QPointF c, qreal r, const QColor& ground, const Theme& theme) {
+    if (node.alive ? !node.frozen : !node.started) return;
+    const QPointF at = c + QPointF(r, -r) * 0.74;
+    const qreal half = r * 0.27;
+    p.setPen(Qt::NoPen);
+    p.setBrush(ground);
+    p.drawEllipse(at, half * 1.2, half * 1.2);
+    const QRectF box(at.x() - half, at.y() - half, 2 * half, 2 * half);
+    paintIcon(p, node.alive ? Icon::Freeze : Icon::Close, box, node.alive ? theme.frozen : theme.bad);
+}
+
+QPen ringOf(const NodeItem& node, qreal radius, const Theme& theme) {
+    const bool leads = node.alive && node.role == trace::Role::Leading;
+    QPen ring(roleColour(node, theme), std::max(1.6, radius * (leads ? 0.09 : 0.066)));
+    if (!node.alive) {
+        ring.setCapStyle(Qt::RoundCap);
+        ring.setDashPattern({0.1, 2.1});
+    } else if (node.role == trace::Role::Looking) {
+        ring.setCapStyle(Qt::FlatCap);
+        ring.setDashPattern({3.2, 1.8});
+    }
+    return ring;
+}
+
+void paintDisc(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme, const QColor& ground) {
+    const QPointF c = layout.centres.at(node.id);
+    const qreal r = layout.nodeRadius;
+    if (node.selected) {
+        p.setPen(QPen(theme.accent, 2));
+        p.setBrush(theme.soft);
+        paintShape(p, node, c, r + FocusGap);
+    }
+    p.setPen(ringOf(node, r, theme));
+    p.setBrush(fillOf(node, theme));
+    paintShape(p, node, c, r);
+    paintBadge(p, node, c, r, ground, theme);
+    const qreal part = node.name.size() > 1 && node.name.front().isLetter() ? NameOfRadius : NumberOfRadius;
+    QFont number = typeFont(Type::Text, true);
+    number.setPixelSize(std::max(static_cast<int>(Type::Small), static_cast<int>(std::lround(r * part))));
+    p.setFont(number);
+    p.setPen(node.alive ? theme.text : theme.down);
+    p.drawText(QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r), Qt::AlignCenter, node.name);
+    if (isCrowned(node)) paintCrown(p, crownBox(c, r), roleColour(node, theme));
+}
+
+/// Clients stand below a node, or at its outer side if its label is below.
+QPointF satellitePoint(const Layout& layout, const NodeItem& node, std::size_t i) {
+    const QPointF c = layout.centres.at(node.id);
+    const qreal r = layout.nodeRadius + SatelliteGap;
+    const bool aside = layout.labels.at(node.id) == LabelSide::Below;
+    const bool left = c.x() < layout.islandOf(node.id).middle.x();
+    const qreal towards = !aside ? M_PI / 2 : left ? M_PI : 0;
+    const auto count = static_cast<qreal>(std::min(node.clients.size(), MaxSatellites));
+    const qreal angle = towards + (static_cast<qreal>(i) - (count - 1) / 2) * SatelliteStep / r;
+    return c + QPointF(std::cos(angle), std::sin(angle)) * r;
+}
+
+QRectF nodeBox(const NodeItem& node, const Layout& layout) {
+    // The clients reach farthest; halo and crown are nearer to the node.
+    const qreal reach = layout.nodeRadius + SatelliteGap + SatelliteStep;
+    const QPointF c = layout.centres.at(node.id);
+    QRectF box = QRectF(c.x() - reach, c.y() - reach, 2 * reach, 2 * reach) | NodeLabel(node, layout).box();
+    if (node.clients.size() > MaxSatellites) {
+        const qreal height = QFontMetricsF(typeFont(Type::Small)).height();
+        const QPointF more = satellitePoint(layout, node, 0);
+        box |= QRectF(more.x(), more.y() - height, 8 + MoreWidth * height, 2 * height);
+    }
+    return box;
+}
+
+std::vector<QRectF> labelBoxes(const Scene& scene, const Layout& layout) {
+    std::vector<QRectF> out = pieBoxes(layout, scene.pies);
+    for (const NodeItem& node : scene.nodes) {
+        out.push_back(NodeLabel(node, layout).box());
+        if (isCrowned(node)) out.push_back(crownBox(layout.centres.at(node.id), layout.nodeRadius));
+    }
+    if (scene.reach) out.push_back(reachBox(scene, layout));
+    return out;
+}
+
+std::vector<QRectF> takenBoxes(const Scene& scene, const Layout& layout) {
+    std::vector<QRectF> out = labelBoxes(scene, layout);
+    const auto add = [&out](const std::vector<QRectF>& boxes) { out.insert(out.end(), boxes.begin(), boxes.end()); };
+    add(linkFaultBoxes(scene, layout));
+    add(proposalRooms(scene, layout));
+    for (const NodeItem& node : scene.nodes) {
+        for (std::size_t i = 0; i < std::min(node.clients.size(), MaxSatellites); ++i) {
+            const QPointF at = satellitePoint(layout, node, i);
+            out.emplace_back(at.x() - 8, at.y() - 8, 16, 16);
+        }
+    }
+    return out;
+}
+
+void paintNodes(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme, const QRegion& within) {
+    p.setRenderHint(QPainter::Antialiasing);
+    for (const NodeItem& node : scene.nodes) {
+        if (!within.intersects(nodeBox(node, layout).toAlignedRect())) continue;
+        paintClients(p, node, layout, theme);
+        const QColor ground = groundOf(scene, node.id, theme);
+        paintDisc(p, node, layout, theme, ground);
+        NodeLabel(node, layout).paint(p, node, theme, ground);
+        if (node.id != scene.focus) continue;
+        p.setPen(QPen(theme.accent, 2));
+        p.setBrush(Qt::NoBrush);
+        paintShape(p, node, layout.centres.at(node.id), layout.nodeRadius + FocusGap);
+    }
+}
+
+}  // namespace qs::app

@@ -1,0 +1,128 @@
+#include "app/views/topology/paxos_layout.h"
+
+#include <QtMath>
+#include <algorithm>
+#include <cmath>
+
+namespace qs::app {
+
+namespace {
+
+// Lengths at scale 1.
+constexpr qreal LowPicture = 520;  ///< below this height, everything stands closer
+constexpr qreal TitlesHeight = 30;
+constexpr qreal BoxWidth = 240;
+constexpr qreal NarrowBoxWidth = 190;  ///< with two lines of text; the cards of messages need the room beside it
+constexpr qreal BoxHeight = 100;
+constexpr qreal LeastBoxHeight = 26;
+constexpr qreal BoxGap = 16;
+constexpr qreal GreatestDisc = 43;
+constexpr qreal SmallestDisc = 9;
+constexpr int LinesBelow = 2;  ///< lines of text below a disc, and below a box on the ring
+
+class PaxosPlacer {
+public:
+    PaxosPlacer(const PaxosRules& rules, QSizeF size, qreal scale) : m_rules(rules), m_size(size), m_scale(scale) {}
+
+    Layout place() {
+        const bool isLow = m_size.height() < LowPicture * m_scale;
+        const qreal margin = (isLow ? 8 : 14) * m_scale;
+        const qreal headline = (isLow ? 36 : 44) * m_scale;
+        const qreal tallies = (isLow ? 80 : 108) * m_scale;
+        m_out.scale = m_scale;
+        m_out.headline = QRectF(margin, margin, m_size.width() - 2 * margin, headline);
+        m_out.tallies = QRectF(0, m_size.height() - tallies, m_size.width(), tallies);
+        m_area = QRectF(QPointF(0, m_out.headline.bottom() + margin / 2), m_out.tallies.topRight());
+        m_area.adjust(margin, 0, -margin, -margin / 2);
+        if (m_rules.proposers == m_rules.acceptors) {
+            placeRing();
+        } else {
+            m_area.setTop(m_area.top() + TitlesHeight * m_scale);
+            const qreal side = std::clamp(m_size.width() * 0.112, 70 * m_scale, 150 * m_scale);
+            m_out.nodeRadius = std::min(discRadius(m_rules.proposers.size()), discRadius(m_rules.learners.size()));
+            placeDiscs(m_rules.proposers, side);
+            placeBoxes(m_size.width() * 0.52);
+            placeDiscs(m_rules.learners, m_size.width() - side);
+        }
+        m_out.islands.push_back({m_rules.all(), {}, m_area.center()});
+        return std::move(m_out);
+    }
+
+private:
+    void put(NodeId node, QPointF centre) {
+        m_out.centres[node] = centre;
+        m_out.labels[node] = LabelSide::Below;
+    }
+
+    qreal slot(int count) const { return m_area.height() / std::max(1, count); }
+
+    qreal discRadius(int count) const {
+        const qreal free = slot(count) - (LinesBelow * PaxosLine + 12) * m_scale;
+        return std::clamp(free / 2, SmallestDisc * m_scale, GreatestDisc * m_scale);
+    }
+
+    void placeDiscs(const NodeSet& nodes, qreal x) {
+        const qreal each = slot(nodes.size());
+        const qreal lines = (LinesBelow * PaxosLine + 6) * m_scale;
+        qreal y = m_area.top() + each / 2 - lines / 2;
+        for (const NodeId node : nodes.nodes()) {
+            put(node, {x, y});
+            y += each;
+        }
+    }
+
+    void placeBoxes(qreal x) {
+        const int count = m_rules.acceptors.size();
+        const qreal step = std::min(slot(count), (BoxHeight + BoxGap * 1.5) * m_scale);
+        const qreal height =
+            std::clamp(step - std::min(BoxGap * m_scale, step * 0.14), LeastBoxHeight * m_scale, BoxHeight * m_scale);
+        const bool hasTwoLines = height < FullPaxosBox * m_scale && height > TwoPaxosLines * m_scale;
+        const qreal widest = (hasTwoLines ? NarrowBoxWidth : BoxWidth) * m_scale;
+        const QSizeF size(std::min(widest, m_size.width() * 0.36), height);
+        qreal y = m_area.center().y() - step * (count - 1) / 2;
+        for (const NodeId node : m_rules.acceptors.nodes()) {
+            m_out.boxes[node] = size;
+            put(node, {x, y});
+            y += step;
+        }
+    }
+
+    /// Places three nodes as left, top and right, four as left, top, right and bottom, and others on a ring from its
+    /// top. Two lines of text stand below each box.
+    void placeRing() {
+        const std::vector<NodeId> nodes = m_rules.all().nodes();
+        const auto count = static_cast<int>(nodes.size());
+        const qreal lines = (LinesBelow * PaxosLine + 4) * m_scale;
+        const int rows = count <= 2 ? 1 : count == 3 ? 2 : count <= 6 ? 3 : 4;
+        const qreal height =
+            std::clamp(m_area.height() / rows - lines - 4, LeastBoxHeight * m_scale, BoxHeight * m_scale);
+        const QSizeF size(std::min(BoxWidth * m_scale, m_area.width() * (count > 6 ? 0.22 : 0.3)), height);
+        const qreal wide = std::min((m_area.width() - size.width()) / 2, 380 * m_scale);
+        const qreal high = std::max(0.0, (m_area.height() - height - lines) / 2);
+        const QPointF middle = m_area.center() - QPointF(0, lines / 2);
+        for (int i = 0; i < count; ++i) {
+            const int turned = count == 3 || count == 4 ? i - 1 : i;
+            const qreal angle = 2 * M_PI * turned / count;
+            QPointF at(std::sin(angle) * wide, -std::cos(angle) * high);
+            if (count <= 2) at = {count == 1 ? 0 : (2 * i - 1) * wide, 0};
+            if (count == 3) at = {turned * wide, turned == 0 ? -high : high};
+            m_out.boxes[nodes[static_cast<std::size_t>(i)]] = size;
+            put(nodes[static_cast<std::size_t>(i)], middle + at);
+        }
+        m_out.nodeRadius = height / 2;
+    }
+
+    const PaxosRules& m_rules;
+    const QSizeF m_size;
+    const qreal m_scale;
+    QRectF m_area;
+    Layout m_out;
+};
+
+}  // namespace
+
+Layout paxosLayoutOf(const PaxosRules& rules, QSizeF size, qreal scale) {
+    return PaxosPlacer(rules, size, scale).place();
+}
+
+}  // namespace qs::app

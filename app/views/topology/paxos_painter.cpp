@@ -1,0 +1,306 @@
+#include "app/views/topology/paxos_painter.h"
+
+#include <QCoreApplication>
+#include <QFontMetricsF>
+#include <algorithm>
+
+#include "app/ui/style/icons.h"
+#include "app/ui/style/type.h"
+#include "app/ui/style/value_mark.h"
+#include "app/views/topology/paxos_layout.h"
+#include "app/views/topology/scene_painter.h"
+
+namespace qs::app {
+
+namespace {
+
+class PaxosPainter {
+    Q_DECLARE_TR_FUNCTIONS(PaxosScene)
+public:
+    PaxosPainter(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme)
+        : m_p(p), m_scene(scene), m_paxos(*scene.paxos), m_layout(layout), m_theme(theme), m_scale(layout.scale) {}
+
+    void paint() {
+        m_p.setRenderHint(QPainter::Antialiasing);
+        paintHeadline();
+        if (!m_paxos.playsAll()) paintTitles();
+        for (std::size_t i = 0; i < m_scene.nodes.size(); ++i)
+            paintNode(m_scene.nodes[i], m_paxos.nodes[i]);
+        paintTallies();
+    }
+
+    std::vector<QRectF> takenBoxes() const {
+        std::vector<QRectF> out;
+        for (std::size_t i = 0; i < m_scene.nodes.size(); ++i) {
+            out.push_back(shapeOf(m_scene.nodes[i]));
+            QPointF at = wordsBelow(m_scene.nodes[i]);
+            const qreal height = PaxosLine * m_scale;
+            for (const ValueLine& line : wordsOf(m_scene.nodes[i], m_paxos.nodes[i])) {
+                out.emplace_back(at.x() - line.width() / 2, at.y() - height / 2, line.width(), height);
+                at.ry() += height;
+            }
+        }
+        return out;
+    }
+
+private:
+    static QFont usual(bool bold = false) { return typeFont(Type::Text, bold); }
+    static QFont small(bool bold = false) { return typeFont(Type::Table, bold); }
+
+    // --- Headline and titles ---------------------------------------------------------------------------------------
+
+    void paintHeadline() {
+        const QRectF& room = m_layout.headline;
+        const QFont font = typeFont(Type::Sentence, true);
+        const qreal half = m_paxos.headlineValue ? 8 * m_scale : 0;
+        const qreal gap = half > 0 ? 14 * m_scale : 0;
+        const qreal edge = 20 * m_scale;
+        const QFontMetricsF metrics(font);
+        const QString words =
+            metrics.elidedText(m_paxos.headline, Qt::ElideRight, room.width() - 2 * (edge + half) - gap);
+        const qreal width = metrics.horizontalAdvance(words) + 2 * (edge + half) + gap + 2;
+        const QRectF box(room.center().x() - width / 2, room.top(), width, room.height());
+        const bool isPlain = !m_paxos.headlineValue && !m_paxos.isBad;
+        const int number = m_paxos.headlineValue.number;
+        m_p.setPen(QPen(m_paxos.isBad ? m_theme.bad : isPlain ? m_theme.border : valueColour(number, m_theme), 1.5));
+        m_p.setBrush(m_paxos.isBad ? m_theme.badSoft : isPlain ? m_theme.surface : valueFill(number, m_theme));
+        m_p.drawRoundedRect(box, 6, 6);
+        const QPointF mark(box.left() + edge + half, box.center().y());
+        if (half > 0) paintValueMark(m_p, number, mark, half, valueColour(number, m_theme));
+        m_p.setFont(font);
+        m_p.setPen(m_theme.text);
+        m_p.drawText(box.adjusted(edge + 2 * half + gap, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, words);
+    }
+
+    void paintTitles() {
+        const qreal y = m_layout.headline.bottom() + 18 * m_scale;
+        const auto write = [&](const NodeSet& nodes, const QString& words) {
+            if (nodes.empty()) return;
+            const qreal x = m_layout.centres.at(nodes.nodes().front()).x();
+            ValueLine(m_theme).add(words, typeFont(Type::Button, true), m_theme.muted).paintAround(m_p, {x, y});
+        };
+        write(m_paxos.rules.proposers, tr("Proposers"));
+        write(m_paxos.rules.acceptors, tr("Acceptors"));
+        write(m_paxos.rules.learners, tr("Learners"));
+    }
+
+    // --- Nodes -----------------------------------------------------------------------------------------------------
+
+    bool isBox(const NodeItem& node) const { return m_layout.boxes.contains(node.id); }
+
+    QRectF shapeOf(const NodeItem& node) const {
+        const qreal side = 2 * m_layout.nodeRadius;
+        const QSizeF size = isBox(node) ? m_layout.boxes.at(node.id) : QSizeF(side, side);
+        return {m_layout.centres.at(node.id) - QPointF(size.width(), size.height()) / 2, size};
+    }
+
+    /// Middle of the first line of words below the node.
+    QPointF wordsBelow(const NodeItem& node) const {
+        const QRectF shape = shapeOf(node);
+        return {shape.center().x(), shape.bottom() + (PaxosLine / 2 + 4) * m_scale};
+    }
+
+    void paintNode(const NodeItem& node, const PaxosNodeItem& facts) {
+        const QRectF shape = shapeOf(node);
+        if (isBox(node)) {
+            paintBox(node, shape);
+            paintVotes(node, facts, shape);
+        } else {
+            paintDisc(m_p, node, m_layout, m_theme, m_theme.surface);
+        }
+        if (!node.faults.isEmpty())
+            paintIcon(m_p, Icon::Warning, QRectF(shape.topLeft() - QPointF(8, 8), QSizeF(18, 18)), m_theme.bad);
+        if (node.id == m_scene.focus) paintFrame(shape.adjusted(-6, -6, 6, 6), isBox(node));
+        QPointF at = wordsBelow(node);
+        for (const ValueLine& line : wordsOf(node, facts)) {
+            line.paintAround(m_p, at);
+            at.ry() += PaxosLine * m_scale;
+        }
+    }
+
+    void paintFrame(const QRectF& shape, bool isBox) {
+        m_p.setPen(QPen(m_theme.accent, 2));
+        m_p.setBrush(Qt::NoBrush);
+        if (isBox) return m_p.drawRoundedRect(shape, 9, 9);
+        m_p.drawEllipse(shape);
+    }
+
+    void paintBox(const NodeItem& node, const QRectF& box) {
+        if (node.selected) {
+            m_p.setPen(QPen(m_theme.accent, 2));
+            m_p.setBrush(m_theme.soft);
+            m_p.drawRoundedRect(box.adjusted(-6, -6, 6, 6), 9, 9);
+        }
+        constexpr qreal Rim = 30;  // the pen is that of a disc of this radius
+        m_p.setPen(ringOf(node, Rim, m_theme));
+        m_p.setBrush(node.alive ? m_theme.followingSoft : m_theme.raised);
+        m_p.drawRoundedRect(box, 6, 6);
+        const qreal r = std::min(box.height() / 2, 34 * m_scale);
+        paintBadge(m_p, node, box.topRight() - QPointF(r, -r) * 0.74, r, m_theme.surface, m_theme);
+    }
+
+    /// Paints the name of an acceptor, what it has promised, and what it has accepted.
+    void paintVotes(const NodeItem& node, const PaxosNodeItem& facts, const QRectF& box) {
+        const QColor ink = node.alive ? m_theme.text : m_theme.down;
+        const QColor pale = node.alive ? m_theme.muted : m_theme.down;
+        const QString promised = facts.promised.isEmpty() ? node.alive ? tr("no promise yet") : tr("no promise on disk")
+                                 : !node.alive ? tr("promise on disk")
+                                 : facts.isWriting        ? tr("writing promise")
+                                                          : tr("promised");
+        const qreal left = box.left() + 16 * m_scale;
+        if (box.height() < FullPaxosBox * m_scale) {
+            ValueLine line(m_theme);
+            line.add(facts.name, typeFont(Type::Button, true), ink).add(promised, small(), pale);
+            line.add(facts.promised, small(true), ink);
+            const qreal half = PaxosLine * m_scale / 2;
+            const bool hasTwoLines = facts.accepted && box.height() > TwoPaxosLines * m_scale;
+            if (facts.accepted && !hasTwoLines) line.add(facts.accepted, small(true));
+            line.paint(m_p, {left, box.center().y() - (hasTwoLines ? half : 0)});
+            if (!hasTwoLines) return;
+            return ValueLine(m_theme)
+                .add(facts.accepted, small(true))
+                .add(tr("in %1", "a ballot").arg(facts.acceptedIn), small(), pale)
+                .paint(m_p, {left, box.center().y() + half});
+        }
+        ValueLine(m_theme)
+            .add(facts.name, resized(typeFont(Type::Heading, true), 1.2), ink)
+            .paint(m_p, {left, box.center().y()});
+        QRectF vote = box.adjusted(76 * m_scale, box.height() * 0.53, -14 * m_scale, -box.height() * 0.13);
+        ValueLine(m_theme)
+            .add(promised, small(), pale)
+            .add(facts.promised, usual(true), ink)
+            .paint(m_p, {vote.left() + 6, box.top() + box.height() * 0.31});
+        const QColor colour = valueColour(facts.accepted.number, m_theme);
+        QPen frame(facts.isFaulty ? m_theme.bad : facts.accepted ? colour : m_theme.edge, 1.5);
+        if (!facts.accepted || facts.isFaulty) frame.setDashPattern({3, 2.5});
+        m_p.setPen(frame);
+        m_p.setBrush(facts.accepted && !facts.isFaulty ? valueFill(facts.accepted.number, m_theme)
+                                                       : QColor(Qt::transparent));
+        m_p.drawRoundedRect(vote, 5, 5);
+        if (facts.isFaulty || !facts.accepted) {
+            const QString none = facts.isFaulty ? tr("cannot be read") : tr("nothing accepted");
+            return ValueLine(m_theme)
+                .add(none, small(), facts.isFaulty ? m_theme.bad : pale)
+                .paintAround(m_p, vote.center());
+        }
+        const qreal y = vote.center().y();
+        ValueLine(m_theme).add(facts.accepted, usual(true)).paint(m_p, {vote.left() + 10 * m_scale, y});
+        ValueLine in(m_theme);
+        in.add(tr("in %1", "a ballot").arg(facts.acceptedIn), small(), pale);
+        in.paint(m_p, {vote.right() - 10 * m_scale - in.width(), y});
+    }
+
+    /// Up to two lines below the node: what it wants and proposes, or what it has learned.
+    std::vector<ValueLine> wordsOf(const NodeItem& node, const PaxosNodeItem& facts) const {
+        std::vector<ValueLine> out;
+        const auto next = [&out](const ValueLine& line) { out.push_back(line); };
+        const auto state = [&](const QString& words) {
+            next(ValueLine(m_theme).add(words, usual(true), m_theme.muted));
+        };
+        if (!node.alive && !m_paxos.playsAll() && !m_paxos.rules.acceptors.contains(node.id))
+            state(node.started ? tr("crashed") : tr("not started"));
+        if (m_paxos.rules.proposers.contains(node.id)) {
+            const ValueItem& goesOut = facts.proposes ? facts.proposes : facts.wants;
+            if (!node.alive && goesOut)
+                next(ValueLine(m_theme).add(goesOut, small(), m_theme.muted).add(facts.ballot, small(), m_theme.muted));
+            if (!node.alive) return out;
+            if (facts.wants && !(m_paxos.playsAll() && facts.proposes))
+                next(ValueLine(m_theme).add(tr("wants"), usual(), m_theme.muted).add(facts.wants, usual(true)));
+            if (facts.proposes) {
+                next(ValueLine(m_theme)
+                         .add(tr("proposes"), small(), m_theme.muted)
+                         .add(facts.proposes, small(true))
+                         .add(facts.ballot, small(), m_theme.muted));
+            } else if (!facts.ballot.isEmpty()) {
+                next(ValueLine(m_theme).add(tr("ballot %1").arg(facts.ballot), small(), m_theme.muted));
+            } else if (!m_paxos.playsAll()) {
+                next(ValueLine(m_theme).add(tr("wants nothing yet"), small(), m_theme.muted));
+            }
+        }
+        if (!node.alive || !m_paxos.rules.learners.contains(node.id)) return out;
+        if (m_paxos.playsAll()) {
+            if (facts.learned)
+                next(ValueLine(m_theme).add(tr("knows"), small(), m_theme.muted).add(facts.learned, small(true)));
+            return out;
+        }
+        next(ValueLine(m_theme).add(tr("has learned"), usual(), m_theme.muted));
+        next(facts.learned
+                 ? ValueLine(m_theme).add(facts.learned, usual(true))
+                 : ValueLine(m_theme).add(tr("nothing", "a learner has learned it"), usual(true), m_theme.text));
+        return out;
+    }
+
+    // --- Tallies ---------------------------------------------------------------------------------------------------
+
+    void paintTallies() {
+        const QRectF& room = m_layout.tallies;
+        m_p.setPen(QPen(m_theme.border, 1));
+        m_p.drawLine(room.topLeft(), room.topRight());
+        if (m_paxos.tallies.empty()) {
+            const QString words = tr("No ballot has begun. Each one gets a tally here.");
+            return ValueLine(m_theme).add(words, usual(), m_theme.muted).paintAround(m_p, room.center());
+        }
+        constexpr qreal LeastWidth = 300;
+        const auto fit = std::max<std::size_t>(1, static_cast<std::size_t>(room.width() / (LeastWidth * m_scale)));
+        const std::vector<TallyItem> shown = talliesIn(fit, m_paxos.tallies);
+        const qreal width = room.width() / static_cast<qreal>(std::max<std::size_t>(2, shown.size()));
+        for (std::size_t i = 0; i < shown.size(); ++i)
+            paintTally(shown[i], {static_cast<qreal>(i) * width, room.top(), width, room.height()});
+    }
+
+    void paintTally(const TallyItem& tally, const QRectF& room) {
+        const qreal radius = std::min(28 * m_scale, room.height() * 0.28);
+        const qreal edge = std::min(26 * m_scale, room.width() * 0.05);
+        const QPointF c(room.left() + edge + radius, room.center().y());
+        const QColor colour = tally.value ? valueColour(tally.value.number, m_theme) : m_theme.following;
+        const QColor pale = tally.value ? valueFill(tally.value.number, m_theme) : m_theme.followingSoft;
+        std::vector<SliceItem> slices;
+        for (const int part : tally.parts)
+            slices.push_back({1, part >= 1, part >= (tally.value ? 2 : 1)});
+        paintSlices(m_p, slices, QRectF(c.x() - radius, c.y() - radius, 2 * radius, 2 * radius), colour, pale,
+                    m_theme.surface);
+        QPen rim(colour, tally.isChosen ? 2.6 : 1.6);
+        if (!tally.isQuorum && !tally.isChosen) rim.setDashPattern({3, 2});
+        m_p.setPen(rim);
+        m_p.setBrush(Qt::NoBrush);
+        m_p.drawEllipse(c, radius + 2, radius + 2);
+        const qreal left = c.x() + radius + 16 * m_scale;
+        ValueLine title(m_theme);
+        title.add(tally.title, typeFont(Type::Button, true), m_theme.text);
+        if (tally.value) {
+            title.add(tally.value, typeFont(Type::Button, true));
+        } else {
+            title.add(tr("no value yet"), usual(), m_theme.muted);
+        }
+        title.paint(m_p, {left, c.y() - 11 * m_scale});
+        const QFont font = small();
+        const QString words = QFontMetricsF(font).elidedText(tally.words, Qt::ElideRight, room.right() - left - 8);
+        ValueLine(m_theme).add(words, font, m_theme.muted).paint(m_p, {left, c.y() + 12 * m_scale});
+    }
+
+    QPainter& m_p;
+    const Scene& m_scene;
+    const PaxosScene& m_paxos;
+    const Layout& m_layout;
+    const Theme& m_theme;
+    const qreal m_scale;
+};
+
+}  // namespace
+
+std::vector<TallyItem> talliesIn(std::size_t room, std::vector<TallyItem> tallies) {
+    while (tallies.size() > room) {
+        const auto newest = tallies.end() - 1;
+        const auto old = std::find_if(tallies.begin(), newest, [](const TallyItem& each) { return !each.isChosen; });
+        tallies.erase(old == newest ? tallies.begin() : old);
+    }
+    return tallies;
+}
+
+std::vector<QRectF> paintPaxos(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
+    PaxosPainter painter(p, scene, layout, theme);
+    painter.paint();
+    return painter.takenBoxes();
+}
+
+}  // namespace qs::app

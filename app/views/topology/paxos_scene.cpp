@@ -1,0 +1,171 @@
+#include "app/views/topology/paxos_scene.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+
+#include "app/model/store/text.h"
+#include "app/model/text/paxos_words.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Greatest number of ballots that have a tally. The canvas shows as many of them as it has space for.
+constexpr std::size_t MostTallies = 4;
+
+class PaxosSceneMaker {
+    Q_DECLARE_TR_FUNCTIONS(PaxosScene)
+public:
+    explicit PaxosSceneMaker(const TraceIndex& index)
+        : m_picture(index.shown()), m_paxos(m_picture.paxos()), m_tables(index.tables()), m_rules(m_paxos.rules()) {}
+
+    PaxosScene make(const TraceIndex& index) const {
+        PaxosScene out;
+        out.rules = m_rules;
+        const PaxosStanding standing = paxosStanding(index.shown(), m_tables);
+        out.headline = standing.words;
+        out.headlineValue = value(standing.value);
+        out.isBad = standing.isBad;
+        for (const auto& [id, node] : index.nodes())
+            out.nodes.push_back(nodeItem(id));
+        for (const Ballot ballot : shownBallots())
+            out.tallies.push_back(tally(ballot, m_paxos.ballots().at(ballot)));
+        return out;
+    }
+
+    /// Facts of the node, a sentence each.
+    QStringList facts(NodeId id) const {
+        const PaxosNodeItem node = nodeItem(id);
+        QStringList out;
+        const bool isAlive = m_picture.node(id).alive;
+        if (m_rules.proposers.contains(id) && isAlive) {
+            out << (node.wants ? tr("Its client wants %1.").arg(node.wants.name)
+                               : tr("No client has given it a value."));
+            if (node.proposes) {
+                out << tr("It proposes %1 in ballot %2.").arg(node.proposes.name, node.ballot);
+            } else if (!node.ballot.isEmpty()) {
+                out << tr("It asks for promises for ballot %1.").arg(node.ballot);
+            }
+        }
+        if (m_rules.acceptors.contains(id)) {
+            out << (node.promised.isEmpty() && !isAlive ? tr("Its disk holds no promise.")
+                    : node.promised.isEmpty()           ? tr("It has promised nothing yet.")
+                    : !isAlive ? tr("Its disk holds the promise to accept nothing below ballot %1.").arg(node.promised)
+                    : node.isWriting ? tr("It refuses ballots below %1, and writes that to its disk before it answers.")
+                                           .arg(node.promised)
+                                     : tr("It accepts nothing below ballot %1.").arg(node.promised));
+            if (node.isFaulty) {
+                out << tr("It cannot read what it has accepted.");
+            } else {
+                out << (node.accepted ? tr("It has accepted %1 in ballot %2.").arg(node.accepted.name, node.acceptedIn)
+                                      : tr("It has accepted nothing."));
+            }
+        }
+        if (node.learned) out << tr("It knows that %1 is chosen.").arg(node.learned.name);
+        if (!node.learned && isAlive && m_rules.learners.contains(id))
+            out << tr("It does not know yet what is chosen.");
+        return out;
+    }
+
+private:
+    ValueItem value(trace::TextRef ref) const {
+        return ref.index == 0 ? ValueItem() : ValueItem{spelt(m_tables.text(ref)), m_paxos.numberOf(ref)};
+    }
+    static QString ballotText(Ballot ballot) { return ballot ? spelt(ballot) : QString(); }
+
+    /// The promise that a crashed acceptor will know when it starts again.
+    Ballot onDisk(const PaxosNodeView& node) const {
+        return m_rules.variant == ProtocolVariant::Forgetful ? node.acceptedIn : node.promised;
+    }
+
+    PaxosNodeItem nodeItem(NodeId id) const {
+        const PaxosNodeView& node = m_paxos.node(id);
+        PaxosNodeItem out;
+        out.id = id;
+        out.name = nameOf(id, m_tables);
+        out.wants = value(node.wants);
+        out.proposes = value(node.proposes);
+        out.ballot = ballotText(node.ballot);
+        out.promised = ballotText(m_picture.node(id).alive ? node.bound() : onDisk(node));
+        out.isWriting = bool(node.writes);
+        out.accepted = value(node.accepted);
+        out.acceptedIn = ballotText(node.acceptedIn);
+        out.isFaulty = node.isFaulty;
+        out.learned = value(node.learned);
+        return out;
+    }
+
+    /// The latest ballots, and those that chose a value.
+    std::vector<Ballot> shownBallots() const {
+        std::vector<Ballot> out;
+        for (const ChosenValue& chosen : m_paxos.chosen())
+            if (m_paxos.ballots().contains(chosen.ballot) && out.size() < MostTallies) out.push_back(chosen.ballot);
+        const auto& all = m_paxos.ballots();
+        for (auto it = all.rbegin(); it != all.rend() && out.size() < MostTallies; ++it)
+            if (std::ranges::find(out, it->first) == out.end()) out.push_back(it->first);
+        std::ranges::sort(out);
+        return out;
+    }
+
+    TallyItem tally(Ballot ballot, const BallotView& view) const {
+        TallyItem out;
+        out.title = tr("Ballot %1").arg(spelt(ballot));
+        out.value = value(view.value);
+        // A value is chosen once, and later ballots choose it again.
+        out.isChosen = std::ranges::any_of(m_paxos.chosen(), [&](const ChosenValue& chosen) {
+            return chosen.ballot == ballot || (chosen.value == view.value && m_rules.isQuorum(view.accepted));
+        });
+        out.isQuorum = m_rules.isQuorum(out.value ? view.accepted : view.promised);
+        for (const NodeId acceptor : m_rules.acceptors.nodes())
+            out.parts.push_back(view.accepted.contains(acceptor) ? 2 : view.promised.contains(acceptor) ? 1 : 0);
+        out.words = out.value ? ofAcceptances(ballot, view, out.isChosen) : ofPromises(ballot, view);
+        return out;
+    }
+
+    QString ofPromises(Ballot ballot, const BallotView& view) const {
+        if (view.promised.empty()) {
+            return m_paxos.canChoose(ballot) ? tr("nobody has promised it yet")
+                                             : tr("too late: a higher one is promised");
+        }
+        const QString who = spokenNames(view.promised, m_tables);
+        if (!m_paxos.canChoose(ballot)) return tr("promised by %1; a higher one is ahead").arg(who);
+        const int missing = m_paxos.missingTo(view.promised);
+        return missing == 0 ? tr("promised by %1: a quorum").arg(who)
+                            : tr("promised by %1; %n more needed", nullptr, missing).arg(who);
+    }
+
+    QString ofAcceptances(Ballot ballot, const BallotView& view, bool isChosen) const {
+        const QString who = spokenNames(view.accepted, m_tables);
+        const int missing = m_paxos.missingTo(view.accepted);
+        if (isChosen && missing > 0)
+            return view.accepted.empty() ? tr("was chosen; no acceptor has it now")
+                                         : tr("was chosen; now only %1 has it").arg(who);
+        if (isChosen)
+            return tr("chosen: accepted by %1, %2 of %3")
+                .arg(who)
+                .arg(view.accepted.size())
+                .arg(m_rules.acceptors.size());
+        const bool isOver = !m_paxos.canChoose(ballot);
+        if (view.accepted.empty())
+            return isOver ? tr("too late: a higher one is promised") : tr("nobody has accepted it yet");
+        return isOver ? tr("accepted by %1; a higher one is ahead").arg(who)
+                      : tr("accepted by %1; %n more needed", nullptr, missing).arg(who);
+    }
+
+    const Picture& m_picture;
+    const PaxosPicture& m_paxos;
+    const trace::Tables& m_tables;
+    const PaxosRules& m_rules;
+};
+
+}  // namespace
+
+PaxosScene paxosSceneOf(const TraceIndex& index) {
+    return PaxosSceneMaker(index).make(index);
+}
+
+QString explainPaxosNode(NodeId node, const TraceIndex& index) {
+    return PaxosSceneMaker(index).facts(node).join(u'\n');
+}
+
+}  // namespace qs::app

@@ -1,0 +1,212 @@
+// Paints the proposals under way as pie charts, with one slice for each voter.
+#include <QFontMetricsF>
+#include <QtMath>
+#include <algorithm>
+#include <cmath>
+
+#include "app/ui/style/type.h"
+#include "app/views/topology/scene_painter.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr qreal LonePieStep = 136;  ///< width of a pie chart with its label
+constexpr qreal PieStep = 68;       ///< the same where several stand side by side, with their zxids alone
+constexpr qreal PieTextWidth = 92;
+constexpr qreal PieLabelHeight = 42;
+constexpr qreal PieRim = 4;
+
+std::size_t neighbours(const Layout& layout, const std::vector<PieItem>& pies, std::size_t i) {
+    const NodeSet& island = layout.islandOf(pies[i].leader).nodes;
+    return static_cast<std::size_t>(
+        std::count_if(pies.begin(), pies.end(), [&](const PieItem& pie) { return island.contains(pie.leader); }));
+}
+
+/// The middle of the greatest triangle between the leader and two neighbours in which a proposal leaves the lines of
+/// the leader free. If there is none, it covers no node, at least.
+QPointF middleOf(const Layout& layout, NodeId leader) {
+    const IslandPlace& island = layout.islandOf(leader);
+    const QPointF from = layout.centres.at(leader);
+    std::vector<QPointF> others;
+    for (const NodeId node : island.nodes.nodes())
+        if (node != leader) others.push_back(layout.centres.at(node) - from);
+    std::sort(others.begin(), others.end(),
+              [](QPointF a, QPointF b) { return std::atan2(a.y(), a.x()) < std::atan2(b.y(), b.x()); });
+    const QSizeF size(PieTextWidth * layout.scale, 2 * pieRadius(layout) + PieLabelHeight * layout.scale);
+    const QPointF corner(size.width() / 2, size.height() / 2);
+    QPointF best = island.middle;
+    std::pair<int, qreal> greatest{0, 0};
+    const auto freedomAt = [&](QPointF middle) {
+        const QRectF box(middle - corner, size);
+        if (coversNode(layout, box)) return 0;
+        const auto isCrossed = [&](QPointF other) { return crosses({from, from + other}, box); };
+        return std::ranges::any_of(others, isCrossed) ? 1 : 2;
+    };
+    for (std::size_t i = 0; i < others.size(); ++i) {
+        const QPointF a = others[i];
+        const QPointF b = others[(i + 1) % others.size()];
+        const QPointF middle = from + (a + b) * 0.36;
+        const qreal area = a.x() * b.y() - a.y() * b.x();  // negative if the angle between them is above 180 degrees
+        if (area <= 0) continue;
+        const std::pair rank{freedomAt(middle), area * 0.99};
+        if (rank <= greatest) continue;
+        greatest = {rank.first, area};
+        best = middle;
+    }
+    return best;
+}
+
+}  // namespace
+
+qreal turnToNodes(std::vector<SliceItem>& slices, QPointF centre, const Layout& layout) {
+    const auto bearing = [&](const SliceItem& slice) {
+        const QPointF way = layout.centres.at(slice.voter) - centre;
+        return std::atan2(way.x(), -way.y());
+    };
+    std::ranges::sort(slices, {}, bearing);
+    qreal whole = 0;
+    for (const SliceItem& slice : slices)
+        whole += static_cast<qreal>(slice.weight);
+    // The mean of the angles between the middles of the slices and their voters.
+    QPointF sum;
+    qreal before = 0;
+    for (const SliceItem& slice : slices) {
+        const auto weight = static_cast<qreal>(slice.weight);
+        const qreal off = bearing(slice) - 2 * M_PI * (before + weight / 2) / whole;
+        sum += QPointF(std::cos(off), std::sin(off));
+        before += weight;
+    }
+    return std::atan2(sum.y(), sum.x());
+}
+
+void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF& box, const QColor& colour,
+                 const QColor& pale, const QColor& ground, qreal begin) {
+    std::uint64_t whole = 0;
+    for (const SliceItem& slice : slices)
+        whole += slice.weight;
+    const auto turn = [whole](std::uint64_t weight) {
+        return static_cast<int>(std::lround(360.0 * 16 * static_cast<double>(weight) / static_cast<double>(whole)));
+    };
+    std::uint64_t before = 0;
+    for (const SliceItem& slice : slices) {
+        p.setPen(Qt::NoPen);
+        p.setBrush(slice.confirmed ? colour : slice.logged ? pale : ground);
+        p.drawPie(box, 90 * 16 - static_cast<int>(std::lround(qRadiansToDegrees(begin) * 16)) - turn(before),
+                  -turn(slice.weight));
+        before += slice.weight;
+    }
+    if (slices.size() < 2) return;
+    // A line between two filled slices has the colour of the ground.
+    bool filled = slices.back().confirmed;
+    before = 0;
+    for (const SliceItem& slice : slices) {
+        const qreal angle = begin + 2 * M_PI * static_cast<qreal>(before) / static_cast<qreal>(whole);
+        p.setPen(QPen(filled && slice.confirmed ? ground : colour, 1.5));
+        p.drawLine(box.center(), box.center() + QPointF(std::sin(angle), -std::cos(angle)) * box.width() / 2);
+        filled = slice.confirmed;
+        before += slice.weight;
+    }
+}
+
+namespace {
+
+/// Writes a line of text in the middle of `box`, on a ground that keeps links from running through it.
+void writeLine(QPainter& p, const QRectF& box, const QString& text, const QFont& font, const QColor& colour,
+               QColor ground) {
+    const qreal width = QFontMetricsF(font).horizontalAdvance(text) + 4;
+    ground.setAlpha(205);
+    p.fillRect(QRectF(box.center().x() - width / 2, box.top(), width, box.height()), ground);
+    p.setFont(font);
+    p.setPen(colour);
+    p.drawText(box, Qt::AlignCenter | Qt::TextDontClip, text);
+}
+
+/// The widest form of the text that fits into `width`. Of a long zxid, the last digits tell it from its neighbours.
+QString fittingTitle(const QString& text, const QString& zxid, const QFont& font, qreal width) {
+    const QFontMetricsF metrics(font);
+    QString out = text;
+    const qsizetype counter = zxid.indexOf(QLatin1Char(':')) + 1;
+    for (qsizetype cut = counter + 2; cut < zxid.size() && metrics.horizontalAdvance(out) > width; ++cut) {
+        out = text;
+        out.replace(zxid, zxid.left(counter) + QChar(0x2026) + zxid.mid(cut));
+    }
+    return out;
+}
+
+/// The rim is dashed before the leader counts a quorum of acks, solid from then on, and thick once the proposal is
+/// committed.
+void paintPie(QPainter& p, const PieItem& pie, const QRectF& box, bool alone, const Layout& layout, const Theme& theme,
+              const QColor& ground) {
+    const QColor colour = pie.committed ? theme.good : theme.proposal;
+    const qreal r = pieRadius(layout);
+    const QPointF c(box.center().x(), box.top() + r + PieRim);
+    std::vector<SliceItem> slices = pie.slices;
+    const qreal begin = turnToNodes(slices, c, layout);
+    paintSlices(p, slices, QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r), colour,
+                pie.committed ? theme.goodSoft : theme.leadingSoft, ground, begin);
+    QPen rim(colour, pie.committed ? 2.4 : 1.8);
+    if (!pie.quorum && !pie.committed) rim.setDashPattern({3, 2});
+    p.setPen(rim);
+    p.setBrush(Qt::NoBrush);
+    p.drawEllipse(c, r + 1.5, r + 1.5);
+    const qreal line = PieLabelHeight * layout.scale / 2 - 2;
+    const QRectF title(box.left(), c.y() + r + PieRim + 2, box.width(), line);
+    writeLine(p, title, pieTitle(pie, alone, box.width()), typeFont(Type::Table, true), colour, ground);
+    if (alone) writeLine(p, title.translated(0, line), pie.details, typeFont(Type::Small), theme.muted, ground);
+}
+
+}  // namespace
+
+qreal pieRadius(const Layout& layout) {
+    return layout.nodeRadius * 0.64;
+}
+
+QString pieTitle(const PieItem& pie, bool alone, qreal width) {
+    constexpr qreal Between = 6;
+    return fittingTitle(alone ? pie.title : pie.zxid, pie.zxid, typeFont(Type::Table, true), width - Between);
+}
+
+QPointF piePoint(const Layout& layout, const std::vector<PieItem>& pies, std::size_t i) {
+    const IslandPlace& island = layout.islandOf(pies[i].leader);
+    const auto before =
+        static_cast<qreal>(std::count_if(pies.begin(), pies.begin() + static_cast<std::ptrdiff_t>(i),
+                                         [&](const PieItem& pie) { return island.nodes.contains(pie.leader); }));
+    const auto count = static_cast<qreal>(neighbours(layout, pies, i));
+    return middleOf(layout, pies[i].leader) +
+           QPointF(PieStep * (before - (count - 1) / 2), -PieLabelHeight / 2) * layout.scale;
+}
+
+std::vector<QRectF> pieBoxes(const Layout& layout, const std::vector<PieItem>& pies) {
+    std::vector<QRectF> out;
+    for (std::size_t i = 0; i < pies.size(); ++i) {
+        const QPointF c = piePoint(layout, pies, i);
+        const qreal width = (neighbours(layout, pies, i) == 1 ? LonePieStep : PieStep) * layout.scale;
+        const qreal radius = pieRadius(layout) + PieRim;
+        out.emplace_back(c.x() - width / 2, c.y() - radius, width, 2 * radius + PieLabelHeight * layout.scale);
+    }
+    return out;
+}
+
+std::vector<QRectF> proposalRooms(const Scene& scene, const Layout& layout) {
+    if (scene.paxos) return {};
+    std::vector<PieItem> pies;
+    for (const NodeItem& node : scene.nodes) {
+        if (!node.alive || node.role != trace::Role::Leading) continue;
+        pies.emplace_back();
+        pies.back().leader = node.id;
+    }
+    return pieBoxes(layout, pies);
+}
+
+void paintPies(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
+    p.setRenderHint(QPainter::Antialiasing);
+    const std::vector<QRectF> boxes = pieBoxes(layout, scene.pies);
+    for (std::size_t i = 0; i < boxes.size(); ++i) {
+        const PieItem& pie = scene.pies[i];
+        paintPie(p, pie, boxes[i], neighbours(layout, scene.pies, i) == 1, layout, theme,
+                 groundOf(scene, pie.leader, theme));
+    }
+}
+
+}  // namespace qs::app

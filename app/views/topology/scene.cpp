@@ -1,0 +1,190 @@
+#include "app/views/topology/scene.h"
+
+#include <algorithm>
+
+#include "app/model/text/paxos_words.h"
+#include "app/model/text/role_words.h"
+#include "app/views/topology/scene_words.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr std::ptrdiff_t MaxPies = 3;
+
+NodeItem nodeItem(const NodeView& n, const TraceIndex& index) {
+    NodeItem item;
+    item.id = n.id;
+    item.name = nameOf(n.id, index.tables());
+    item.role = n.zab.role;
+    item.started = n.started;
+    item.alive = n.alive;
+    item.frozen = n.frozen;
+    item.voter = n.voter;
+    item.roleText = roleWords(n, index.shown().store());
+    item.details = SceneWords::details(n);
+    item.faults = SceneWords::faults(n);
+    return item;
+}
+
+/// The looking nodes whose votes can elect a leader: a quorum of voters reaches each other.
+NodeSet electorate(const std::vector<Island>& islands, const TraceIndex& index) {
+    NodeSet out;
+    for (const Island& island : islands)
+        if (island.state == IslandState::Electing) out = out.unite(island.voting);
+    if (!islands.empty()) return out;
+    for (const NodeId voter : index.membership().voters.nodes())
+        if (index.node(voter).alive && !index.node(voter).frozen) out.insert(voter);
+    return index.membership().isQuorum(out) ? out : NodeSet();
+}
+
+std::vector<LinkFault> faultsOf(DirectedLink link, const TraceIndex& index) {
+    std::vector<LinkFault> out;
+    for (const HoldView& h : index.holds())
+        if (DirectedLink{h.from, h.to} == link && !h.isStaged)
+            out.push_back({LinkFaultKind::Hold, SceneWords::hold(h, index.tables())});
+    if (const auto it = index.delays().find(link); it != index.delays().end())
+        out.push_back({LinkFaultKind::Delay, SceneWords::delay(it->second)});
+    if (const auto it = index.clogs().find(link); it != index.clogs().end() && it->second > index.now())
+        out.push_back({LinkFaultKind::Clog, SceneWords::clog(link, it->second - index.now())});
+    return out;
+}
+
+/// Whether a scenario holds messages between the two nodes, to show one after the other.
+bool isStaged(NodeId a, NodeId b, const TraceIndex& index) {
+    return std::ranges::any_of(index.holds(), [&](const HoldView& h) {
+        return h.isStaged && ((h.from == a && h.to == b) || (h.from == b && h.to == a));
+    });
+}
+
+/// Whether messages other than heartbeats belong on the link at any time: a leader proposes to its followers, looking
+/// nodes send each other their votes, and servers of an AP store their writes.
+bool talk(const NodeView& a, const NodeView& b) {
+    if (!a.alive || !b.alive || a.frozen || b.frozen) return false;
+    if (a.zab.role == trace::Role::Looking && b.zab.role == trace::Role::Looking) return true;
+    if (a.zab.role == trace::Role::Following && !a.zab.leader && !b.zab.leader) return true;  // servers of an AP store
+    return (a.zab.role == trace::Role::Leading && b.zab.leader == a.id) ||
+           (b.zab.role == trace::Role::Leading && a.zab.leader == b.id);
+}
+
+bool touches(DirectedLink item, NodeId a, NodeId b) {
+    if (!item.second) return item.first == a || item.first == b;
+    return item == DirectedLink{a, b} || item == DirectedLink{b, a};
+}
+
+/// The item whose links are shown beside those on which messages pass.
+DirectedLink chosen(const SceneFocus& focus, const ViewState& state) {
+    return focus.item.second || focus.keyboard ? focus.item : DirectedLink{state.selectedNode(), {}};
+}
+
+/// Adds the lines of the picture: where messages pass or wait, where there is a fault, and those of the items that are
+/// selected or under the mouse.
+void addLinks(Scene& s, const TraceIndex& index, const ViewState& state, const SceneFocus& focus) {
+    std::array<NodeSet, NodeId::MaxTraced + 1> busy;  // for each node, the nodes that exchange messages with it
+    for (const auto& [sent, flight] : index.flights()) {
+        if (!s.passages.shows(flight, state)) continue;
+        busy[std::min(flight.from, flight.message.to).value].insert(std::max(flight.from, flight.message.to));
+    }
+    const bool whole = s.islands.empty();
+    const DirectedLink item = chosen(focus, state);
+    for (const auto& [a, one] : index.nodes()) {
+        for (const auto& [b, other] : index.nodes()) {
+            if (b <= a || !mayTalk(a, b, index.setting().paxos)) continue;
+            const bool asked = touches(focus.hovered, a, b) || touches(item, a, b);
+            const bool between = !whole && index.linkCut(a, b);
+            if (between && !(item.second && touches(item, a, b))) continue;
+            LinkItem link{a, b, false, index.linkCut(a, b), index.linkCut(b, a), faultsOf({a, b}, index)};
+            for (LinkFault& fault : faultsOf({b, a}, index))
+                link.faults.push_back(std::move(fault));
+            if (isStaged(a, b, index)) link.faults.push_back({LinkFaultKind::Hold, {}, true});
+            if (s.paxos)  // the lines of Paxos cross each other, so there is room for the icon alone; a tool tip has
+                          // the words
+                for (LinkFault& fault : link.faults)
+                    fault.text.clear();
+            link.flows = !link.isCut() && (talk(one, other) || busy[a.value].contains(b));
+            if (link.flows || !link.faults.empty() || asked || link.isCut()) s.links.push_back(link);
+        }
+    }
+}
+
+PieItem pieItem(const ProposalView& p, const Membership& membership) {
+    PieItem item{p.txn,
+                 p.leader,
+                 QString::fromStdString(toString(p.zxid)),
+                 SceneWords::title(p),
+                 SceneWords::share(p, membership),
+                 {},
+                 membership.isQuorum(p.acked),
+                 p.committed};
+    for (const NodeId voter : membership.voters.nodes())
+        if (const std::uint64_t weight = membership.weightOf(voter))
+            item.slices.push_back({weight, p.logged.contains(voter), p.confirmed().contains(voter), voter});
+    return item;
+}
+
+/// Whether a later leader serves without the transaction in its history. A write that was answered is never lost in
+/// this way, unless something outside the model has happened.
+bool isGone(Zxid zxid, const TraceIndex& index) {
+    constexpr int Most = 2000;  // transactions to look at
+    const NodeId leader = index.shown().leader();
+    if (!leader || !index.node(leader).serving || index.node(leader).zab.epoch <= zxid.epoch()) return false;
+    const trace::Tables& tables = index.tables();
+    trace::TxnRef at = index.node(leader).history;
+    for (int i = 0; at && tables.zxid(at) > zxid; at = tables.previous(at))
+        if (++i > Most) return false;
+    return tables.zxid(at) != zxid;
+}
+
+}  // namespace
+
+bool mayTalk(NodeId a, NodeId b, const PaxosRules& rules) {
+    if (rules.proposers == rules.acceptors) return true;
+    const auto areBoth = [a, b](const NodeSet& role) { return role.contains(a) && role.contains(b); };
+    return !areBoth(rules.proposers) && !areBoth(rules.acceptors) && !areBoth(rules.learners);
+}
+
+Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus& focus, const RequestLedger& requests) {
+    Scene s;
+    const std::vector<Island> islands = islandsOf(index.shown(), index.membership());
+    for (const Island& island : islands) {
+        const QString share = islandShare(island, index.membership());
+        s.islands.push_back({island.nodes, island.state, islandTitle(island, index.membership()),
+                             share + QLatin1Char('\n') + islandWords(island.state)});
+    }
+    const bool isPaxos = index.setting().protocol == Protocol::Paxos;
+    if (isPaxos) s.paxos = paxosSceneOf(index);
+    if (!isPaxos) s.reach = reachOf(index.shown(), index.membership());
+    s.passages = Passages(index, !s.islands.empty());
+    if (focus.keyboard && !focus.item.second) s.focus = focus.item.first;
+    if (focus.item.second) s.focused = focus.item;
+    const NodeSet voting = electorate(islands, index);
+    for (const auto& [id, node] : index.nodes()) {
+        s.nodes.push_back(nodeItem(node, index));
+        if (voting.contains(id) && node.zab.role == trace::Role::Looking && node.zab.vote.leader)
+            s.nodes.back().details = SceneWords::vote(node);
+        s.nodes.back().selected = id == state.selectedNode();
+        if (!isPaxos) continue;
+        s.nodes.back().role = trace::Role::Following;  // no node of Paxos looks for a leader, or leads
+        s.nodes.back().voter = true;
+    }
+    addLinks(s, index, state, focus);
+    std::vector<PlacedClient> clients = clientsAt(index.shown(), requests);
+    const auto isLost = [&index](Zxid zxid) { return isGone(zxid, index); };
+    s.cards = takeCards(clients, {index.now(), focus.stands, isLost, index.shown().cutAt()}, state.selectedNode());
+    for (const PlacedClient& client : clients) {
+        const auto it = std::ranges::find(s.nodes, client.node, &NodeItem::id);
+        if (it != s.nodes.end()) it->clients.push_back(symbolOf(client));
+    }
+    // An old write beside "cannot commit" would pass for a new one.
+    const auto misleads = [&islands](const ProposalView& p) {
+        return p.committed && std::ranges::any_of(islands, [&p](const Island& island) {
+                   return island.nodes.contains(p.leader) && island.state != IslandState::CanWrite;
+               });
+    };
+    const auto& proposals = index.proposals();
+    for (auto p = proposals.rbegin(); p != proposals.rend() && std::ssize(s.pies) < MaxPies; ++p)
+        if (!misleads(*p)) s.pies.insert(s.pies.begin(), pieItem(*p, index.membership()));
+    return s;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,344 @@
+#include "app/views/topology/scene_words.h"
+
+#include "app/model/clients/client_facts.h"
+#include "app/model/clients/window_client.h"
+#include "app/model/store/text.h"
+#include "app/model/store/txn_words.h"
+#include "app/model/text/paxos_words.h"
+#include "app/model/text/record_words.h"
+#include "app/views/topology/paxos_scene.h"
+#include "app/views/topology/timer_arcs.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString milliseconds(VirtualTime span) {
+    const double ms = static_cast<double>(span.us) / 1000;
+    return QString::number(ms, 'f', span.us % 1000 == 0 ? 0 : 1);
+}
+
+}  // namespace
+
+// --- Short words ---------------------------------------------------------------------------------------------------
+
+QString SceneWords::details(const NodeView& n) {
+    if (!n.alive || n.zab.role == trace::Role::Down || n.zab.role == trace::Role::Looking) return {};
+    if (n.zab.phase == trace::Phase::Discovery) return tr("new epoch");
+    if (n.zab.phase == trace::Phase::Synchronization) return tr("syncing");
+    return n.zab.epoch == Epoch{} ? QString() : tr("epoch %1").arg(n.zab.epoch.value);  // an AP store has none
+}
+
+QString SceneWords::vote(const NodeView& n) {
+    return tr("votes for %1").arg(n.zab.vote.leader.value);
+}
+
+QString SceneWords::title(const ProposalView& p) {
+    if (p.endsSession) return tr("session ends");
+    return (p.committed ? tr("%1 committed") : tr("%1 proposed")).arg(spelt(p.zxid));
+}
+
+QString SceneWords::share(const ProposalView& p, const Membership& membership) {
+    return tr("%1 of %2 acks").arg(p.confirmed().intersect(membership.voters).size()).arg(membership.voters.size());
+}
+
+QString SceneWords::disk(trace::DiskState disk) {
+    switch (disk) {
+        case trace::DiskState::Ok:
+            break;
+        case trace::DiskState::Full:
+            return tr("disk full");
+        case trace::DiskState::Failing:
+            return tr("disk failing");
+        case trace::DiskState::Lying:
+            return tr("disk lying");
+        case trace::DiskState::Slow:
+            return tr("disk slow");
+        case trace::DiskState::Held:
+            return tr("disk held");
+        case trace::DiskState::NoFiles:
+            return tr("no more files");
+        case trace::DiskState::Short:
+            return tr("short writes");
+    }
+    return {};
+}
+
+QStringList SceneWords::faults(const NodeView& n) {
+    QStringList out;
+    for (const trace::DiskChanged& fault : n.disk.changes())
+        out << disk(fault.state);
+    if (n.cost.us != 0) out << tr("slow: %1 ms an event").arg(milliseconds(n.cost));
+    if (n.ahead.us != 0) out << tr("wall clock %1").arg(offset(n.ahead));
+    if (n.clockPerMille != 1000) out << tr("clocks at %1 %").arg(n.clockPerMille / 10.0, 0, 'g', 4);
+    return out;
+}
+
+QString SceneWords::hold(const trace::HoldChanged& h, const trace::Tables& tables) {
+    QString what = h.anyKind ? tr("all") : latin(toString(h.kind));
+    if (h.zxid != Zxid{}) what += QLatin1Char(' ') + spelt(h.zxid);
+    const std::string& path = tables.text(h.path);
+    if (!path.empty()) what += QLatin1Char(' ') + QString::fromStdString(path);
+    return tr("%1→%2 holds %3").arg(nameOf(h.from, tables), nameOf(h.to, tables), what);
+}
+
+QString SceneWords::delay(const trace::LinkDelayed& d) {
+    const QString text = d.spread == trace::Spread::None ? tr("%1→%2 +%3 ms") : tr("%1→%2 about +%3 ms");
+    return text.arg(d.from.value).arg(d.to.value).arg(milliseconds(d.by));
+}
+
+QString SceneWords::clog(DirectedLink link, VirtualTime left) {
+    return tr("%1→%2 clogged, %3 s left")
+        .arg(link.first.value)
+        .arg(link.second.value)
+        .arg(static_cast<double>(left.us) / 1e6, 0, 'f', 1);
+}
+
+QString SceneWords::offset(VirtualTime span) {
+    return span.us < 0 ? tr("-%1 ms").arg(milliseconds(VirtualTime{-span.us})) : tr("+%1 ms").arg(milliseconds(span));
+}
+
+QString SceneWords::age(VirtualTime span) {
+    const std::int64_t seconds = span.us / 1'000'000;
+    return seconds < 120 ? tr("%1 s").arg(seconds) : tr("%1 min").arg(seconds / 60);
+}
+
+QString SceneWords::timer(TimerKind kind) {
+    switch (kind) {
+        case TimerKind::Notification:
+            return tr("sends its vote again");
+        case TimerKind::FinalizeWait:
+            return tr("stops waiting for a better vote");
+        case TimerKind::Init:
+            return tr("gives up joining (initLimit)");
+        case TimerKind::LeaderTick:
+            return tr("pings its followers and counts its quorum");
+        case TimerKind::LearnerSilence:
+            return tr("gives up a silent leader (syncLimit)");
+        case TimerKind::Redial:
+            return tr("tries the leader's port again");
+        case TimerKind::SessionTick:
+            return tr("looks for expired sessions");
+        case TimerKind::ContainerTick:
+            return tr("looks for empty containers");
+        case TimerKind::ReadOnlyWait:
+            return tr("begins to serve reads only");
+        case TimerKind::Repeat:
+            return tr("repeats what nobody has answered");
+        case TimerKind::Backoff:
+            return tr("begins its next ballot");
+        case TimerKind::Ask:
+            return tr("asks what is chosen");
+        case TimerKind::Compare:
+            return tr("tells the others the digest of its znodes");
+    }
+    return {};
+}
+
+QString SceneWords::nodes(NodeSet set) {
+    return set.empty() ? tr("nobody") : listed(set);
+}
+
+// --- Sentences -----------------------------------------------------------------------------------------------------
+
+QString SceneWords::sentence(const NodeView& n) {
+    if (!n.alive) return tr("Node %1 is down. Its disk keeps what was durable.").arg(n.id.value);
+    if (n.frozen)
+        return tr("Node %1 is frozen: it neither reads nor writes, and nothing tells the others.").arg(n.id.value);
+    switch (n.zab.role) {
+        case trace::Role::Leading:
+            return tr("Node %1 leads epoch %2; its log ends at %3.")
+                .arg(n.id.value)
+                .arg(n.zab.epoch.value)
+                .arg(spelt(n.logged));
+        case trace::Role::Following:
+        case trace::Role::Observing:
+            return tr("Node %1 follows node %2 in epoch %3; its log ends at %4.")
+                .arg(n.id.value)
+                .arg(n.zab.leader.value)
+                .arg(n.zab.epoch.value)
+                .arg(spelt(n.logged));
+        case trace::Role::Looking:
+            return n.zab.vote.leader
+                       ? tr("Node %1 looks for a leader in round %2 and votes for %3, whose log ends at %4.")
+                             .arg(n.id.value)
+                             .arg(n.zab.vote.round)
+                             .arg(n.zab.vote.leader.value)
+                             .arg(spelt(n.zab.vote.zxid))
+                       : tr("Node %1 looks for a leader.").arg(n.id.value);
+        case trace::Role::Down:
+            break;
+    }
+    return tr("Node %1").arg(n.id.value);
+}
+
+/// The last transactions in the log of the node, oldest first, and up to where they are applied.
+QString SceneWords::log(const NodeView& n, const trace::Tables& tables) {
+    constexpr qsizetype Longest = 4;
+    QStringList last;
+    trace::TxnRef at = n.log;
+    for (; at && last.size() < Longest; at = tables.previous(at))
+        last.prepend(spelt(tables.zxid(at)));
+    if (last.isEmpty()) return tr("Its log is empty.");
+    if (at) last.prepend(u"..."_s);
+    const QString words = last.join(u", "_s);
+    if (!n.alive) return tr("On its disk: %1").arg(words);
+    if (n.applied >= tables.zxid(n.log)) return tr("Its log: %1, all applied").arg(words);
+    return tr("Its log: %1, applied up to %2").arg(words, spelt(n.applied));
+}
+
+/// The votes that the looking node has received for its own election round, and its own vote: a line for each
+/// candidate.
+QStringList SceneWords::votes(const NodeView& n, const Membership& membership) {
+    if (!n.alive || n.zab.role != trace::Role::Looking || !n.zab.vote.leader) return {};
+    std::map<std::pair<NodeId, Zxid>, NodeSet> voters;
+    voters[{n.zab.vote.leader, n.zab.vote.zxid}].insert(n.id);
+    for (const auto& [peer, vote] : n.zab.heard)
+        if (peer != n.id && vote.leader && vote.round == n.zab.vote.round)
+            voters[{vote.leader, vote.zxid}].insert(peer);
+    QStringList out;
+    for (const auto& [candidate, who] : voters) {
+        const QString line = membership.isQuorum(who) ? tr("For node %1, whose log ends at %2: %3, a quorum")
+                                                      : tr("For node %1, whose log ends at %2: %3, no quorum");
+        out << line.arg(candidate.first.value).arg(spelt(candidate.second), listed(who));
+    }
+    return out;
+}
+
+QStringList SceneWords::state(const NodeView& n, const TraceIndex& index) {
+    QStringList lines;
+    if (index.setting().protocol == Protocol::Paxos) {
+        const QString name = nameOf(n.id, index.tables());
+        if (!n.alive) lines << tr("Node %1 is down. Its disk keeps what was durable.").arg(name);
+        if (n.frozen)
+            lines << tr("Node %1 is frozen: it neither reads nor writes, and nothing tells the others.").arg(name);
+        return lines << explainPaxosNode(n.id, index);
+    }
+    lines << sentence(n) << votes(n, index.membership()) << log(n, index.tables());
+    if (n.alive) {
+        const auto folded = static_cast<quint32>(n.tree.digest() ^ (n.tree.digest() >> 32));
+        lines << tr("Its tree has the digest %1").arg(folded, 8, 16, QLatin1Char('0'));
+    }
+    return lines;
+}
+
+QString SceneWords::explain(const NodeView& n, const TraceIndex& index, VirtualTime now) {
+    QStringList lines = state(n, index);
+    lines << faults(n);
+    for (const TimerArc& arc : timerArcs(n, now))
+        lines << tr("%1: %2").arg(offset(arc.due - now), timer(arc.kind));
+    return lines.join(QLatin1Char('\n'));
+}
+
+QString SceneWords::explain(const FlightView& f, const TraceIndex& index, VirtualTime now, bool byHand) {
+    const trace::Record record{f.sent, f.startAt, 0, f.from, f.message};
+    const QString receiver = nameOf(f.message.to, index.tables());
+    QString content = RecordWords::describe(record, index.tables());
+    if (const QString way = u" -> "_s + receiver; content.endsWith(way)) content.chop(way.size());
+    QStringList lines{tr("%1 → %2: %3").arg(nameOf(f.from, index.tables()), receiver, content)};
+    const VirtualTime sent = index.records().contains(f.sent) ? index.records().at(f.sent).at : f.startAt;
+    lines << tr("Sent %1 ms ago.").arg(milliseconds(now - sent));
+    lines << (f.held   ? tr("It waits: a cut or a hold keeps it. It goes on when that ends.")
+              : byHand ? tr("It waits until you deliver it.")
+                       : tr("It arrives in %1 ms.")
+                             .arg(milliseconds(VirtualTime{std::max<std::int64_t>(0, (f.endAt - now).us)})));
+    return lines.join(QLatin1Char('\n'));
+}
+
+QString SceneWords::explain(const ProposalView& p, const TraceIndex& index) {
+    const NodeSet voters = index.membership().voters;
+    const NodeSet acked = p.acked.intersect(voters);
+    const NodeSet durable = p.durable.intersect(voters);
+    QStringList lines{tr("Proposal %1: %2").arg(spelt(p.zxid), TxnWords::describe(index.tables().txn(p.txn)->body))};
+    lines << tr("Proposed by node %1 %2 ms ago.").arg(p.leader.value).arg(milliseconds(index.now() - p.proposedAt));
+    lines << tr("On the disks of: %1").arg(nodes(durable));
+    lines << tr("Its leader knows that of: %1").arg(nodes(acked));
+    if (p.committed) {
+        lines << tr("Committed %1 after the proposal.").arg(offset(p.committedAt - p.proposedAt));
+    } else if (index.membership().isQuorum(acked)) {
+        lines << tr("A quorum has it; those before it are committed first.");
+    } else {
+        lines << tr("No quorum yet: it may still be lost.");
+    }
+    return lines.join(QLatin1Char('\n'));
+}
+
+QString SceneWords::explain(const ClientView& c, const RequestLedger& requests) {
+    QStringList lines{tr("%1, at node %2").arg(shortSessionName(c.session, requests), QString::number(c.node.value))};
+    if (isWindowClient(requests.clientOf(c.session))) lines << tr("The button Write writes through it.");
+    if (c.outside) lines << tr("It is a program outside.");
+    lines << tr("Session %1, timeout %2 ms.").arg(spelt(c.session)).arg(c.timeoutMs);
+    return lines.join(QLatin1Char('\n'));
+}
+
+QString SceneWords::explain(IslandState state) {
+    switch (state) {
+        case IslandState::CanWrite:
+            return tr("A quorum is on this side, and its leader serves: writes are committed.");
+        case IslandState::Electing:
+            return tr("A quorum is on this side, but no leader serves yet. Clients wait until there is one.");
+        case IslandState::LostLeader:
+            return tr("A quorum is on this side, but its leader is not. Its nodes will notice, and elect another.");
+        case IslandState::CannotCommit:
+            return tr(
+                "Nodes on this side have not noticed yet that they lost their quorum. They still take writes, but "
+                "none is committed.");
+        case IslandState::ReadsOnly:
+            return tr("No quorum is on this side. It answers reads from what it has, which may be old.");
+        case IslandState::Unconfirmed:
+            return tr(
+                "Too few nodes are on this side to answer. They keep what they are given all the same, and it can win "
+                "when the cut heals.");
+        case IslandState::Refuses:
+            return tr("No quorum is on this side: its nodes serve no client.");
+    }
+    return {};
+}
+
+QString SceneWords::cut(const QString& age) {
+    return tr("Cut for %1: no message passes between the sides.").arg(age);
+}
+
+QStringList SceneWords::faults(DirectedLink link, const TraceIndex& index) {
+    QStringList out;
+    for (const trace::HoldChanged& h : index.holds())
+        if (DirectedLink{h.from, h.to} == link) out << hold(h, index.tables());
+    if (const auto it = index.delays().find(link); it != index.delays().end()) out << delay(it->second);
+    if (const auto it = index.clogs().find(link); it != index.clogs().end() && it->second > index.now())
+        out << clog(link, it->second - index.now());
+    return out;
+}
+
+QString SceneWords::explain(DirectedLink link, const TraceIndex& index) {
+    const auto [from, to] = link;
+    const bool isPaxos = index.setting().protocol == Protocol::Paxos;
+    const QString open = isPaxos ? tr("Link %1 → %2: messages may be lost, come twice and overtake each other.")
+                                 : tr("Link %1 → %2: a first-in, first-out channel.");
+    const QString cut =
+        isPaxos ? tr("Link %1 → %2 is cut: messages wait.") : tr("Link %1 → %2 is cut: bytes wait silently, in order.");
+    const QString words =
+        (index.linkCut(from, to) ? cut : open).arg(nameOf(from, index.tables()), nameOf(to, index.tables()));
+    return (QStringList{words} + faults(link, index)).join(u'\n');
+}
+
+QString SceneWords::all(const TraceIndex& index, const RequestLedger& requests) {
+    QStringList parts{tr("At %1:").arg(spelt(index.now()))};
+    for (const auto& [id, node] : index.nodes())
+        parts << explain(node, index, index.now());
+    for (const auto& [from, a] : index.nodes())
+        for (const auto& [to, b] : index.nodes()) {
+            const DirectedLink link{from, to};
+            if (index.linkCut(from, to) || !faults(link, index).empty()) parts << explain(link, index);
+        }
+    for (const ProposalView& proposal : index.proposals())
+        parts << explain(proposal, index);
+    for (const auto& [sent, flight] : index.flights())
+        if (!trace::isHeartbeat(flight.message.kind)) parts << explain(flight, index, index.now());
+    for (const auto& [connection, client] : index.clients())
+        parts << explain(client, requests);
+    return parts.join(u"\n\n"_s) + u'\n';
+}
+
+}  // namespace qs::app

@@ -1,0 +1,480 @@
+#include "app/views/znodes/actions/acl_dialog.h"
+
+#include <QCheckBox>
+#include <QDialogButtonBox>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QTableWidget>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <array>
+
+#include "app/common/plain_text.h"
+#include "app/model/clients/window_client.h"
+#include "app/ui/widgets/label.h"
+#include "app/views/znodes/editor/discard_question.h"
+#include "engine/zookeeper/tree/acl.h"
+#include "engine/zookeeper/tree/acl_text.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int SchemeColumn = 0;
+constexpr int IdColumn = 1;
+constexpr int FirstPerm = 2;
+constexpr std::array Perms{tree::Perm::Create, tree::Perm::Delete, tree::Perm::Read, tree::Perm::Write,
+                           tree::Perm::Admin};
+
+/// Whether the identity of the scheme digest holds a hash in base64, as "user:HASH", and not a password.
+bool isHashed(const std::string& id) {
+    const std::size_t colon = id.find(':');
+    if (colon == std::string::npos) return false;
+    const auto hash = QByteArray::fromStdString(id.substr(colon + 1));
+    const auto bytes = QByteArray::fromBase64Encoding(hash, QByteArray::AbortOnBase64DecodingErrors);
+    constexpr std::array Lengths{20, 32, 64};  // SHA-1, SHA-256, SHA-512
+    return bytes && std::ranges::find(Lengths, bytes.decoded.size()) != Lengths.end();
+}
+
+/// Whether the server can take the entry.
+bool isWhole(const tree::Acl& entry) {
+    return entry.scheme == "digest" ? isHashed(entry.id) : entry.scheme == "auth" || !entry.id.empty();
+}
+
+bool grants(const tree::Acl& entry, tree::Perm perm) {
+    return (entry.perms & static_cast<std::int32_t>(perm)) != 0;
+}
+
+}  // namespace
+
+QStringList usersOf(const QStringList& identities) {
+    QStringList out;
+    for (const QString& identity : identities)
+        out << identity.section(u':', 0, 0);
+    out.removeDuplicates();
+    return out;
+}
+
+void addIdentity(QStringList& identities, const std::string& userAndPassword) {
+    const QString identity = QString::fromStdString(tree::digestIdentity(userAndPassword));
+    identities.removeAll(identity);
+    identities << identity;
+}
+
+AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringList identities, QWidget* parent)
+    : RequestDialog(parent),
+      m_path(path),
+      m_before(tree::formatAcl(*znode.acl)),
+      m_aversion(znode.aversion),
+      m_czxid(znode.czxid),
+      m_table(new QTableWidget(0, FirstPerm + static_cast<int>(Perms.size()), this)),
+      m_user(new QLineEdit(this)),
+      m_password(new QLineEdit(this)),
+      m_identities(std::move(identities)),
+      m_who(new Label(this)),
+      m_signOut(new QPushButton(tr("Sign ou&t"), this)),
+      m_hint(new Label(this)),
+      m_refusal(new Label(this)),
+      m_below(new QCheckBox(this)),
+      m_save(nullptr) {
+    setWindowTitle(tr("ACL of %1").arg(abbreviated(QString::fromStdString(path))));
+    m_hint->setObjectName(u"aclHint"_s);
+    m_refusal->setObjectName(u"aclRefusal"_s);
+    for (QLabel* label : {m_hint, m_refusal}) {
+        label->setWordWrap(true);
+    }
+    m_refusal->hide();
+    m_below->setObjectName(u"aclBelow"_s);
+    m_below->hide();
+    connect(m_below, &QCheckBox::toggled, this, &AclDialog::validate);
+    auto* note =
+        new Label(tr("An ACL counts for this znode alone, not for those below it. The permission to delete is the "
+                     "parent's: whoever may delete there may delete this one."),
+                  this);
+    note->setWordWrap(true);
+    note->setForegroundRole(QPalette::PlaceholderText);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    m_save = buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole);
+    m_save->setObjectName(u"aclSave"_s);
+    auto* column = new QVBoxLayout(this);
+    column->addWidget(m_refusal);
+    column->addWidget(makeTable(), 1);
+    column->addWidget(makePresets());
+    column->addWidget(m_hint);
+    column->addWidget(note);
+    column->addWidget(m_below);
+    column->addWidget(makeIdentity());
+    column->addWidget(makeUsers());
+    column->addWidget(buttons);
+    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_table, &QTableWidget::itemChanged, this, [this](QTableWidgetItem* item) {
+        hashPassword(item->row());
+        validate();
+    });
+    setEntries(*znode.acl);
+    resize(620, 400);
+}
+
+QWidget* AclDialog::makeTable() {
+    m_table->setObjectName(u"aclTable"_s);
+    m_table->setAccessibleName(tr("Entries of the ACL"));
+    m_table->setHorizontalHeaderLabels(
+        {tr("Scheme"), tr("Identity"), tr("Create"), tr("Delete"), tr("Read"), tr("Write"), tr("Admin")});
+    m_table->verticalHeader()->hide();
+    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+    m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_table->horizontalHeader()->setSectionResizeMode(IdColumn, QHeaderView::Stretch);
+    return m_table;
+}
+
+QWidget* AclDialog::makePresets() {
+    auto* bar = new QWidget(this);
+    auto* row = new QHBoxLayout(bar);
+    row->setContentsMargins(0, 0, 0, 0);
+    const auto button = [&](const QString& text, const QString& name, const QString& acl) {
+        auto* b = new QPushButton(text, bar);
+        b->setObjectName(name);
+        b->setAutoDefault(false);
+        row->addWidget(b);
+        b->setToolTip(acl);
+        return b;
+    };
+    auto* add = button(tr("&Add entry"), u"aclAdd"_s, {});
+    auto* remove = button(tr("&Remove entry"), u"aclRemove"_s, {});
+    row->addStretch(1);
+    connect(add, &QPushButton::clicked, this, [this] {
+        addEntry({static_cast<std::int32_t>(tree::Perm::Read), "ip", ""});
+        m_table->editItem(m_table->item(m_table->currentRow(), IdColumn));
+    });
+    connect(remove, &QPushButton::clicked, this, &AclDialog::removeSelected);
+    const std::array<std::pair<QString, const char*>, 3> presets{{{tr("Op&en to all"), "world:anyone:cdrwa"},
+                                                                  {tr("Read &only"), "world:anyone:r"},
+                                                                  {tr("Only &me"), "auth::cdrwa"}}};
+    for (const auto& [words, acl] : presets) {
+        auto* preset = button(words, QString::fromLatin1(acl), QString::fromLatin1(acl));
+        connect(preset, &QPushButton::clicked, this, [this, text = std::string(acl)] {
+            if (const auto parsed = tree::parseAcl(text))
+                setEntries(parsed->front().scheme == "auth" ? onlyMe() : *parsed);
+        });
+    }
+    return bar;
+}
+
+QWidget* AclDialog::makeIdentity() {
+    auto* bar = new QWidget(this);
+    auto* row = new QHBoxLayout(bar);
+    row->setContentsMargins(0, 0, 0, 0);
+    auto* label = new Label(tr("&User"), bar);
+    label->setBuddy(m_user);
+    m_user->setObjectName(u"aclUser"_s);
+    auto* second = new Label(tr("&Password"), bar);
+    second->setBuddy(m_password);
+    m_password->setObjectName(u"aclPassword"_s);
+    m_password->setEchoMode(QLineEdit::Password);
+    m_user->installEventFilter(this);
+    m_password->installEventFilter(this);
+    auto* add = new QPushButton(tr("Add to the A&CL"), bar);
+    add->setObjectName(u"aclAddUser"_s);
+    add->setToolTip(tr("The ACL gets the hash of the password"));
+    auto* signIn = new QPushButton(tr("S&ign in"), bar);
+    signIn->setObjectName(u"aclSignIn"_s);
+    signIn->setToolTip(tr("What this window asks for, it asks as this user: %1")
+                           .arg(WindowClient::text(authRequest("USER:PASSWORD"))));
+    for (QWidget* widget : std::initializer_list<QWidget*>{label, m_user, second, m_password, add, signIn})
+        row->addWidget(widget);
+    const auto refresh = [this, add, signIn] {
+        add->setEnabled(canProve());
+        signIn->setEnabled(canProve());
+    };
+    for (QPushButton* button : {add, signIn})
+        button->setAutoDefault(false);
+    for (const QLineEdit* field : {m_user, m_password})
+        connect(field, &QLineEdit::textChanged, this, refresh);
+    connect(m_password, &QLineEdit::textChanged, this, &AclDialog::validate);
+    connect(signIn, &QPushButton::clicked, this, &AclDialog::signIn);
+    connect(add, &QPushButton::clicked, this, &AclDialog::addUser);
+    refresh();
+    return bar;
+}
+
+QWidget* AclDialog::makeUsers() {
+    auto* bar = new QWidget(this);
+    auto* row = new QHBoxLayout(bar);
+    row->setContentsMargins(0, 0, 0, 0);
+    m_who->setObjectName(u"aclWho"_s);
+    m_signOut->setObjectName(u"aclSignOut"_s);
+    m_signOut->setAutoDefault(false);
+    m_signOut->setToolTip(tr("Ends the session of this window's client; its ephemeral znodes go with it"));
+    row->addWidget(m_who, 1);
+    row->addWidget(m_signOut);
+    connect(m_signOut, &QPushButton::clicked, this, [this] {
+        m_identities.clear();
+        emit signOutAsked();
+        showUsers();
+        validate();
+    });
+    showUsers();
+    return bar;
+}
+
+void AclDialog::showUsers() {
+    m_who->setText(m_identities.isEmpty() ? tr("Not signed in.")
+                                          : tr("You are signed in as %1.").arg(usersOf(m_identities).join(u", "_s)));
+    m_signOut->setEnabled(!m_identities.isEmpty());
+}
+
+/// The servers replace the scheme auth by every identity of the session, also by one with a mistyped password. If a
+/// user has signed in with several passwords, the entries therefore name the last one of each user.
+std::vector<tree::Acl> AclDialog::onlyMe() const {
+    const QStringList users = usersOf(m_identities);
+    if (users.size() == m_identities.size()) return {{tree::AllPerms, "auth", ""}};
+    std::vector<tree::Acl> out;
+    for (const QString& user : users) {
+        const auto last = std::find_if(m_identities.rbegin(), m_identities.rend(),
+                                       [&user](const QString& identity) { return identity.startsWith(user + u':'); });
+        out.push_back({tree::AllPerms, "digest", last->toStdString()});
+    }
+    return out;
+}
+
+/// Lets Enter in these fields sign in. It would press Save otherwise.
+bool AclDialog::eventFilter(QObject* watched, QEvent* event) {
+    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
+    if (key != Qt::Key_Return && key != Qt::Key_Enter) return QDialog::eventFilter(watched, event);
+    if (canProve()) signIn();
+    return true;
+}
+
+/// Whether a user and a password are typed. Each use empties the password, so that a double click counts once.
+bool AclDialog::canProve() const {
+    return !m_user->text().isEmpty() && !m_user->text().contains(u':') && !m_password->text().isEmpty();
+}
+
+std::string AclDialog::typedUser() const {
+    return (m_user->text() + u':' + m_password->text()).toStdString();
+}
+
+/// A server accepts every password, and compares its hash with the ACL later. So the answer comes from the ACL.
+void AclDialog::signIn() {
+    const std::string user = m_user->text().toStdString();
+    const std::string typed = typedUser();
+    const std::string hashed = tree::digestIdentity(typed);
+    emit identityGiven(typed);
+    m_password->clear();
+    const std::vector<tree::Acl> all = entries();
+    const auto names = [&](const tree::Acl& entry) {
+        return entry.scheme == "digest" && entry.id.starts_with(user + ":");
+    };
+    const QString who = m_user->text();
+    addIdentity(m_identities, typed);
+    showUsers();
+    if (std::ranges::any_of(all, [&](const tree::Acl& entry) { return names(entry) && entry.id == hashed; })) {
+        m_hint->setText(tr("The ACL names %1 with this password.").arg(who));
+    } else if (std::ranges::any_of(all, names)) {
+        m_hint->setText(
+            tr("\u26a0 Wrong password for %1: signing in works with any, but the ACL has another one.").arg(who));
+    } else {
+        m_hint->setText(tr("The ACL does not name %1.").arg(who));
+    }
+}
+
+/// A user whom the ACL names gets the new password there, and keeps his permissions.
+void AclDialog::addUser() {
+    const std::string id = tree::digestIdentity(typedUser());
+    const std::string begin = m_user->text().toStdString() + ":";
+    const std::vector<tree::Acl> all = entries();
+    const auto known = std::ranges::find_if(
+        all, [&begin](const tree::Acl& entry) { return entry.scheme == "digest" && entry.id.starts_with(begin); });
+    if (known == all.end()) {
+        addEntry({tree::AllPerms, "digest", id});
+    } else {
+        m_table->item(static_cast<int>(known - all.begin()), IdColumn)->setText(QString::fromStdString(id));
+    }
+    m_password->clear();
+}
+
+/// Replaces a password that was typed into the table by its hash: the server would take it for a hash, and lock its
+/// owner out.
+void AclDialog::hashPassword(int row) {
+    const std::string id = m_table->item(row, IdColumn)->text().trimmed().toStdString();
+    if (m_table->item(row, SchemeColumn)->text().trimmed() != u"digest"_s || isHashed(id) ||
+        id.find(':') == std::string::npos || id.ends_with(':'))
+        return;
+    const QSignalBlocker quiet(m_table);
+    m_table->item(row, IdColumn)->setText(QString::fromStdString(tree::digestIdentity(id)));
+}
+
+void AclDialog::setEntries(const std::vector<tree::Acl>& entries) {
+    m_table->setRowCount(0);
+    for (const tree::Acl& entry : entries) {
+        addEntry(entry);
+    }
+    validate();
+}
+
+void AclDialog::addEntry(const tree::Acl& entry) {
+    const QSignalBlocker quiet(m_table);
+    const int row = m_table->rowCount();
+    m_table->insertRow(row);
+    m_table->setItem(row, SchemeColumn, new QTableWidgetItem(QString::fromStdString(entry.scheme)));
+    m_table->setItem(row, IdColumn, new QTableWidgetItem(QString::fromStdString(entry.id)));
+    for (std::size_t i = 0; i < Perms.size(); ++i) {
+        auto* box = new QTableWidgetItem;
+        box->setFlags(Qt::ItemIsUserCheckable | Qt::ItemIsEnabled | Qt::ItemIsSelectable);
+        box->setCheckState((entry.perms & static_cast<std::int32_t>(Perms[i])) != 0 ? Qt::Checked : Qt::Unchecked);
+        m_table->setItem(row, FirstPerm + static_cast<int>(i), box);
+    }
+    m_table->setCurrentCell(row, SchemeColumn);
+    validate();
+}
+
+std::vector<tree::Acl> AclDialog::entries() const {
+    std::vector<tree::Acl> out;
+    for (int row = 0; row < m_table->rowCount(); ++row) {
+        tree::Acl entry;
+        entry.scheme = m_table->item(row, SchemeColumn)->text().trimmed().toStdString();
+        entry.id = m_table->item(row, IdColumn)->text().trimmed().toStdString();
+        for (std::size_t i = 0; i < Perms.size(); ++i) {
+            const bool on = m_table->item(row, FirstPerm + static_cast<int>(i))->checkState() == Qt::Checked;
+            if (on) entry.perms |= static_cast<std::int32_t>(Perms[i]);
+        }
+        out.push_back(std::move(entry));
+    }
+    return out;
+}
+
+/// Whether no entry is known to let this window read the znode or change its ACL. The address under which the servers
+/// see the window is not known.
+bool AclDialog::locksOut() const {
+    return std::ranges::none_of(entries(), [this](const tree::Acl& entry) {
+        const bool isMine = entry.scheme == "world" || entry.scheme == "auth" ||
+                            (entry.scheme == "digest" && m_identities.contains(QString::fromStdString(entry.id)));
+        return isMine && (grants(entry, tree::Perm::Read) || grants(entry, tree::Perm::Admin));
+    });
+}
+
+/// A warning about who gets in with the edited ACL, or else its text.
+QString AclDialog::outcome() const {
+    const std::vector<tree::Acl> all = entries();
+    const bool hasAuth = std::ranges::find(all, "auth", &tree::Acl::scheme) != all.end();
+    const auto world = std::ranges::find(all, "world", &tree::Acl::scheme);
+    const auto addsNothing = [&world](const tree::Acl& entry) {
+        return entry.scheme != "world" && (entry.perms & ~world->perms) == 0;
+    };
+    if (hasAuth && m_identities.isEmpty())
+        return tr("\u26a0 Sign in first: auth stands for the users who are signed in.");
+    if (hasAuth && usersOf(m_identities).size() < m_identities.size())
+        return tr(
+            "\u26a0 You gave several passwords for one user, and auth lets each of them in. Only me takes the last.");
+    if (std::ranges::none_of(all, [](const tree::Acl& entry) { return grants(entry, tree::Perm::Admin); }))
+        return tr("\u26a0 Nobody may change this ACL any more: no entry has Admin.");
+    if (world != all.end() && std::ranges::any_of(all, addsNothing))
+        return tr(
+            "\u26a0 Everybody still gets in without a password. Remove the entry world, or take permissions from it.");
+    if (locksOut())
+        return tr("\u26a0 This window may be locked out: it is not signed in as a user whom the ACL names.");
+    return QString::fromStdString(acl());
+}
+
+void AclDialog::accept() {
+    QStringList dangers;
+    if (locksOut())
+        dangers << tr(
+            "Only those whom the ACL names will get at this znode, and this window is not signed "
+            "in as one of them. A mistyped password cannot be corrected afterwards.");
+    if (isForAllBelow())
+        dangers << tr(
+            "The %n znode(s) below will lose the ACLs that they have, also stricter ones. They are changed one "
+            "after the other, up to the first refusal, and nothing takes that back.",
+            nullptr, m_belowCount);
+    if (dangers.isEmpty()) return QDialog::accept();
+    auto* box =
+        new QMessageBox(QMessageBox::Question, locksOut() ? tr("Lock this window out?") : tr("Replace the ACLs below?"),
+                        dangers.join(u"\n\n"_s), QMessageBox::Save | QMessageBox::Cancel, this);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setDefaultButton(QMessageBox::Cancel);
+    connect(box, &QDialog::finished, this, [this](int button) {
+        if (button == QMessageBox::Save) QDialog::accept();
+    });
+    box->open();
+}
+
+void AclDialog::reject() {
+    if (acl() == m_before && m_password->text().isEmpty()) return QDialog::reject();
+    askToDiscard(*this, tr("Discard your changes to the ACL?"), tr("The ACL stays as it is."),
+                 [this] { QDialog::reject(); });
+}
+
+std::string AclDialog::acl() const {
+    return tree::formatAcl(entries());
+}
+
+command::ClientRequest AclDialog::request() const {
+    return setAclRequest(m_path, acl(), m_aversion);
+}
+
+void AclDialog::sayRefused(const QString& why, bool isKnown, const tree::Znode* present) {
+    QString words = (isKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 Perhaps not saved: %1.")).arg(why);
+    if (present && (present->aversion != m_aversion || present->czxid != m_czxid)) {
+        m_czxid = present->czxid;
+        m_aversion = present->aversion;
+        m_before = tree::formatAcl(*present->acl);
+        words =
+            tr("%1 Save now replaces this ACL: %2").arg(words, QString::fromStdString(m_before).replace(u',', u", "_s));
+    }
+    m_refusal->setText(words);
+    m_refusal->show();
+    validate();
+}
+
+QString AclDialog::whyNotFor(const tree::Znode* present) const {
+    return present && present->czxid != m_czxid ? tr("the znode was deleted and created again meanwhile") : QString();
+}
+
+void AclDialog::offerAllBelow(int count) {
+    m_belowCount = count;
+    m_below->setText(tr("Replace the ACLs of the %n znode(s) &below it, too", nullptr, count));
+    m_below->show();
+}
+
+bool AclDialog::isForAllBelow() const {
+    return m_below->isChecked();
+}
+
+void AclDialog::removeSelected() {
+    if (m_table->currentRow() >= 0) m_table->removeRow(m_table->currentRow());
+    validate();
+}
+
+void AclDialog::validate() {
+    if (!m_save) return;
+    const std::string text = acl();
+    const auto parsed = tree::parseAcl(text);
+    const std::vector<tree::Acl> all = entries();
+    const bool good = !all.empty() && parsed && *parsed == all;
+    const bool isComplete = std::ranges::all_of(all, isWhole) && m_password->text().isEmpty();
+    m_save->setEnabled(good && isComplete && (text != m_before || isForAllBelow()));
+    m_save->setToolTip(good && isComplete ? WindowClient::text(request()) : QString());
+    if (m_table->rowCount() == 0) {
+        m_hint->setText(tr("An ACL needs an entry at least."));
+    } else if (!good) {
+        m_hint->setText(
+            tr("Each entry needs a scheme - world, auth, digest or ip - and neither part may hold a comma."));
+    } else if (!m_password->text().isEmpty()) {
+        m_hint->setText(tr("Add this user to the ACL, or sign in, before you save."));
+    } else if (!isComplete) {
+        m_hint->setText(tr("An entry lacks its identity: an address for ip, a user and a password for digest."));
+    } else {
+        m_hint->setText(outcome());
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_acl_dialog.cpp"

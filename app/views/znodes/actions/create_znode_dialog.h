@@ -1,0 +1,55 @@
+// Dialog that asks for the name, data, mode and ACL of a new znode. It rejects names that ZooKeeper would refuse,
+// before anything is sent.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "app/model/clients/window_client.h"
+#include "app/views/znodes/actions/kept_dialogs.h"
+
+class QCheckBox;
+class QComboBox;
+class QLabel;
+class QLineEdit;
+class QPushButton;
+class QSpinBox;
+
+namespace qs::app {
+
+class LongLineEdit;
+
+class CreateZnodeDialog : public RequestDialog {
+    Q_OBJECT
+public:
+    explicit CreateZnodeDialog(const std::string& parentPath, QWidget* parent = nullptr);
+
+    /// Full path as typed; a sequential znode gets its number appended by the leader.
+    std::string path() const;
+    bool sequential() const;
+    command::ClientRequest request() const override;
+    void sayRefused(const QString& why, bool isKnown, const tree::Znode* present) override;
+    void reject() override;
+
+private:
+    void fillModes();
+    void validate();
+    QString problem() const;
+    CreateMode mode() const;
+    std::optional<std::string> data() const;
+    /// Canonical text of the ACL; empty: the open ACL; nullopt: the input is not an ACL.
+    std::optional<std::string> acl() const;
+
+    std::string m_parentPath;
+    QLineEdit* m_name;
+    QComboBox* m_mode;
+    QSpinBox* m_ttl;
+    LongLineEdit* m_data;
+    QCheckBox* m_hex;
+    QLineEdit* m_acl;
+    QLabel* m_hint;
+    QPushButton* m_create;
+    QPushButton* m_later;  ///< closes a dialog that has come back, and keeps it
+};
+
+}  // namespace qs::app

@@ -1,0 +1,101 @@
+#include "app/views/znodes/actions/import_dialog.h"
+
+#include <QCheckBox>
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <utility>
+
+#include "app/ui/widgets/label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, const tree::Tree& tree, QWidget* parent)
+    : QDialog(parent),
+      m_file(std::make_shared<SubtreeFile>(std::move(file))),
+      m_tree(tree),
+      m_target(new QLineEdit(QString::fromStdString(target), this)),
+      m_overwrite(new QCheckBox(tr("&Overwrite the data of znodes that exist"), this)),
+      m_ephemerals(new QCheckBox(tr("&Ephemerals become persistent, instead of being left out"), this)),
+      m_summary(new Label(this)),
+      m_import(nullptr) {
+    setWindowTitle(tr("Import znodes"));
+    m_target->setObjectName(u"importTarget"_s);
+    m_overwrite->setObjectName(u"importOverwrite"_s);
+    m_ephemerals->setObjectName(u"importEphemerals"_s);
+    m_summary->setObjectName(u"importSummary"_s);
+    m_summary->setWordWrap(true);
+    auto* from =
+        new Label(tr("%n znode(s) of %1, as of zxid %2", nullptr, static_cast<int>(m_file->znodes.size()))
+                      .arg(QString::fromStdString(m_file->root), QString::fromStdString(toString(m_file->zxid))),
+                  this);
+    from->setWordWrap(true);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    m_import = buttons->addButton(tr("&Import"), QDialogButtonBox::AcceptRole);
+    m_import->setObjectName(u"importConfirm"_s);
+    auto* form = new QFormLayout(this);
+    form->addRow(tr("From"), from);
+    form->addRow(tr("Becomes the &znode"), m_target);
+    form->addRow(QString(), m_overwrite);
+    form->addRow(QString(), m_ephemerals);
+    form->addRow(QString(), m_summary);
+    form->addRow(buttons);
+    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_target, &QLineEdit::textChanged, this, &ImportDialog::replan);
+    connect(m_overwrite, &QCheckBox::toggled, this, &ImportDialog::replan);
+    connect(m_ephemerals, &QCheckBox::toggled, this, &ImportDialog::replan);
+    resize(520, 240);
+    replan();
+}
+
+ImportDialog::~ImportDialog() {
+    freeAside(std::move(m_file));
+}
+
+std::string ImportDialog::target() const {
+    return m_target->text().trimmed().toStdString();
+}
+
+QString ImportDialog::problem() const {
+    const std::string path = target();
+    if (const char* bad = tree::pathProblem(path)) return tr("Not a znode path: %1.").arg(QString::fromUtf8(bad));
+    if (path == "/zookeeper" || path.starts_with("/zookeeper/")) return tr("/zookeeper is the server's own.");
+    if (path != "/" && !m_tree.find(tree::parentPath(path))) {
+        return tr("There is no znode %1 to stand under.")
+            .arg(QString::fromStdString(std::string(tree::parentPath(path))));
+    }
+    return {};
+}
+
+void ImportDialog::replan() {
+    m_plan.clear();
+    const auto ephemerals = m_ephemerals->isChecked() ? EphemeralPolicy::MakePersistent : EphemeralPolicy::LeaveOut;
+    const ImportPolicy policy{m_overwrite->isChecked(), ephemerals};
+    if (problem().isEmpty()) {
+        m_plan.make(m_file->znodes.size() > ManyZnodes, [file = m_file, to = target(), tree = m_tree, policy] {
+            return createPlan(file->znodes, to, tree, policy);
+        });
+    }
+    showPlan();
+}
+
+void ImportDialog::showPlan() {
+    const QString wrong = problem();
+    const std::optional<WritePlan>& plan = m_plan.result();
+    m_import->setEnabled(plan && !plan->requests.empty());
+    if (!plan) return m_summary->setText(wrong.isEmpty() ? tr("Going through the znodes…") : wrong);
+    m_summary->setText(tr("Creates %1, overwrites %2, leaves %3 as they are; %n request(s), and it stops at the first "
+                          "refusal.",
+                          nullptr, static_cast<int>(plan->requests.size()))
+                           .arg(plan->creates)
+                           .arg(plan->sets)
+                           .arg(plan->leftOut));
+}
+
+}  // namespace qs::app
+
+#include "moc_import_dialog.cpp"

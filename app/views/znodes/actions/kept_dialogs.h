@@ -1,0 +1,74 @@
+// Dialogs that make a request, kept with all that was typed until the servers have carried it out. A dialog whose
+// request is refused comes back: at once if the user is waiting for it, else when the user asks for it.
+#pragma once
+
+#include <QDialog>
+#include <string>
+#include <vector>
+
+#include "app/views/znodes/actions/input_watch.h"
+#include "engine/trace/command/command.h"
+#include "engine/zookeeper/tree/tree.h"
+
+namespace qs::app {
+
+class RequestDialog : public QDialog {
+    Q_OBJECT
+public:
+    using QDialog::QDialog;
+
+    /// Requires: the dialog was accepted.
+    virtual command::ClientRequest request() const = 0;
+    /// `why`: reason of the refusal, or if not `isKnown`, that the outcome is unknown. `present`: the znode with its
+    /// present ACL; null: not known.
+    virtual void sayRefused(const QString& why, bool isKnown, const tree::Znode* present) = 0;
+    /// Opens the dialog with the keyboard in none of its fields. Keys that were meant for something else, like a second
+    /// Enter, then do nothing.
+    void comeBack();
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+};
+
+class KeptDialogs : public QObject {
+    Q_OBJECT
+public:
+    /// The dialogs open over `panel`.
+    explicit KeptDialogs(QWidget& panel);
+
+    /// Takes a new dialog, and deletes it when it is rejected or its request is carried out.
+    void keep(RequestDialog* dialog);
+    /// Takes over the dialogs of a panel that is about to be deleted.
+    void takeFrom(KeptDialogs& before);
+    /// Takes the answer to a request; the arguments are those of sayRefused(). `why` is empty if it was carried out.
+    /// Does nothing unless a dialog waits for that request.
+    void answered(const command::ClientRequest& request, const QString& why, bool isKnown = true,
+                  const tree::Znode* present = nullptr);
+
+    /// The znodes of the dialogs that wait for an answer or for the user.
+    std::vector<std::string> paths() const;
+    /// Opens the dialog of that znode, also if it still waits: the answer may never come. False: there is none.
+    bool reopen(const std::string& path);
+
+signals:
+    /// A dialog was accepted: its request is to be sent.
+    void asked(const qs::app::RequestDialog& dialog);
+    void carriedOut(const qs::app::RequestDialog& dialog);
+    /// paths() has changed.
+    void changed();
+
+private:
+    struct Kept {
+        RequestDialog* dialog = nullptr;
+        command::ClientRequest sent;
+        bool isAnswered = false;
+    };
+
+    void forget(const RequestDialog* dialog);
+
+    QWidget& m_panel;
+    std::vector<Kept> m_kept;  ///< the dialogs that were accepted, in that order
+    InputWatch m_input;        ///< since the last of them was accepted
+};
+
+}  // namespace qs::app

@@ -1,0 +1,65 @@
+#include "app/views/znodes/actions/run_strip.h"
+
+#include <QGridLayout>
+#include <QProgressBar>
+#include <QPushButton>
+
+#include "app/ui/widgets/label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int ToldMs = 10'000;  ///< time to read a sentence
+
+}  // namespace
+
+RunStrip::RunStrip(WriteRun& run, QWidget* parent)
+    : QWidget(parent),
+      m_run(run),
+      m_words(new Label(this)),
+      m_bar(new QProgressBar(this)),
+      m_stop(new QPushButton(tr("Stop"), this)) {
+    m_words->setObjectName(u"runWords"_s);
+    m_words->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_bar->setObjectName(u"runBar"_s);
+    m_bar->setFormat(tr("%v of %m"));
+    m_stop->setObjectName(u"runStop"_s);
+    m_stop->setToolTip(tr("Send no more; the request under way may still happen"));
+    auto* grid = new QGridLayout(this);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->addWidget(m_words, 0, 0, 1, 2);
+    grid->addWidget(m_bar, 1, 0);
+    grid->addWidget(m_stop, 1, 1);
+    connect(m_stop, &QPushButton::clicked, &m_run, &WriteRun::cancel);
+    connect(&m_run, &WriteRun::changed, this, &RunStrip::refresh);
+    m_told.setSingleShot(true);
+    m_told.setInterval(ToldMs);
+    connect(&m_told, &QTimer::timeout, this, &RunStrip::refresh);
+    refresh();
+}
+
+void RunStrip::tell(const QString& sentence) {
+    if (m_run.running()) return;
+    m_words->setText(sentence);
+    m_told.start();
+    refresh();
+}
+
+void RunStrip::refresh() {
+    setVisible(m_run.running() || m_told.isActive());
+    m_words->setWordWrap(!m_run.running());  // a label that wraps can push the bar and Stop out of a low panel
+    m_bar->setVisible(m_run.running());
+    m_stop->setVisible(m_run.running());
+    if (!m_run.running()) return;
+    m_words->setText(m_run.title());
+    m_bar->setToolTip(tr("%1 (waits for the ensemble's answers)").arg(m_run.title()));
+    m_bar->setRange(0, m_run.total());
+    m_bar->setValue(m_run.done());
+}
+
+}  // namespace qs::app
+
+#include "moc_run_strip.cpp"

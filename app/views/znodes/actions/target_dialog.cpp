@@ -1,0 +1,92 @@
+#include "app/views/znodes/actions/target_dialog.h"
+
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QPushButton>
+
+#include "app/common/plain_text.h"
+#include "app/model/clients/window_client.h"
+#include "app/ui/widgets/label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+TargetDialog::TargetDialog(Purpose purpose, const std::string& path, const tree::Tree& tree, QWidget* parent)
+    : QDialog(parent),
+      m_purpose(purpose),
+      m_path(path),
+      m_tree(tree),
+      m_target(new QLineEdit(this)),
+      m_hint(new Label(this)),
+      m_go(nullptr) {
+    const QString from = QString::fromStdString(path);
+    const bool moves = purpose == Purpose::Move;
+    setWindowTitle(moves ? tr("Move %1").arg(abbreviated(from)) : tr("Duplicate %1").arg(abbreviated(from)));
+    m_target->setObjectName(u"targetPath"_s);
+    m_target->setText(moves ? from : from + u"-copy"_s);
+    m_hint->setObjectName(u"targetHint"_s);
+    m_hint->setWordWrap(true);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    m_go = buttons->addButton(moves ? tr("&Move") : tr("&Duplicate"), QDialogButtonBox::AcceptRole);
+    m_go->setObjectName(u"targetConfirm"_s);
+    auto* form = new QFormLayout(this);
+    form->addRow(tr("New &path"), m_target);
+    form->addRow(QString(), m_hint);
+    form->addRow(buttons);
+    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_target, &QLineEdit::textChanged, this, &TargetDialog::replan);
+    resize(460, 160);
+    replan();
+}
+
+std::string TargetDialog::target() const {
+    return m_target->text().trimmed().toStdString();
+}
+
+QString TargetDialog::problem() const {
+    const std::string path = target();
+    if (const char* bad = tree::pathProblem(path)) return tr("Not a znode path: %1.").arg(QString::fromUtf8(bad));
+    if (m_tree.find(path)) return tr("There already is such a znode.");
+    if (path.starts_with(m_path + "/")) return tr("It would stand below itself.");
+    if (!m_tree.find(tree::parentPath(path))) return tr("There is no znode for it to stand under.");
+    return {};
+}
+
+void TargetDialog::replan() {
+    m_plan.clear();
+    const bool moves = m_purpose == Purpose::Move;
+    if (problem().isEmpty()) {
+        m_plan.make(hasManyBelow(m_tree, m_path), [moves, tree = m_tree, path = m_path, to = target()] {
+            return moves ? movePlan(tree, path, to)
+                         : createPlan(subtreeOf(tree, path), to, tree, {false, EphemeralPolicy::MakePersistent});
+        });
+    }
+    showPlan();
+}
+
+void TargetDialog::showPlan() {
+    const QString wrong = problem();
+    const bool moves = m_purpose == Purpose::Move;
+    const std::optional<WritePlan>& plan = m_plan.result();
+    m_go->setEnabled(plan && !plan->requests.empty());
+    if (!plan) {
+        m_hint->setText(wrong.isEmpty() ? tr("Going through the znodes…") : wrong);
+    } else if (plan->requests.empty()) {
+        m_hint->setText(
+            tr("Cannot be moved at once: a move creates no ephemerals, containers, TTL znodes or ACLs, and at most 250 "
+               "znodes. Duplicate it and delete the old one."));
+    } else {
+        m_hint->setText(moves
+                            ? tr("%n znode(s) will move in one multi: all or nothing, with new zxids and versions.",
+                                 nullptr, plan->creates)
+                            : tr("%n znode(s) will be created; ephemerals become persistent.", nullptr, plan->creates));
+        m_go->setToolTip(WindowClient::text(plan->requests.front()));
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_target_dialog.cpp"

@@ -1,0 +1,41 @@
+// Dialog that asks for the path that a znode is duplicated or moved to. It rejects impossible targets before anything
+// is sent.
+#pragma once
+
+#include <QDialog>
+
+#include "app/views/znodes/actions/subtree.h"
+#include "app/views/znodes/editor/latest_aside.h"
+
+class QLabel;
+class QLineEdit;
+class QPushButton;
+
+namespace qs::app {
+
+class TargetDialog : public QDialog {
+    Q_OBJECT
+public:
+    enum class Purpose { Duplicate, Move };
+
+    TargetDialog(Purpose purpose, const std::string& path, const tree::Tree& tree, QWidget* parent = nullptr);
+
+    std::string target() const;
+    /// Requires: the dialog was accepted.
+    WritePlan takePlan() { return m_plan.take(); }
+
+private:
+    void replan();
+    void showPlan();
+    QString problem() const;
+
+    Purpose m_purpose;
+    std::string m_path;
+    tree::Tree m_tree;
+    LatestAside<WritePlan> m_plan{[this] { showPlan(); }};
+    QLineEdit* m_target;
+    QLabel* m_hint;
+    QPushButton* m_go;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,58 @@
+// A series of writes by the window's client. Each write is sent after the answer to the previous one. The series can be
+// stopped between two requests, and stops by itself at the first write that is refused or whose answer is lost.
+#pragma once
+
+#include <QObject>
+#include <QString>
+#include <functional>
+#include <vector>
+
+#include "app/model/clients/request_ledger.h"
+#include "app/model/clients/window_client.h"
+
+namespace qs::app {
+
+/// The reason for which the servers refused the request, as the end of a sentence.
+QString refusalInWords(const command::ClientRequest& request, tree::ErrorCode error);
+
+class WriteRun : public QObject {
+    Q_OBJECT
+public:
+    /// Sends one request; its answer comes by answered().
+    using Ask = std::function<void(const command::ClientRequest&)>;
+
+    explicit WriteRun(Ask ask, QObject* parent = nullptr);
+    explicit WriteRun(WindowClient& client, QObject* parent = nullptr);
+
+    /// `title`: like "Deleting /a". Does nothing if a series runs already or `requests` is empty.
+    void start(const QString& title, std::vector<command::ClientRequest> requests);
+    /// Sends no further request. The request under way may still take effect.
+    void cancel();
+    void answered(const RequestAnswer& answer);
+    /// The ensemble did not take the request. `why`: the reason, as the end of a sentence.
+    void refused(const command::ClientRequest& request, const QString& why);
+
+    bool running() const { return m_next > 0; }
+    const QString& title() const { return m_title; }
+    /// `unsaved`, a list in words of what an end of the window would lose, with the rest of a series that is running.
+    QString withRest(const QString& unsaved) const;
+    int done() const { return static_cast<int>(m_next) - 1; }
+    int total() const { return static_cast<int>(m_requests.size()); }
+
+signals:
+    void changed();
+    /// `sentence` says that the run is done, or why it stopped and how far it came.
+    void finished(bool ok, const QString& sentence);
+
+private:
+    bool awaits(const command::ClientRequest& request) const;
+    void sendNext();
+    void stop(bool ok, const QString& sentence);
+
+    const Ask m_ask;
+    QString m_title;
+    std::vector<command::ClientRequest> m_requests;
+    std::size_t m_next = 0;  ///< number of requests sent; 0: not running
+};
+
+}  // namespace qs::app

@@ -1,0 +1,414 @@
+#include "app/views/znodes/actions/znode_actions.h"
+
+#include <QClipboard>
+#include <QFileInfo>
+#include <QGuiApplication>
+#include <QMessageBox>
+#include <QMimeData>
+#include <algorithm>
+
+#include "app/common/save_file.h"
+#include "app/model/store/znode_text.h"
+#include "app/ui/widgets/file_dialog.h"
+#include "app/views/znodes/actions/acl_dialog.h"
+#include "app/views/znodes/actions/create_znode_dialog.h"
+#include "app/views/znodes/actions/delete_dialog.h"
+#include "app/views/znodes/actions/import_dialog.h"
+#include "app/views/znodes/actions/subtree_file.h"
+#include "app/views/znodes/actions/target_dialog.h"
+#include "app/views/znodes/editor/await_aside.h"
+#include "app/views/znodes/editor/data_format.h"
+#include "engine/base/io/read_file.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Largest file that importFrom() takes, as it reads the file as a whole.
+constexpr std::size_t MostFileBytes = 256 * 1024 * 1024;
+const QString SubtreeMime = u"application/x-quorumscope-znodes"_s;
+constexpr qsizetype LongFileBytes = 256 * 1024;  ///< size above which reading a file takes longer than a key may take
+
+/// The content of an exported file, and its number of znodes.
+std::pair<QByteArray, int> exportOf(const tree::Tree& tree, const std::string& path) {
+    const SubtreeFile subtree{path, tree.lastZxid(), subtreeOf(tree, path)};
+    return {writeSubtree(subtree), static_cast<int>(subtree.znodes.size())};
+}
+
+}  // namespace
+
+ZnodeActions::ZnodeActions(WindowClient& client, const RequestLedger& requests, WriteRun& run,
+                           std::function<const tree::Tree&()> tree, QWidget* window)
+    : QObject(window),
+      m_client(client),
+      m_requests(requests),
+      m_run(run),
+      m_tree(std::move(tree)),
+      m_window(window),
+      m_dialogs(*window) {
+    makeActions();
+    connect(&m_dialogs, &KeptDialogs::asked, this, &ZnodeActions::send);
+    connect(&m_dialogs, &KeptDialogs::carriedOut, this, &ZnodeActions::finishAcl);
+    connect(&m_run, &WriteRun::changed, this, &ZnodeActions::refresh);
+    refresh();
+}
+
+QAction* ZnodeActions::add(const QString& text, const QString& name, const QKeySequence& keys,
+                           std::function<void()> f) {
+    auto* action = new QAction(text, this);
+    action->setObjectName(name);
+    action->setShortcut(keys);
+    connect(action, &QAction::triggered, this, std::move(f));
+    m_all.append(action);
+    return action;
+}
+
+void ZnodeActions::addSeparator() {
+    auto* line = new QAction(this);
+    line->setSeparator(true);
+    m_all.append(line);
+}
+
+void ZnodeActions::makeActions() {
+    m_create = add(tr("&New child…"), u"znodeCreate"_s, QKeySequence::New, [this] { createChild(); });
+    m_create->setIconText(tr("New"));  // text on a tool button
+    m_save = add(tr("&Save data"), u"znodeSaveAction"_s, QKeySequence::Save, [this] { emit saveAsked(); });
+    m_duplicate = add(tr("D&uplicate…"), u"znodeDuplicate"_s, {}, [this] { duplicate(); });
+    m_move = add(tr("&Move or rename…"), u"znodeMove"_s, Qt::Key_F2, [this] { move(); });
+    m_move->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+    addSeparator();
+    m_copyPath = add(tr("Copy &path"), u"znodeCopyPath"_s, QKeySequence::Copy,
+                     [this] { QGuiApplication::clipboard()->setText(highlighted().join(u'\n')); });
+    m_copyPath->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+    m_copyData = add(tr("&Copy data"), u"znodeCopyData"_s, {}, [this] { copyData(); });
+    m_copyTree = add(tr("Copy with all &below"), u"znodeCopyTree"_s, {}, [this] { copySubtree(); });
+    m_pasteTree = add(tr("Pas&te below…"), u"znodePasteTree"_s, {}, [this] { pasteSubtree(); });
+    m_toFile = add(tr("Data to a &file…"), u"znodeToFile"_s, {}, [this] { writeDataFile(); });
+    m_fromFile = add(tr("Data from a fi&le…"), u"znodeFromFile"_s, {}, [this] { readDataFile(); });
+    m_export = add(tr("&Export…"), u"znodeExport"_s, {}, [this] { askExport(); });
+    m_import = add(tr("&Import…"), u"znodeImport"_s, {}, [this] { askImport(); });
+    addSeparator();
+    makeWatchMenu();
+    m_acl = add(tr("&ACL…"), u"znodeAcl"_s, {}, [this] { editAcl(); });
+    m_history = add(tr("&History"), u"znodeHistoryAction"_s, {}, [this] { emit historyAsked(); });
+    addSeparator();
+    m_delete = add(tr("&Delete…"), u"znodeDelete"_s, QKeySequence::Delete, [this] { deleteChosen(); });
+    m_delete->setIconText(tr("Delete"));
+    m_delete->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+    addSeparator();
+    add(tr("&Go to a path"), u"znodeGoTo"_s, Qt::CTRL | Qt::Key_L, [this] { emit pathAsked(); });
+    add(tr("Sea&rch all znodes"), u"znodeSearchAll"_s, Qt::CTRL | Qt::SHIFT | Qt::Key_F,
+        [this] { emit searchAsked(); });
+    add(tr("Compare with an&other node"), u"znodeCompare"_s, {}, [this] { emit comparisonAsked(); });
+}
+
+void ZnodeActions::makeWatchMenu() {
+    using enum tree::WatchKind;
+    m_watchMenu.setTitle(tr("&Watch"));
+    m_watchMenu.setToolTipsVisible(true);
+    m_watchMenu.menuAction()->setObjectName(u"znodeWatch"_s);
+    int number = 0;
+    for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
+        QAction* one = m_watchMenu.addAction(u"&%1  %2"_s.arg(++number).arg(watchInWords(kind)), this,
+                                             [this, kind] { emit watchAsked(kind); });
+        one->setToolTip(WindowClient::text(watchRequest("PATH", kind)));
+    }
+    m_watchMenu.addSeparator();
+    QAction* stop = m_watchMenu.addAction(tr("&Stop watching"), this, [this] { emit unwatchAsked(); });
+    stop->setToolTip(WindowClient::text(unwatchRequest("PATH")));
+    m_all.append(m_watchMenu.menuAction());
+}
+
+const tree::Znode* ZnodeActions::znode() const {
+    return m_path.empty() ? nullptr : m_tree().find(m_path);
+}
+
+bool ZnodeActions::ownedByServer(const std::string& path) {
+    return path == "/zookeeper" || path.starts_with("/zookeeper/");
+}
+
+bool ZnodeActions::canDelete() const {
+    return !m_paths.empty() && std::ranges::all_of(m_paths, [this](const std::string& path) {
+        return path != "/" && !ownedByServer(path) && m_tree().find(path);
+    });
+}
+
+void ZnodeActions::setPaths(const std::string& path, std::vector<std::string> all) {
+    m_path = path;
+    m_paths = std::move(all);
+    refresh();
+}
+
+void ZnodeActions::setSavable(bool savable) {
+    m_savable = savable;
+    refresh();
+}
+
+void ZnodeActions::setReadOnly(const QString& why) {
+    m_readOnly = why;
+    refresh();
+}
+
+void ZnodeActions::setPossible(QAction* action, bool possible, const QString& tip) {
+    const bool waits = m_run.running();
+    action->setEnabled(possible && m_readOnly.isEmpty() && !waits);
+    action->setToolTip(!m_readOnly.isEmpty() ? m_readOnly : waits ? tr("Wait for: %1").arg(m_run.title()) : tip);
+}
+
+void ZnodeActions::refresh() {
+    const tree::Znode* node = znode();
+    const bool here = node != nullptr;
+    const bool free = here && !ownedByServer(m_path);
+    const bool notRoot = free && m_path != "/";
+    const std::string path = m_path.empty() ? "PATH" : m_path;
+    const std::string child = (path == "/" ? path : path + "/") + "NAME";
+    const std::int32_t version = node ? node->version : -1;
+    setPossible(
+        m_create, free && node->kind != tree::ZnodeKind::Ephemeral,
+        tr("New child (Ctrl+N): %1").arg(WindowClient::text(createRequest(child, "DATA", CreateMode::Persistent))));
+    setPossible(m_save, m_savable, tr("Save (Ctrl+S): %1").arg(WindowClient::text(setRequest(path, "DATA", version))));
+    setPossible(m_duplicate, notRoot, tr("client window: multi create …"));
+    setPossible(m_move, notRoot, tr("client window: multi create …; delete …"));
+    setPossible(m_import, here, tr("client window: multi create …"));
+    setPossible(m_pasteTree, free, tr("Znodes that were copied here or in the window of another ensemble"));
+    setPossible(m_fromFile, here, tr("The data stand in the editor, to be looked at before they are saved"));
+    setPossible(m_acl, here, WindowClient::text(setAclRequest(path, "ACL", node ? node->aversion : -1)));
+    setPossible(m_watchMenu.menuAction(), here, tr("The window's own client waits for a change"));
+    setPossible(m_delete, canDelete(), tr("Delete (Del): %1").arg(WindowClient::text(deleteRequest(path, version))));
+    m_copyPath->setEnabled(chosen());
+    m_copyData->setEnabled(here);
+    m_copyTree->setEnabled(here);
+    m_toFile->setEnabled(here);
+    m_export->setEnabled(here);
+    m_history->setEnabled(chosen());
+}
+
+void ZnodeActions::createChild() {
+    auto* dialog = new CreateZnodeDialog(m_path, m_window);
+    m_dialogs.keep(dialog);
+    dialog->exec();
+}
+
+void ZnodeActions::send(const RequestDialog& dialog) {
+    const command::ClientRequest request = dialog.request();
+    if (const auto* access = qobject_cast<const AclDialog*>(&dialog)) {
+        const tree::Znode* present = m_tree().find(request.path);
+        const QString why = access->whyNotFor(present);
+        if (!why.isEmpty()) return m_dialogs.answered(request, why, true, present);
+    }
+    if (request.verb == command::ClientVerb::Create && !request.sequential) emit awaited(request.path);
+    m_client.ask(request);
+}
+
+QStringList ZnodeActions::highlighted() const {
+    QStringList out;
+    for (const std::string& path : m_paths)
+        out << QString::fromStdString(path);
+    return out;
+}
+
+void ZnodeActions::deleteChosen() {
+    if (!canDelete()) return;
+    const QStringList paths = highlighted();
+    const auto isLarge = [this](const std::string& path) { return hasManyBelow(m_tree(), path); };
+    auto plan = awaitAside(m_window, m_paths.size() > ManyZnodes || std::ranges::any_of(m_paths, isLarge),
+                           [tree = m_tree(), all = m_paths] { return deletePlan(tree, all); });
+    if (!plan) return;
+    DeleteDialog dialog(paths, *plan, m_window);
+    if (dialog.exec() != QDialog::Accepted) return freeAside(std::move(plan));
+    m_run.start(tr("Deleting %1").arg(paths.join(u", "_s)), std::move(plan->requests));
+}
+
+void ZnodeActions::duplicate() {
+    TargetDialog dialog(TargetDialog::Purpose::Duplicate, m_path, m_tree(), m_window);
+    if (dialog.exec() != QDialog::Accepted) return;
+    emit awaited(dialog.target());
+    m_run.start(tr("Duplicating %1").arg(QString::fromStdString(m_path)), dialog.takePlan().requests);
+}
+
+void ZnodeActions::move() {
+    TargetDialog dialog(TargetDialog::Purpose::Move, m_path, m_tree(), m_window);
+    if (dialog.exec() != QDialog::Accepted) return;
+    emit awaited(dialog.target());
+    connect(
+        &m_run, &WriteRun::finished, this,
+        [this, from = m_path, to = dialog.target()](bool ok) {
+            if (ok) emit moved(from, to);
+        },
+        Qt::SingleShotConnection);
+    m_run.start(tr("Moving %1").arg(QString::fromStdString(m_path)), dialog.takePlan().requests);
+}
+
+QStringList ZnodeActions::identities() const {
+    return m_signedIn == windowClient(m_requests) ? m_identities : QStringList();
+}
+
+void ZnodeActions::takeOver(ZnodeActions& before) {
+    m_identities = before.m_identities;
+    m_signedIn = before.m_signedIn;
+    m_dialogs.takeFrom(before.m_dialogs);
+    for (const AclDialog* dialog : m_window->findChildren<AclDialog*>())
+        connectUsers(*dialog);
+}
+
+void ZnodeActions::editAcl() {
+    const tree::Znode* node = znode();
+    if (!node) return;
+    auto* dialog = new AclDialog(m_path, *node, identities(), m_window);
+    const int ofServer = m_path == "/" ? 1 + m_tree().descendants("/zookeeper") : 0;
+    const int below = ownedByServer(m_path) ? 0 : m_tree().descendants(m_path) - ofServer;
+    if (below > 0) dialog->offerAllBelow(below);
+    connectUsers(*dialog);
+    m_dialogs.keep(dialog);
+    dialog->exec();
+}
+
+void ZnodeActions::connectUsers(const AclDialog& dialog) {
+    connect(&dialog, &AclDialog::identityGiven, this, [this](const std::string& who) {
+        m_identities = identities();
+        m_signedIn = windowClient(m_requests);
+        addIdentity(m_identities, who);
+        m_client.ask(authRequest(who));
+    });
+    connect(&dialog, &AclDialog::signOutAsked, this, [this] {
+        m_identities.clear();
+        m_client.ask(closeRequest({}));
+    });
+}
+
+/// Follows an ACL that the servers have just taken: the znodes below get it, too, if the user has asked for that.
+void ZnodeActions::finishAcl(const RequestDialog& dialog) {
+    const auto* access = qobject_cast<const AclDialog*>(&dialog);
+    if (!access) return;
+    const std::string path = access->request().path;
+    if (!access->isForAllBelow()) return emit said(tr("The ACL of %1 is saved.").arg(QString::fromStdString(path)));
+    m_aclsBelow.make(hasManyBelow(m_tree(), path), [path, tree = m_tree(), acl = access->acl()] {
+        return std::pair(path, aclRequestsBelow(tree, path, acl));
+    });
+}
+
+void ZnodeActions::setAclsBelow() {
+    auto [path, requests] = m_aclsBelow.take();
+    const QString title = tr("Setting the ACLs below %1").arg(QString::fromStdString(path));
+    if (m_run.running()) return emit said(tr("%1: not begun, because this is under way: %2").arg(title, m_run.title()));
+    m_run.start(title, std::move(requests));
+}
+
+/// Copies the data as text, or as hex if it is binary. The clipboard also gets the raw bytes.
+void ZnodeActions::copyData() {
+    const tree::Znode* node = znode();
+    if (!node) return;
+    const std::string bytes(*node->data);
+    auto* mime = new QMimeData;
+    mime->setData(u"application/octet-stream"_s, QByteArray::fromStdString(bytes));
+    const bool text = isEditableText(bytes);
+    mime->setText(text ? QString::fromStdString(bytes) : shownText(bytes, {DataFormat::Hex}));
+    QGuiApplication::clipboard()->setMimeData(mime);
+    emit said(text ? tr("The data of %1 is on the clipboard.").arg(QString::fromStdString(m_path))
+                   : tr("The data of %1 is on the clipboard, as hex.").arg(QString::fromStdString(m_path)));
+}
+
+void ZnodeActions::writeDataFile() {
+    const std::string path = m_path;
+    const QString name = QString::fromStdString(path.substr(path.rfind('/') + 1));
+    const QString file = FileDialog(m_window, tr("Save the data of %1").arg(QString::fromStdString(path)),
+                                    tr("All files (*)"), name.isEmpty() ? u"data"_s : name)
+                             .ask();
+    const tree::Znode* node = m_tree().find(path);
+    if (file.isEmpty() || !node) return;
+    const std::string_view bytes = *node->data;
+    if (const QString problem = saveFile(file, bytes); !problem.isEmpty())
+        return void(QMessageBox::warning(m_window, tr("Not saved"), problem));
+    emit said(tr("%n byte(s) saved to %1.", nullptr, static_cast<int>(bytes.size())).arg(file));
+}
+
+void ZnodeActions::readDataFile() {
+    const QString file = FileDialog(m_window, tr("Data from a file"), tr("All files (*)")).ask();
+    if (file.isEmpty()) return;
+    constexpr std::size_t Most = 16 * 1024 * 1024;  // more than a znode can hold; the editor names the limit
+    const auto data = io::readFile(file.toStdString(), Most);
+    if (data) return emit dataRead(*data);
+    QMessageBox::warning(m_window, tr("Not read"), QString::fromStdString(data.error().message()));
+}
+
+/// Puts the content of an exported file on the clipboard, from which the window of another ensemble can take it.
+void ZnodeActions::copySubtree() {
+    const auto copy = awaitAside(m_window, hasManyBelow(m_tree(), m_path),
+                                 [tree = m_tree(), path = m_path] { return exportOf(tree, path); });
+    if (!copy || copy->second == 0) return;
+    auto* mime = new QMimeData;
+    mime->setData(SubtreeMime, copy->first);
+    QGuiApplication::clipboard()->setMimeData(mime);
+    emit said(tr("%n znode(s) are on the clipboard; paste them in the window of any ensemble.", nullptr, copy->second));
+}
+
+void ZnodeActions::pasteSubtree() {
+    const QMimeData* mime = QGuiApplication::clipboard()->mimeData();
+    const QByteArray bytes = mime ? mime->data(SubtreeMime) : QByteArray();
+    auto read = awaitAside(m_window, bytes.size() > LongFileBytes, [bytes] { return readSubtree(bytes); });
+    if (!read) return;
+    auto& subtree = *read;
+    if (!subtree) {
+        QMessageBox::information(m_window, tr("Nothing to paste"),
+                                 tr("Choose a znode, here or in the window of another ensemble, and \"Copy with all "
+                                    "below\". Then paste it here."));
+        return;
+    }
+    const std::string name(tree::baseName(subtree->root));
+    const std::string target = name.empty() ? m_path : (m_path == "/" ? m_path : m_path + "/") + name;
+    importInto(target, std::move(subtree).value());
+}
+
+void ZnodeActions::askExport() {
+    const QString path = QString::fromStdString(m_path);
+    const QString name = path == u"/"_s ? u"znodes"_s : path.section(u'/', -1);
+    const QString file =
+        FileDialog(m_window, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s).ask();
+    if (!file.isEmpty()) exportTo(file);
+}
+
+void ZnodeActions::exportTo(const QString& file) {
+    const bool isLong = hasManyBelow(m_tree(), m_path);
+    const auto content =
+        awaitAside(m_window, isLong, [tree = m_tree(), path = m_path] { return exportOf(tree, path); });
+    if (!content) return;
+    const auto problem = awaitAside(m_window, isLong, [file, bytes = content->first] { return saveFile(file, bytes); });
+    if (!problem) return emit said(tr("%1 may be written all the same.").arg(file));
+    if (!problem->isEmpty()) return void(QMessageBox::warning(m_window, tr("Not exported"), *problem));
+    emit said(tr("%n znode(s) exported to %1.", nullptr, content->second).arg(file));
+}
+
+void ZnodeActions::askImport() {
+    const QString file = FileDialog(m_window, tr("Import znodes"), tr("Exported znodes (*.json);;All files (*)")).ask();
+    if (!file.isEmpty()) importFrom(file);
+}
+
+void ZnodeActions::importFrom(const QString& file) {
+    auto read = awaitAside(m_window, QFileInfo(file).size() > LongFileBytes, [file]() -> Result<SubtreeFile> {
+        const auto bytes = io::readFile(file.toStdString(), MostFileBytes);
+        if (!bytes) return Error{{}, bytes.error().text};
+        return readSubtree(QByteArray::fromRawData(bytes->data(), static_cast<qsizetype>(bytes->size())));
+    });
+    if (!read) return;
+    auto& subtree = *read;
+    if (!subtree) {
+        const QString why = QString::fromStdString(subtree.error().message());
+        QMessageBox::warning(m_window, tr("Not imported"), tr("%1: %2").arg(file, why));
+        return;
+    }
+    const std::string target = subtree->root;
+    importInto(target, std::move(subtree).value());
+}
+
+void ZnodeActions::importInto(const std::string& target, SubtreeFile subtree) {
+    ImportDialog dialog(std::move(subtree), target, m_tree(), m_window);
+    if (dialog.exec() != QDialog::Accepted) return;
+    emit awaited(dialog.target());
+    m_run.start(tr("Importing into %1").arg(QString::fromStdString(dialog.target())), dialog.takePlan().requests);
+}
+
+}  // namespace qs::app
+
+#include "moc_znode_actions.cpp"

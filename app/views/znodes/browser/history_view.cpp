@@ -1,0 +1,146 @@
+#include "app/views/znodes/browser/history_view.h"
+
+#include <QCheckBox>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QPushButton>
+#include <QTreeView>
+#include <QVBoxLayout>
+#include <utility>
+
+#include "app/model/clients/window_client.h"
+#include "app/ui/widgets/label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A list that asks for little height, so that the buttons below it stay in sight in a page that scrolls.
+class LowList : public QTreeView {
+public:
+    using QTreeView::QTreeView;
+    QSize sizeHint() const override { return minimumSizeHint(); }
+};
+
+}  // namespace
+
+HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, ViewState& state, QWidget* parent)
+    : QWidget(parent),
+      m_records(index.records()),
+      m_facts(facts),
+      m_state(state),
+      m_model(new HistoryModel(index.tables(), this)),
+      m_words(new Label(this)),
+      m_view(new LowList(this)),
+      m_children(new QCheckBox(tr("&Children, too"), this)),
+      m_compare(new QPushButton(tr("Compare…"), this)),
+      m_take(new QPushButton(tr("To &editor"), this)),
+      m_go(new QPushButton(tr("Sh&ow write"), this)) {
+    m_model->setNames([this](SessionId session) {
+        return isWindowClient(m_facts.requests.clientOf(session)) ? tr("this window")
+                                                                  : shortSessionName(session, m_facts.requests);
+    });
+    m_words->setObjectName(u"historyWords"_s);
+    m_words->setWordWrap(true);
+    m_view->setObjectName(u"znodeHistory"_s);
+    m_view->setAccessibleName(tr("History of the znode"));
+    m_view->setModel(m_model);
+    m_view->setRootIsDecorated(false);
+    m_view->setUniformRowHeights(true);
+    m_view->header()->resizeSection(HistoryModel::ZxidColumn, 56);
+    // The time goes last, as a narrow panel shows only the first columns.
+    m_view->header()->moveSection(m_view->header()->visualIndex(HistoryModel::When), HistoryModel::By);
+    m_children->setObjectName(u"historyChildren"_s);
+    m_compare->setObjectName(u"historyCompare"_s);
+    m_compare->setToolTip(tr("Show the data of this change beside the present data"));
+    m_take->setObjectName(u"historyTake"_s);
+    m_take->setToolTip(tr("Put the data of this change into the editor, to look at them or to save them again"));
+    m_go->setObjectName(u"historyGo"_s);
+    m_go->setToolTip(tr("Show the moment at which this write was proposed (Enter)"));
+    auto* head = new QHBoxLayout;
+    head->addWidget(m_words, 1);
+    head->addWidget(m_children);
+    auto* bar = new QHBoxLayout;
+    bar->addStretch(1);
+    bar->addWidget(m_compare);
+    bar->addWidget(m_take);
+    bar->addWidget(m_go);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 4, 0, 0);
+    column->setSpacing(2);
+    column->addLayout(head);
+    column->addWidget(m_view, 1);
+    column->addLayout(bar);
+    connect(m_children, &QCheckBox::toggled, m_model, &HistoryModel::setWithChildren);
+    connect(m_model, &HistoryModel::progressed, this, &HistoryView::showState);
+    connect(m_view, &QTreeView::activated, this, &HistoryView::goToProposal);
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &HistoryView::showState);
+    connect(m_go, &QPushButton::clicked, this, &HistoryView::goToProposal);
+    connect(m_compare, &QPushButton::clicked, this, [this] {
+        const tree::Data* chosen = chosenData();
+        if (!chosen) return;
+        const QModelIndex row = m_view->currentIndex();
+        const QString zxid = row.siblingAtColumn(HistoryModel::ZxidColumn).data().toString();
+        emit comparisonAsked(tr("Version %1 (zxid %2)").arg(m_model->changeAt(row.row()).version).arg(zxid),
+                             std::string(**chosen));
+    });
+    connect(m_take, &QPushButton::clicked, this, [this] {
+        if (const tree::Data* chosen = chosenData()) emit dataTaken(std::string(**chosen));
+    });
+    showState();
+}
+
+void HistoryView::refresh(const std::string& path, trace::TxnRef head) {
+    m_path = path;
+    m_model->show(path, head);
+    showState();
+}
+
+void HistoryView::select(Zxid zxid, bool ofChild) {
+    if (ofChild) m_children->setChecked(true);
+    m_wanted = zxid;
+    showState();
+}
+
+void HistoryView::showState() {
+    const int rows = m_model->rowCount();
+    if (m_path.empty()) {
+        m_words->setText(tr("Choose a znode to see its history."));
+    } else if (m_model->walking()) {
+        m_words->setText(tr("%n change(s) so far…", nullptr, rows));
+    } else {
+        m_words->setText(rows == 0 ? tr("No transaction of this run changed it.") : tr("%n change(s)", nullptr, rows));
+    }
+    const int wanted = m_wanted == Zxid{} ? -1 : m_model->rowOf(m_wanted);
+    if (wanted >= 0) {
+        m_wanted = {};
+        m_view->setCurrentIndex(m_model->index(wanted, 0));
+        goToProposal();
+    } else if (!m_model->walking()) {
+        m_wanted = {};
+    }
+    m_go->setEnabled(m_view->currentIndex().isValid());
+    m_compare->setEnabled(chosenData() != nullptr);
+    m_take->setEnabled(chosenData() != nullptr);
+}
+
+const tree::Data* HistoryView::chosenData() const {
+    const QModelIndex row = m_view->currentIndex();
+    if (!row.isValid()) return nullptr;
+    const ZnodeChange& change = m_model->changeAt(row.row());
+    const bool wrote = change.what == ZnodeChange::What::Created || change.what == ZnodeChange::What::DataSet;
+    return wrote ? &change.data : nullptr;
+}
+
+void HistoryView::goToProposal() {
+    const QModelIndex row = m_view->currentIndex();
+    if (!row.isValid()) return;
+    const std::uint64_t record = m_records.proposedAt(m_model->txnAt(row.row()));
+    if (record != 0) m_state.selectRecord(record);
+}
+
+}  // namespace qs::app
+
+#include "moc_history_view.cpp"

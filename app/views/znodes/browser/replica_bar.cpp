@@ -1,0 +1,143 @@
+#include "app/views/znodes/browser/replica_bar.h"
+
+#include <QAbstractItemView>
+#include <QComboBox>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include "app/ui/widgets/label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
+    : QWidget(parent),
+      m_index(index),
+      m_replica(new QComboBox(this)),
+      m_other(new QComboBox(this)),
+      m_count(new Label(this)),
+      m_previous(new QToolButton(this)),
+      m_next(new QToolButton(this)),
+      m_first(new QHBoxLayout) {
+    m_replica->setObjectName(u"znodeReplica"_s);
+    m_replica->setAccessibleName(tr("Node whose tree is shown"));
+    m_replica->setToolTip(tr("Node whose tree is shown"));
+    m_other->setObjectName(u"znodeOther"_s);
+    m_other->setAccessibleName(tr("Node to compare with"));
+    m_other->setToolTip(tr("Node whose tree is compared with the one above"));
+    for (QComboBox* box : {m_replica, m_other})
+        box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_other->setMinimumWidth(fontMetrics().averageCharWidth() * 8);  // a long count must not widen the panel
+    m_count->setObjectName(u"znodeDifferences"_s);
+    m_previous->setObjectName(u"znodePreviousDifference"_s);
+    m_previous->setText(u"\u25b2"_s);
+    m_previous->setToolTip(tr("Previous difference (Shift+F8)"));
+    m_previous->setAccessibleName(tr("Previous difference"));
+    m_next->setObjectName(u"znodeNextDifference"_s);
+    m_next->setText(u"\u25bc"_s);
+    m_next->setToolTip(tr("Next difference (F8)"));
+    m_next->setAccessibleName(tr("Next difference"));
+    layOut();
+    connect(m_replica, &QComboBox::activated, this, &ReplicaBar::chosen);
+    connect(m_other, &QComboBox::activated, this, &ReplicaBar::chosen);
+    m_other->hide();
+    connect(m_next, &QToolButton::clicked, this, &ReplicaBar::nextAsked);
+    connect(m_previous, &QToolButton::clicked, this, &ReplicaBar::previousAsked);
+    refresh();
+    setDifferences(0, 0);
+}
+
+void ReplicaBar::layOut() {
+    m_first->setSpacing(8);
+    m_first->addWidget(m_replica);
+    auto* second = new QHBoxLayout;
+    second->addWidget(m_other, 1);
+    second->addWidget(m_count);
+    second->addWidget(m_previous);
+    second->addWidget(m_next);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(8);
+    column->addLayout(m_first);
+    column->addLayout(second);
+}
+
+QString ReplicaBar::nameOf(NodeId replica) const {
+    return QString::fromStdString(toString(replica));
+}
+
+QString ReplicaBar::words(const NodeView& node) const {
+    switch (node.alive ? node.zab.role : trace::Role::Down) {
+        case trace::Role::Down:
+            break;
+        case trace::Role::Looking:
+            return tr("Node %1 (electing)").arg(nameOf(node.id));
+        case trace::Role::Leading:
+            return tr("Node %1 (leading)").arg(nameOf(node.id));
+        case trace::Role::Following:
+            return tr("Node %1 (following)").arg(nameOf(node.id));
+        case trace::Role::Observing:
+            return tr("Node %1 (observing)").arg(nameOf(node.id));
+    }
+    return tr("Node %1 (crashed)").arg(nameOf(node.id));
+}
+
+void ReplicaBar::refresh() {
+    if (m_replica->count() == 0) {
+        m_replica->addItem(QString(), 0);
+        m_other->addItem(tr("Compare with…"), 0);
+        for (const auto& [id, node] : m_index.nodes()) {
+            m_replica->addItem(QString(), int(id.value));
+            m_other->addItem(QString(), int(id.value));
+        }
+    }
+    const NodeId leader = m_index.leader();
+    m_replica->setItemText(0, leader ? tr("Leader (node %1)").arg(nameOf(leader)) : tr("Leader (none now)"));
+    for (int i = 1; i < m_replica->count(); ++i) {
+        const NodeView& node = m_index.node(NodeId{static_cast<std::uint8_t>(m_replica->itemData(i).toInt())});
+        m_replica->setItemText(i, words(node));
+        m_other->setItemText(i, words(node));
+    }
+}
+
+NodeId ReplicaBar::replica() const {
+    const int chosen = m_replica->currentData().toInt();
+    return chosen == 0 ? m_index.leader() : NodeId{static_cast<std::uint8_t>(chosen)};
+}
+
+NodeId ReplicaBar::other() const {
+    return NodeId::ofByte(static_cast<std::uint8_t>(m_other->currentData().toInt()));
+}
+
+void ReplicaBar::openComparison() {
+    m_other->show();
+    m_other->setFocus();
+    m_other->showPopup();
+}
+
+void ReplicaBar::setDifferences(std::optional<int> found, int current) {
+    const int count = found.value_or(0);
+    const bool comparing = other() != NodeId{};
+    if (comparing || !m_other->view()->isVisible()) m_other->setVisible(comparing);
+    for (QWidget* widget :
+         {static_cast<QWidget*>(m_count), static_cast<QWidget*>(m_previous), static_cast<QWidget*>(m_next)}) {
+        widget->setVisible(comparing);
+    }
+    m_previous->setEnabled(count > 0);
+    m_next->setEnabled(count > 0);
+    if (!found) {
+        m_count->setText(tr("comparing…"));
+        m_count->setToolTip({});
+    } else if (count == 0) {
+        m_count->setText(tr("= same"));
+        m_count->setToolTip(tr("The two nodes hold the same znodes"));
+    } else {
+        m_count->setText(current > 0 ? tr("\u2260 %1 of %2").arg(current).arg(count) : tr("\u2260 %1").arg(count));
+        m_count->setToolTip(tr("%n znode(s) differ between the two nodes", nullptr, count));
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_replica_bar.cpp"

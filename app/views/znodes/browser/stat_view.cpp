@@ -1,0 +1,90 @@
+#include "app/views/znodes/browser/stat_view.h"
+
+#include <QCheckBox>
+#include <QFormLayout>
+#include <QVBoxLayout>
+
+#include "app/model/store/znode_text.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/wrapped_label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+StatView::StatView(QWidget* parent)
+    : SteadyScrollArea(parent),
+      m_empty(new Label(tr("Choose a znode to see its stat."), this)),
+      m_form(new QFormLayout),
+      m_epoch(new QCheckBox(tr("Times in &ms since 1970"), this)) {
+    m_form->setHorizontalSpacing(10);
+    m_form->setVerticalSpacing(4);
+    m_form->setRowWrapPolicy(QFormLayout::DontWrapRows);
+    m_empty->setWordWrap(true);
+    m_epoch->setObjectName(u"statEpoch"_s);
+    auto* whole = new QWidget;
+    auto* column = new QVBoxLayout(whole);
+    column->setContentsMargins(4, 6, 4, 4);
+    column->addWidget(m_empty);
+    column->addLayout(m_form);
+    column->addWidget(m_epoch);
+    column->addStretch(1);
+    setWidget(whole);
+    connect(m_epoch, &QCheckBox::toggled, this, &StatView::show);
+    show();
+}
+
+void StatView::setZnode(const std::string& path, const tree::Znode* znode, const QString& owner) {
+    const bool same = znode && m_znode && path == m_path && znode->mzxid == m_znode->mzxid &&
+                      znode->pzxid == m_znode->pzxid && znode->aversion == m_znode->aversion &&
+                      znode->czxid == m_znode->czxid && znode->acl == m_znode->acl && owner == m_owner;
+    if (same || (!znode && !m_znode)) return;
+    m_path = path;
+    m_owner = owner;
+    m_znode = znode ? std::optional(*znode) : std::nullopt;
+    show();
+}
+
+void StatView::show() {
+    const QList<StatLine> lines = m_znode ? statInWords(*m_znode, m_epoch->isChecked(), m_owner) : QList<StatLine>();
+    while (m_rows.size() < lines.size()) {
+        auto* words = new WrappedLabel(this);
+        words->setTextFormat(Qt::RichText);
+        words->setTextInteractionFlags(Qt::TextBrowserInteraction);
+        connect(words, &QLabel::linkActivated, this, &StatView::follow);
+        auto* label = new Label(this);
+        label->setForegroundRole(QPalette::PlaceholderText);
+        label->setBuddy(words);
+        m_form->addRow(label, words);
+        m_rows.append(std::pair{label, words});
+    }
+    for (qsizetype i = 0; i < m_rows.size(); ++i) {
+        const bool used = i < lines.size();
+        const auto [label, words] = m_rows[i];
+        label->setVisible(used);
+        words->setVisible(used);
+        if (!used) continue;
+        label->setText(lines[i].label);
+        words->setWords(lines[i].words);
+        words->setAccessibleName(lines[i].label);
+        words->setObjectName(u"stat%1"_s.arg(i));
+    }
+    m_empty->setVisible(lines.isEmpty());
+    m_epoch->setVisible(!lines.isEmpty());
+}
+
+void StatView::follow(const QString& link) {
+    const QString kind = link.section(u':', 0, 0);
+    const QString value = link.section(u':', 1);
+    if (!m_znode) return;
+    if (kind == u"zxid") {
+        const auto zxid = parseZxid(value.toStdString());
+        if (zxid) emit zxidClicked(*zxid, *zxid != m_znode->czxid && *zxid != m_znode->mzxid);
+    } else {
+        emit sessionClicked(m_znode->owner);
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_stat_view.cpp"

@@ -1,0 +1,26 @@
+#include "app/views/znodes/browser/tree_comparison.h"
+
+namespace qs::app {
+
+void TreeComparison::compare(const tree::Tree& left, const tree::Tree& right) {
+    if (m_latest && looksSame(m_latest->first, left) && looksSame(m_latest->second, right)) return;
+    m_latest.emplace(left, right);
+    const bool isLong = left.size() + right.size() > MostAtOnce && !looksSame(left, right);
+    m_diff.make(isLong, [left, right] { return TreeDiff(left, right); });
+}
+
+void TreeComparison::clear() {
+    const bool wasKnown = isKnown();
+    m_latest.reset();
+    m_diff.clear();
+    if (wasKnown) emit changed();
+}
+
+const TreeDiff& TreeComparison::diff() const {
+    static const TreeDiff none;
+    return isKnown() ? *m_diff.result() : none;
+}
+
+}  // namespace qs::app
+
+#include "moc_tree_comparison.cpp"

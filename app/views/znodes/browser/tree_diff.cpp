@@ -1,0 +1,76 @@
+#include "app/views/znodes/browser/tree_diff.h"
+
+#include <algorithm>
+
+namespace qs::app {
+
+namespace {
+
+bool sameBytes(const tree::Data& a, const tree::Data& b) {
+    if (a == b) return true;
+    return a && b && *a == *b;
+}
+
+DifferenceKind compare(const tree::Znode& a, const tree::Znode& b) {
+    if (!sameBytes(a.data, b.data)) return DifferenceKind::Data;
+    if (a.acl != b.acl && *a.acl != *b.acl) return DifferenceKind::Acl;
+    const bool same = a.czxid == b.czxid && a.mzxid == b.mzxid && a.version == b.version && a.aversion == b.aversion &&
+                      a.owner == b.owner;
+    return same ? DifferenceKind::None : DifferenceKind::Stat;
+}
+
+}  // namespace
+
+bool rowLess(std::string_view a, std::string_view b) {
+    return std::lexicographical_compare(a.begin(), a.end(), b.begin(), b.end(), [](char x, char y) {
+        // A slash ends a name, so it sorts before every character of a name.
+        const auto weight = [](char c) { return c == '/' ? 0 : 1 + static_cast<unsigned char>(c); };
+        return weight(x) < weight(y);
+    });
+}
+
+bool looksSame(const tree::Tree& a, const tree::Tree& b) {
+    return a.lastZxid() == b.lastZxid() && a.digest() == b.digest() && a.size() == b.size();
+}
+
+TreeDiff::TreeDiff(const tree::Tree& left, const tree::Tree& right) {
+    if (looksSame(left, right)) return;
+    right.forEachDifference(left, [this](std::string_view path, const tree::Znode* here, const tree::Znode* there) {
+        const DifferenceKind kind = !there  ? DifferenceKind::OnlyHere
+                                    : !here ? DifferenceKind::OnlyThere
+                                            : compare(*here, *there);
+        if (kind != DifferenceKind::None) m_all.push_back({std::string(path), kind});
+        return true;
+    });
+    std::ranges::sort(m_all, rowLess, &Difference::path);
+}
+
+std::vector<Difference>::const_iterator TreeDiff::from(std::string_view path) const {
+    return std::ranges::lower_bound(m_all, path, rowLess, &Difference::path);
+}
+
+DifferenceKind TreeDiff::kindOf(std::string_view path) const {
+    const auto at = from(path);
+    return at != m_all.end() && at->path == path ? at->kind : DifferenceKind::None;
+}
+
+/// In row order the znodes below a path follow it at once.
+int TreeDiff::below(std::string_view path) const {
+    const std::string start = path == "/" ? "/" : std::string(path) + "/";
+    const auto first = from(path) + (kindOf(path) == DifferenceKind::None ? 0 : 1);
+    const auto isBelow = [&start](const Difference& each) { return each.path.starts_with(start); };
+    return static_cast<int>(std::partition_point(first, m_all.end(), isBelow) - first);
+}
+
+int TreeDiff::step(std::string_view path, bool forward) const {
+    const int count = static_cast<int>(m_all.size());
+    if (count == 0) return -1;
+    const auto at = from(path);
+    int index = static_cast<int>(at - m_all.begin());
+    const bool onOne = at != m_all.end() && at->path == path;
+    if (forward && onOne) ++index;
+    if (!forward) --index;
+    return (index + count) % count;
+}
+
+}  // namespace qs::app

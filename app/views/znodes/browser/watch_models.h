@@ -1,0 +1,71 @@
+// Two tables over SessionLedger: the watches that clients hold on a znode, and the watches that have fired.
+#pragma once
+
+#include <QAbstractTableModel>
+#include <string>
+#include <vector>
+
+#include "app/model/clients/client_facts.h"
+
+namespace qs::app {
+
+class WatchHolders : public QAbstractTableModel {
+    Q_OBJECT
+public:
+    enum Column { Who, Server, Kind, ColumnCount };
+
+    WatchHolders(const TraceIndex& index, const ClientFacts& facts, QObject* parent = nullptr);
+    /// Shows the watches on `path` and the recursive watches on its ancestors, at the moment that the index shows.
+    void refresh(const std::string& path);
+    /// Sequence number of the WatchSet record behind the row.
+    std::uint64_t recordAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).set; }
+
+    int rowCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& parent = {}) const override;
+    QVariant data(const QModelIndex& index, int role) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+
+private:
+    struct Row {
+        SessionId session;
+        NodeId node;
+        tree::WatchKind kind{};
+        tree::WatcherType tables{};  ///< the server's tables that have the watch
+        std::string above;           ///< for a recursive watch on an ancestor: path of the ancestor
+        std::uint64_t set = 0;
+        bool operator==(const Row&) const = default;
+    };
+    const TraceIndex& m_index;
+    const ClientFacts& m_facts;
+    std::vector<Row> m_rows;
+};
+
+/// Table of the watches that have fired, newest first.
+class FiredWatches : public QAbstractTableModel {
+    Q_OBJECT
+public:
+    enum Column { When, Event, Path, Who, ColumnCount };
+
+    FiredWatches(const TraceIndex& index, const ClientFacts& facts, QObject* parent = nullptr);
+    /// Shows the watches that have fired up to the moment that the index shows. `onlyPath`: only those on this path;
+    /// empty: all.
+    void refresh(const std::string& onlyPath);
+    const WatchEvent& eventAt(int row) const;
+
+    int rowCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& parent = {}) const override;
+    QVariant data(const QModelIndex& index, int role) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+
+private:
+    bool shown(const WatchEvent& event) const;
+
+    const TraceIndex& m_index;
+    const ClientFacts& m_facts;
+    std::string m_onlyPath;
+    VirtualTime m_upTo;
+    std::size_t m_seen = 0;             ///< number of the ledger's events that refresh() has looked at
+    std::vector<std::uint32_t> m_rows;  ///< indices of the ledger's events, oldest first
+};
+
+}  // namespace qs::app

@@ -1,0 +1,53 @@
+// View of the watches on the chosen znode and of the watches that have fired. The user can let the window's own client
+// set or remove a watch here.
+#pragma once
+
+#include <QWidget>
+#include <string>
+
+#include "app/model/clients/window_client.h"
+#include "app/model/store/view_state.h"
+#include "app/views/znodes/browser/watch_models.h"
+
+class QCheckBox;
+class QComboBox;
+class QLabel;
+class QPushButton;
+class QTreeView;
+
+namespace qs::app {
+
+class WatchView : public QWidget {
+    Q_OBJECT
+public:
+    WatchView(const TraceIndex& index, const ClientFacts& facts, ViewState& state, WindowClient& client,
+              QWidget* parent = nullptr);
+
+    /// Shows the watches on `path`; empty: no znode is chosen.
+    void refresh(const std::string& path);
+    void setReadOnly(const QString& why);
+    /// Lets the window's client set a watch on the chosen znode.
+    void arm(tree::WatchKind kind);
+    void disarm();
+
+private:
+    QWidget* makeArming();
+    QTreeView* makeTable(const QString& name, const QString& words, QAbstractItemModel* model);
+    void refreshButtons();
+
+    ViewState& m_state;
+    WindowClient& m_client;
+    WatchHolders* m_holders;
+    FiredWatches* m_fired;
+    QLabel* m_nobody;
+    QTreeView* m_holdersView;
+    QComboBox* m_kind;
+    QPushButton* m_arm;
+    QPushButton* m_disarm;
+    QCheckBox* m_onlyThis;
+    QTreeView* m_firedView;
+    std::string m_path;
+    QString m_readOnly;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,519 @@
+#include "app/views/znodes/browser/znode_panel.h"
+
+#include <QAction>
+#include <QElapsedTimer>
+#include <QSplitter>
+#include <QTabWidget>
+#include <QToolButton>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <utility>
+
+#include "app/model/store/znode_text.h"
+#include "app/ui/style/icons.h"
+#include "app/ui/widgets/elided_label.h"
+#include "app/ui/widgets/steady_scroll_area.h"
+#include "app/views/znodes/actions/run_strip.h"
+#include "app/views/znodes/actions/znode_actions.h"
+#include "app/views/znodes/browser/history_view.h"
+#include "app/views/znodes/browser/path_bar.h"
+#include "app/views/znodes/browser/replica_bar.h"
+#include "app/views/znodes/browser/stat_view.h"
+#include "app/views/znodes/browser/tree_page.h"
+#include "app/views/znodes/browser/unsaved_line.h"
+#include "app/views/znodes/browser/watch_view.h"
+#include "app/views/znodes/editor/side_by_side.h"
+#include "app/views/znodes/editor/znode_editor.h"
+#include "engine/zookeeper/tree/acl_text.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int BarRoom = 10;  ///< room for the scroll bar of the details, in the right margin of the panel
+constexpr int DataTab = 0;
+constexpr int HistoryTab = 2;
+constexpr int LeastDetails = 4;  ///< least height of the details in lines of text
+constexpr int RefreshMs = 120;
+constexpr int HiddenRefreshMs = 1000;  ///< a hidden panel still has actions in the menu, which need a tree
+/// After an update the panel waits this many times as long as the update took, so that a znode with very many children
+/// does not stall the window.
+constexpr int RestFactor = 8;
+
+QString words(NodeId id) {
+    return QString::fromStdString(toString(id));
+}
+
+/// The ACL, and those parts of the stat in which two replicas can differ, by ZooKeeper's names, one a line.
+std::string linesAbout(const tree::Znode& znode) {
+    std::string acl = tree::formatAcl(*znode.acl);
+    std::ranges::replace(acl, ',', '\n');
+    return acl + u"\nczxid %1\nmzxid %2\nversion %3\naversion %4\nephemeralOwner %5"_s
+                     .arg(toText(znode.czxid), toText(znode.mzxid))
+                     .arg(znode.version)
+                     .arg(znode.aversion)
+                     .arg(toText(znode.owner))
+                     .toStdString();
+}
+
+}  // namespace
+
+ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientFacts& clients, CommandSink& sink,
+                       QWidget* parent)
+    : QWidget(parent),
+      m_index(index),
+      m_state(state),
+      m_facts(clients),
+      m_client(sink, m_facts.requests),
+      m_run(m_client),
+      m_replicas(new ReplicaBar(index, this)),
+      m_position(new ElidedLabel(this)),
+      m_tree(new TreePage(this)),
+      m_path(new PathBar([this]() -> const tree::Tree& { return m_tree->model().tree(); }, this)),
+      m_unsaved(new UnsavedLine(this)),
+      m_editor(new ZnodeEditor(this)),
+      m_stat(new StatView(this)),
+      m_history(new HistoryView(index, m_facts, state, this)),
+      m_watches(new WatchView(index, m_facts, state, m_client, this)),
+      m_actions(new ZnodeActions(
+          m_client, m_facts.requests, m_run, [this]() -> const tree::Tree& { return m_tree->model().tree(); }, this)) {
+    m_replicas->addBeside(m_position);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(16, 0, 16 - BarRoom, 12);
+    column->setSpacing(8);
+    column->addWidget(m_replicas);
+    column->addLayout(makeTools());
+    column->addWidget(makeTree(), 1);
+    column->addWidget(m_unsaved);
+    auto* strip = new RunStrip(m_run, this);
+    column->addWidget(strip);
+    // The main window shows what is said. A panel with a window of its own, which has a parent, may cover it.
+    connect(this, &ZnodePanel::said, strip, [this, strip](const QString& sentence) {
+        if (window()->parentWidget()) strip->tell(sentence);
+    });
+    for (QWidget* part : std::initializer_list<QWidget*>{m_replicas, m_tree, m_editor})
+        part->setContentsMargins(0, 0, BarRoom, 0);
+    connectTree();
+    connectDetails();
+    connectWays();
+    connect(&clients, &ClientFacts::answered, this, [this](const RequestAnswer& answer) {
+        if (isWindowClient(answer.client)) takeAnswer(answer);
+    });
+    connect(&clients, &ClientFacts::watchesFired, this, &ZnodePanel::sayFired);
+    const auto refreshReadOnly = [this, &sink] { setReadOnly(sink.whyNot(command::ClientRequest{})); };
+    connect(&index, &TraceIndex::momentChanged, this, refreshReadOnly);
+    refreshReadOnly();
+}
+
+QWidget* ZnodePanel::makeTree() {
+    m_position->setObjectName(u"znodePosition"_s);
+    m_position->setForegroundRole(QPalette::PlaceholderText);
+    m_splitter = new QSplitter(Qt::Vertical, this);
+    m_splitter->setObjectName(u"znodeSplitter"_s);
+    m_splitter->addWidget(m_tree);
+    m_splitter->addWidget(makeDetails());
+    m_splitter->setStretchFactor(0, 2);
+    m_splitter->setStretchFactor(1, 3);
+    m_splitter->setChildrenCollapsible(false);
+    m_splitter->setHandleWidth(8);
+    m_splitter->setSizes({2000, 2000});
+    return m_splitter;
+}
+
+QTabWidget* ZnodePanel::makeDetails() {
+    m_details = new QTabWidget(this);
+    m_details->setObjectName(u"znodeDetails"_s);
+    m_details->setDocumentMode(true);
+    m_details->setUsesScrollButtons(false);  // the panel is never narrower than its tabs
+    m_details->addTab(m_editor, tr("&Data"));
+    m_details->addTab(m_stat, tr("St&at"));
+    addDetails(m_history, tr("Histor&y"));
+    addDetails(m_watches, tr("&Watches"));
+    m_stat->setMinimumHeight(LeastDetails * fontMetrics().height());
+    return m_details;
+}
+
+/// Adds a page that scrolls where the panel is low, so that the tree keeps its room.
+void ZnodePanel::addDetails(QWidget* page, const QString& title) {
+    auto* area = new SteadyScrollArea;
+    area->setMinimumHeight(LeastDetails * fontMetrics().height());
+    area->setMinimumWidth(page->minimumSizeHint().width() + BarRoom);
+    area->setWidget(page);
+    m_details->addTab(area, title);
+}
+
+QWidget* ZnodePanel::shownDetails() const {
+    QWidget* page = m_details->currentWidget();
+    const auto* area = qobject_cast<QScrollArea*>(page);
+    return area && area != m_stat ? area->widget() : page;
+}
+
+void ZnodePanel::showHistory() {
+    m_details->setCurrentIndex(HistoryTab);
+}
+
+/// The line with the path of the chosen znode, and what can be done there.
+QHBoxLayout* ZnodePanel::makeTools() {
+    m_tree->addActions(m_actions->all());
+    addActions({m_actions->create()});
+    auto* create = new QToolButton(this);
+    create->setDefaultAction(m_actions->create());
+    create->setFocusPolicy(Qt::TabFocus);
+    auto* search = new QToolButton(this);
+    search->setObjectName(u"znodeSearch"_s);
+    search->setIcon(lineIcon(Icon::Search));
+    search->setAccessibleName(tr("Search all znodes"));
+    search->setToolTip(tr("Search all znodes (Ctrl+Shift+F); Ctrl+F filters the children of one"));
+    search->setFocusPolicy(Qt::TabFocus);
+    connect(search, &QToolButton::clicked, m_tree, &TreePage::openSearch);
+    auto* more = new QToolButton(this);
+    more->setObjectName(u"znodeMore"_s);
+    more->setText(u"\u22ee"_s);
+    more->setAccessibleName(tr("What can be done with the chosen znode"));
+    more->setToolTip(tr("What can be done with the chosen znode"));
+    more->setFocusPolicy(Qt::TabFocus);
+    more->setPopupMode(QToolButton::InstantPopup);
+    auto* menu = new QMenu(more);
+    menu->setToolTipsVisible(true);
+    menu->addActions(m_actions->all());
+    more->setMenu(menu);
+    auto* line = new QHBoxLayout;
+    line->setSpacing(8);
+    line->setContentsMargins(0, 0, BarRoom, 0);
+    line->addWidget(m_path, 1);
+    line->addWidget(search);
+    line->addWidget(create);
+    line->addWidget(more);
+    // A combo box uses typed keys to search its list, so the event filter handles the panel's own keys first.
+    const auto boxes = findChildren<QWidget*>();
+    for (QWidget* box : boxes) {
+        if (box->inherits("QComboBox")) box->installEventFilter(this);
+    }
+    return line;
+}
+
+void ZnodePanel::connectTree() {
+    m_timer.setSingleShot(true);
+    connect(&m_timer, &QTimer::timeout, this, &ZnodePanel::refreshNow);
+    connect(&m_index, &TraceIndex::updated, this, &ZnodePanel::scheduleRefresh);
+    connect(&m_index, &TraceIndex::momentChanged, this, &ZnodePanel::scheduleRefresh);
+    connect(&m_state, &ViewState::changed, this, &ZnodePanel::followState);
+    connect(m_replicas, &ReplicaBar::chosen, this, [this] {
+        m_shown = {};
+        refreshNow();
+    });
+    connect(m_replicas, &ReplicaBar::nextAsked, this, [this] { m_tree->goToDifference(true); });
+    connect(m_replicas, &ReplicaBar::previousAsked, this, [this] { m_tree->goToDifference(false); });
+    connect(&m_tree->model(), &ZnodeTreeModel::compared, this, &ZnodePanel::showDifferences);
+    connect(m_tree, &TreePage::pathChanged, this, &ZnodePanel::showChosen);
+    connect(m_tree, &TreePage::activated, this, &ZnodePanel::compareData);
+    connect(m_tree, &TreePage::said, this, &ZnodePanel::said);
+    connect(m_path, &PathBar::entered, this, &ZnodePanel::goTo);
+    connect(m_unsaved, &UnsavedLine::chosen, this, [this](const std::string& path) {
+        if (!m_actions->dialogs().reopen(path)) goTo(path);
+    });
+    connect(m_path, &PathBar::left, m_tree, &TreePage::focusTree);
+}
+
+void ZnodePanel::connectDetails() {
+    connect(m_details, &QTabWidget::currentChanged, this, &ZnodePanel::showDetails);
+    connect(m_actions, &ZnodeActions::saveAsked, m_editor, &ZnodeEditor::save);
+    const auto putBytes = [this](const std::string& bytes) {
+        m_details->setCurrentIndex(DataTab);
+        m_editor->offerBytes(bytes);
+    };
+    connect(m_actions, &ZnodeActions::dataRead, this, putBytes);
+    connect(m_history, &HistoryView::dataTaken, this, putBytes);
+    connect(m_history, &HistoryView::comparisonAsked, this, [this](const QString& title, const std::string& bytes) {
+        const tree::Znode* now = m_tree->model().find(m_tree->path());
+        if (!now) return;
+        compareValues(QString::fromStdString(m_tree->path()), {title, bytes},
+                      {tr("Now: version %1").arg(now->version), std::string(*now->data)}, this);
+    });
+    connect(m_actions, &ZnodeActions::watchAsked, m_watches, &WatchView::arm);
+    connect(m_actions, &ZnodeActions::unwatchAsked, m_watches, &WatchView::disarm);
+    connect(m_actions, &ZnodeActions::awaited, this, [this](const std::string& path) {
+        m_awaited = path;
+        m_input.begin();
+    });
+    connect(&m_actions->dialogs(), &KeptDialogs::changed, this, &ZnodePanel::showUnsaved);
+    connect(m_actions, &ZnodeActions::said, this, &ZnodePanel::said);
+    connect(m_editor, &ZnodeEditor::said, this, &ZnodePanel::said);
+    connect(m_actions, &ZnodeActions::moved, m_editor, &ZnodeEditor::moveTexts);
+    connect(m_editor, &ZnodeEditor::stateChanged, this, [this] { m_actions->setSavable(m_editor->canSave()); });
+    connect(m_editor, &ZnodeEditor::saveRequested, this,
+            [this](const std::string& path, const std::string& bytes, std::int32_t version) {
+                m_client.ask(setRequest(path, bytes, version));
+            });
+    connect(m_editor, &ZnodeEditor::createRequested, this,
+            [this](const std::string& path, const std::string& bytes, const std::string& acl) {
+                m_client.ask(createRequest(path, bytes, CreateMode::Persistent, 0, acl));
+            });
+    connect(m_stat, &StatView::sessionClicked, this, &ZnodePanel::sessionAsked);
+    connect(m_stat, &StatView::zxidClicked, this, [this](Zxid zxid, bool ofChild) {
+        showHistory();
+        m_history->select(zxid, ofChild);
+    });
+    connect(&m_run, &WriteRun::finished, this, [this](bool ok, const QString& sentence) {
+        if (!ok) m_awaited.clear();
+        emit said(sentence);
+    });
+}
+
+/// The entries of the menu that lead into the panel, wherever the keyboard is.
+void ZnodePanel::connectWays() {
+    for (const auto way : {&ZnodeActions::historyAsked, &ZnodeActions::pathAsked, &ZnodeActions::searchAsked,
+                           &ZnodeActions::comparisonAsked}) {
+        connect(m_actions, way, this, [this] { isVisible() ? activateWindow() : emit wanted(); });
+    }
+    connect(m_actions, &ZnodeActions::historyAsked, this, &ZnodePanel::showHistory);
+    connect(m_actions, &ZnodeActions::pathAsked, this, &ZnodePanel::typePath);
+    connect(m_actions, &ZnodeActions::searchAsked, m_tree, &TreePage::openSearch);
+    connect(m_actions, &ZnodeActions::comparisonAsked, m_replicas, &ReplicaBar::openComparison);
+}
+
+QList<QAction*> ZnodePanel::znodeActions() const {
+    return m_actions->all();
+}
+
+void ZnodePanel::setTheme(const Theme& theme) {
+    m_tree->model().setTheme(theme);
+}
+
+void ZnodePanel::takeTextsOf(ZnodePanel& before) {
+    m_editor->takeDraftsOf(*before.m_editor);
+    m_actions->takeOver(*before.m_actions);
+}
+
+QString ZnodePanel::unsavedTexts() const {
+    return m_run.withRest(pathsInWords(joined(m_editor->unsavedNow(), m_actions->dialogs().paths())));
+}
+
+void ZnodePanel::setReadOnly(const QString& why) {
+    m_readOnly = why;
+    m_actions->setReadOnly(why);
+    m_editor->setReadOnly(why);
+    m_watches->setReadOnly(why);
+    refreshNow();
+}
+
+// --- Display -------------------------------------------------------------------------------------------------------
+
+void ZnodePanel::scheduleRefresh() {
+    if (!m_timer.isActive()) m_timer.start(isVisible() ? RefreshMs : HiddenRefreshMs);
+}
+
+void ZnodePanel::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    refreshNow();
+}
+
+void ZnodePanel::refreshNow() {
+    QElapsedTimer cost;
+    cost.start();
+    m_replicas->refresh();
+    refreshTrees();
+    showPosition();
+    followState();
+    showChosen();
+    if (!m_input.isQuiet()) m_awaited.clear();
+    if (!m_awaited.empty() && m_tree->model().tree().find(m_awaited)) expandTo(std::exchange(m_awaited, {}));
+    const auto rest = static_cast<int>(cost.elapsed()) * RestFactor;
+    if (rest > RefreshMs) m_timer.start(rest);
+}
+
+/// Shows the present tree of the chosen replica. If that replica is down, or the choice is "Leader" and there is none,
+/// the last tree stays on the screen. If there is no last tree, a sentence says why.
+void ZnodePanel::refreshTrees() {
+    const NodeId wanted = m_replicas->replica();
+    if (!wanted || !m_index.node(wanted).alive) {
+        if (m_shown) return;
+        m_tree->clear(
+            wanted ? tr("Node %1 has crashed, so it shows no tree. Restart it or choose another.").arg(words(wanted))
+                   : tr("No leader yet. As soon as one serves, its znodes stand here."));
+        return;
+    }
+    m_shown = wanted;
+    const NodeId other = m_replicas->other();
+    const tree::Tree& here = m_index.node(wanted).tree;
+    const auto there = other ? std::optional(m_index.node(other).tree) : std::nullopt;
+    for (const std::string& path : m_editor->unsaved())
+        if (const tree::Znode* znode = here.find(path)) m_editor->noteAcl(path, znode->acl);
+    const std::string edited = m_editor->isInUse() ? m_editor->path() : std::string();
+    // The tree would choose the parent of a deleted znode, and so take the text from under the user's hands.
+    if (!edited.empty() && !here.find(edited) && !(there && there->find(edited))) m_tree->chooseNone();
+    m_tree->model().setReplicas(words(wanted), words(other));
+    const bool isFirst = m_tree->model().rowCount() == 0;
+    m_tree->setTrees(here, there);
+    if (isFirst) m_tree->follow(edited.empty() ? "/" : edited);
+    if (!edited.empty() && !m_tree->model().find(edited) && m_tree->path() != edited) showKeptText(edited);
+}
+
+void ZnodePanel::showPosition() {
+    const NodeId wanted = m_replicas->replica();
+    QString position;
+    if (!wanted) {
+        position = tr("No leader now: this is what node %1 held.").arg(words(m_shown));
+    } else if (!m_index.node(wanted).alive) {
+        position = tr("Node %1 has crashed: this is what it held.").arg(words(m_shown));
+    } else {
+        const Zxid at = m_index.node(wanted).applied;
+        position = at == Zxid{} ? tr("Nothing written yet.") : tr("As of zxid %1.").arg(toText(at));
+    }
+    if (!m_readOnly.isEmpty()) position = tr("%1 %2").arg(position, m_readOnly);
+    m_position->setText(m_shown ? position : m_readOnly);  // without a tree, a sentence in its place says why
+    showDifferences();
+}
+
+void ZnodePanel::showDifferences() {
+    const TreeComparison& comparison = m_tree->model().comparison();
+    const TreeDiff& diff = comparison.diff();
+    const std::string path = m_tree->path();
+    const bool onOne = diff.kindOf(path) != DifferenceKind::None;
+    const int next = onOne ? diff.next(path) : 0;
+    const auto count = static_cast<int>(diff.all().size());
+    const int current = !onOne ? 0 : next == 0 ? count : next;
+    m_replicas->setDifferences(comparison.isKnown() ? std::optional(count) : std::nullopt, current);
+}
+
+void ZnodePanel::followState() {
+    m_tree->follow(m_state.znodePath().toStdString());
+}
+
+void ZnodePanel::expandTo(const std::string& path) {
+    m_tree->goTo(path);
+}
+
+/// Shows the text that the user typed into a znode that has been deleted since.
+void ZnodePanel::showKeptText(const std::string& path) {
+    m_tree->chooseNone();
+    m_state.selectZnode(QString::fromStdString(path));
+    m_editor->setZnode(path, nullptr);
+    showChosen();
+}
+
+/// Leads to text that was typed elsewhere and is not saved.
+void ZnodePanel::showUnsaved() {
+    std::vector<std::string> elsewhere = m_editor->unsaved();
+    std::erase(elsewhere, m_editor->path());
+    m_unsaved->setPaths(joined(std::move(elsewhere), m_actions->dialogs().paths()));
+}
+
+/// Shows the chosen znode of both replicas side by side, if it differs: its data if those do, else its ACL and
+/// versions.
+void ZnodePanel::compareData() {
+    const std::string path = m_tree->path();
+    const NodeId other = m_replicas->other();
+    const DifferenceKind kind = m_tree->model().comparison().diff().kindOf(path);
+    if (!other || kind == DifferenceKind::None) return;
+    const auto side = [&](NodeId node, const tree::Znode* znode) -> TitledValue {
+        if (!znode) return {tr("Node %1 does not have it").arg(words(node)), {}};
+        const bool isOfData = kind != DifferenceKind::Acl && kind != DifferenceKind::Stat;
+        return {tr("Node %1: version %2").arg(words(node)).arg(znode->version),
+                isOfData ? std::string(*znode->data) : linesAbout(*znode)};
+    };
+    compareValues(QString::fromStdString(path), side(other, m_index.node(other).tree.find(path)),
+                  side(m_shown, m_tree->model().tree().find(path)), this);
+}
+
+void ZnodePanel::goTo(const std::string& path) {
+    const std::vector<std::string> unsaved = m_editor->unsaved();
+    if (m_tree->goTo(path)) {
+        m_tree->focusTree();
+    } else if (std::ranges::find(unsaved, path) != unsaved.end()) {
+        showKeptText(path);
+    } else {
+        m_path->refuse(tr("There is no znode %1 here.").arg(QString::fromStdString(path)));
+    }
+}
+
+void ZnodePanel::showChosen() {
+    const std::string path = m_tree->path();
+    const std::string edited = path.empty() ? m_editor->path() : path;
+    if (!path.empty()) m_state.selectZnode(QString::fromStdString(path));
+    if (!edited.empty()) {
+        const tree::Znode* znode = m_tree->model().tree().find(edited);
+        if (edited != m_editor->path()) m_editor->setSought(m_tree->soughtInData());
+        m_index.isLive() ? m_editor->setZnode(edited, znode) : m_editor->setPastZnode(edited, znode);
+    }
+    m_path->showPath(QString::fromStdString(edited));
+    showUnsaved();
+    m_actions->setPaths(path, m_tree->highlighted());
+    showDifferences();
+    showDetails();
+}
+
+/// Updates the visible tab of the details only.
+void ZnodePanel::showDetails() {
+    const std::string path = m_tree->path();
+    const QWidget* shown = shownDetails();
+    if (shown == m_stat) {
+        const tree::Znode* znode = path.empty() ? nullptr : m_tree->model().find(path);
+        m_stat->setZnode(path, znode, znode ? clientName(znode->owner, m_facts.requests) : QString());
+    }
+    if (shown == m_watches) m_watches->refresh(path);
+    if (shown == m_history) m_history->refresh(path, m_shown ? m_index.node(m_shown).history : trace::TxnRef{});
+}
+
+// --- Answers and events --------------------------------------------------------------------------------------------
+
+void ZnodePanel::setPaused(bool paused) {
+    m_editor->setWait(paused ? tr("Time is paused: your text is saved when it goes on.") : QString());
+}
+
+void ZnodePanel::takeVerdict(const QString& command, bool ok, const QString& text) {
+    if (ok) return;  // the trace tells what becomes of it
+    const auto parsed = command::parse(command.toStdString());
+    const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
+    if (!request || !isWindowClient(request->client)) return;
+    m_run.refused(*request, text);
+    m_editor->answered(request->path, request->data, text);
+    m_actions->dialogs().answered(*request, text);
+}
+
+void ZnodePanel::takeAnswer(const RequestAnswer& answer) {
+    const bool refused = answer.known && answer.error != tree::ErrorCode::Ok;
+    const bool isSave = answer.request.verb == command::ClientVerb::Set;
+    const bool inRun = m_run.running() && !isSave;
+    m_run.answered(answer);
+    QString why = refused        ? refusalInWords(answer.request, answer.error)
+                  : answer.known ? QString()
+                                 : tr("the connection was lost");
+    if (refused && answer.error == tree::ErrorCode::NoAuth) why = tr("%1; sign in under Znode > ACL").arg(why);
+    const std::string& path = answer.request.path;
+    if (isSave || answer.request.verb == command::ClientVerb::Create)
+        m_editor->answered(path, answer.request.data, why, answer.known);
+    const NodeId leader = m_index.leader();
+    m_actions->dialogs().answered(answer.request, why, answer.known,
+                                  leader ? m_index.node(leader).tree.find(path) : nullptr);
+    if (why.isEmpty()) return;
+    if (path == m_awaited) m_awaited.clear();
+    if (inRun) return;                 // the run reports its own end
+    if (!m_client.hasAsked()) return;  // servers that were kept running tell the answers to earlier windows, too
+    if (isSave) {
+        const QString words = refused ? tr("%1 is not saved: %2.") : tr("%1 is perhaps not saved: %2.");
+        return emit said(words.arg(QString::fromStdString(path), why));
+    }
+    const QString what = WindowClient::text(answer.request).left(120).section(u": "_s, 1);
+    emit said(refused ? tr("Refused, %1: %2").arg(what, why) : tr("Unknown, %1: %2").arg(what, why));
+}
+
+/// Reports the watches of the window's own client that have fired: those in SessionLedger::fired() from index `before`
+/// on. Those of an earlier window are no news.
+void ZnodePanel::sayFired(std::size_t before) {
+    if (!m_client.hasAsked()) return;
+    const std::vector<WatchEvent>& fired = m_facts.sessions.fired();
+    for (std::size_t i = before; i < fired.size(); ++i) {
+        if (!isWindowClient(m_facts.requests.clientOf(fired[i].session))) continue;
+        const std::string_view event = tree::toString(fired[i].type);
+        emit said(tr("Watch fired: %1 on %2.")
+                      .arg(QString::fromUtf8(event.data(), static_cast<qsizetype>(event.size())),
+                           QString::fromStdString(m_index.tables().text(fired[i].path))));
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_znode_panel.cpp"

@@ -1,0 +1,189 @@
+#include "app/views/znodes/editor/data_format.h"
+
+#include <QCoreApplication>
+#include <QXmlStreamReader>
+#include <QXmlStreamWriter>
+#include <algorithm>
+#include <cctype>
+#include <vector>
+
+#include "app/model/store/znode_text.h"
+#include "app/views/znodes/editor/data_reading.h"
+#include "app/views/znodes/editor/json_text.h"
+#include "app/views/znodes/editor/text_merge.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct FormatWords {
+    Q_DECLARE_TR_FUNCTIONS(DataFormat)
+};
+
+std::string withoutCarriageReturns(const std::string& bytes) {
+    std::string out = bytes;
+    std::erase(out, '\r');
+    return out;
+}
+
+/// The text with the line ends of `before`: a line that was there, or was edited in its place, keeps its own. A new one
+/// gets that of the line above.
+QString withLineEndsOf(const QString& text, const std::string& before) {
+    const QString oldText = QString::fromStdString(before);
+    const TextLines old = linesOf(oldText);
+    TextLines bare = old;
+    for (QStringView& line : bare)
+        if (line.endsWith(u'\r')) line.chop(1);
+    const TextLines lines = linesOf(text);
+    const std::vector<int> origins = originsOf(lines, bare);
+    std::vector<bool> isThere(static_cast<std::size_t>(old.size()), false);
+    for (const int origin : origins)
+        if (origin >= 0) isThere[static_cast<std::size_t>(origin)] = true;
+    QString out;
+    out.reserve(text.size() + lines.size());
+    bool isDos = old.first().endsWith(u'\r');
+    qsizetype next = 0;  // the old line in whose place the next line stands
+    for (qsizetype i = 0; i < lines.size(); ++i) {
+        const int origin = origins[static_cast<std::size_t>(i)];
+        if (origin >= 0) next = origin;
+        const bool isKept = next + 1 < old.size() && (origin >= 0 || !isThere[static_cast<std::size_t>(next)]);
+        if (isKept) isDos = old[next++].endsWith(u'\r');
+        out += lines[i];
+        if (i + 1 < lines.size()) out += isDos ? u"\r\n"_s : u"\n"_s;
+    }
+    return out;
+}
+
+FormatProblem placeOf(const QString& text, qsizetype offset, const QString& words) {
+    const QString before = text.left(offset);
+    const auto line = before.count(u'\n');
+    const auto column = offset - (before.lastIndexOf(u'\n') + 1);
+    return {static_cast<int>(line) + 1, static_cast<int>(column) + 1, words};
+}
+
+std::optional<FormatProblem> jsonProblem(const QString& text) {
+    const QByteArray bytes = text.toUtf8();
+    const auto error = jsonErrorIn({bytes.data(), static_cast<std::size_t>(bytes.size())});
+    if (!error) return std::nullopt;
+    return placeOf(text, QString::fromUtf8(bytes.first(error->offset)).size(), error->errorString());
+}
+
+/// Qt limits the expansion of each entity reference, but not the number of references. This limits their sum.
+void limitEntities(QXmlStreamReader& reader, const QString& text) {
+    constexpr qsizetype MaxExpansion = 1 << 20;
+    const qsizetype each = MaxExpansion / (text.count(u'&') + 1);
+    reader.setEntityExpansionLimit(static_cast<int>(std::min<qsizetype>(each, reader.entityExpansionLimit())));
+}
+
+std::optional<FormatProblem> xmlProblem(const QString& text) {
+    QXmlStreamReader reader(text);
+    limitEntities(reader, text);
+    while (!reader.atEnd())
+        reader.readNext();
+    if (!reader.hasError()) return std::nullopt;
+    return FormatProblem{static_cast<int>(reader.lineNumber()), static_cast<int>(reader.columnNumber()) + 1,
+                         reader.errorString()};
+}
+
+/// Looks only at the beginning of long data, as the reader is slow.
+bool isXml(const std::string& bytes) {
+    constexpr std::size_t Looked = 32 * 1024;
+    const QString head = QString::fromStdString(std::string(headOf(bytes, Looked)));
+    QXmlStreamReader reader(head);
+    limitEntities(reader, head);
+    while (!reader.atEnd())
+        reader.readNext();
+    return !reader.hasError() ||
+           (bytes.size() > Looked && reader.error() == QXmlStreamReader::PrematureEndOfDocumentError);
+}
+
+}  // namespace
+
+bool isEditableText(const std::string& bytes) {
+    if (isPlainText(bytes)) return true;
+    std::ptrdiff_t pairs = 0;
+    for (std::size_t at = bytes.find("\r\n"); at != std::string::npos; at = bytes.find("\r\n", at + 2))
+        ++pairs;
+    return pairs > 0 && pairs == std::count(bytes.begin(), bytes.end(), '\r') &&
+           isPlainText(withoutCarriageReturns(bytes));
+}
+
+QString previewOf(const tree::Data& data) {
+    constexpr std::size_t Looked = 4096;
+    std::string head(headOf(*data, Looked));
+    if (head.size() < data.size() && head.ends_with('\r')) head.pop_back();
+    return contentPreview(isEditableText(head) ? tree::Data(withoutCarriageReturns(head)) : data);
+}
+
+bool isOneLine(const std::string& bytes) {
+    return !QByteArrayView(bytes).trimmed().contains('\n');
+}
+
+bool canBeFormatted(const std::string& bytes) {
+    return isOneLine(bytes) && formatFor(bytes) == DataFormat::Json;
+}
+
+DataFormat formatFor(const std::string& bytes) {
+    if (!isEditableText(bytes)) return DataFormat::Hex;
+    const auto first = bytes.find_first_not_of(" \t\r\n");
+    if (first == std::string::npos) return DataFormat::Text;
+    if (!jsonErrorIn(bytes)) return DataFormat::Json;
+    if (bytes[first] == '<' && isXml(bytes)) return DataFormat::Xml;
+    return DataFormat::Text;
+}
+
+QString shownText(const std::string& bytes, DataView view) {
+    if (view.format == DataFormat::Hex) return toHexText(bytes);
+    return QString::fromStdString(view.formatted ? formattedJson(bytes) : withoutCarriageReturns(bytes));
+}
+
+std::optional<std::string> bytesOfText(const QString& text, DataView view, const std::string& before) {
+    if (view.format == DataFormat::Hex) return fromHexText(text);
+    if (text.isEmpty()) return std::string();
+    if (view.formatted) return withSpaceOf(text.toStdString(), before);
+    if (before.find('\r') == std::string::npos) return text.toStdString();
+    return withLineEndsOf(text, before).toStdString();
+}
+
+std::optional<FormatProblem> problemIn(const QString& text, DataFormat format) {
+    switch (format) {
+        case DataFormat::Text:
+            return std::nullopt;
+        case DataFormat::Json:
+            return jsonProblem(text);
+        case DataFormat::Xml:
+            return xmlProblem(text);
+        case DataFormat::Hex: {
+            if (fromHexText(text)) return std::nullopt;
+            const auto bad = std::find_if(text.begin(), text.end(), [](QChar c) {
+                return !c.isSpace() && !(c.unicode() < 128 && std::isxdigit(static_cast<unsigned char>(c.toLatin1())));
+            });
+            const QString words = bad == text.end() ? FormatWords::tr("half a byte: pairs of hex digits are needed")
+                                                    : FormatWords::tr("not a hex digit (0-9, a-f)");
+            return placeOf(text, bad - text.begin(), words);
+        }
+    }
+    return std::nullopt;
+}
+
+QString formattedXml(const QString& text) {
+    QString out;
+    QXmlStreamReader reader(text);
+    limitEntities(reader, text);
+    QXmlStreamWriter writer(&out);
+    writer.setAutoFormatting(true);
+    writer.setAutoFormattingIndent(2);
+    // Indentation grows with the square of the depth, and a DTD can add default attributes to every element.
+    const qsizetype maxSize = 8 * text.size() + 65536;
+    while (!reader.atEnd()) {
+        if (out.size() > maxSize) return text;
+        reader.readNext();
+        const bool undeclared = reader.isStartDocument() && reader.documentVersion().isEmpty();
+        if (!undeclared && !reader.isWhitespace() && !reader.hasError()) writer.writeCurrentToken(reader);
+    }
+    return reader.hasError() ? text : out.trimmed();
+}
+
+}  // namespace qs::app

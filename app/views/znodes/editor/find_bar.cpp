@@ -1,0 +1,138 @@
+#include "app/views/znodes/editor/find_bar.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/second_click.h"
+
+#include <QCheckBox>
+#include <QGridLayout>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QToolButton>
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+FindBar::FindBar(QWidget* parent)
+    : QWidget(parent),
+      m_where(new Label(this)),
+      m_edit(new QLineEdit(this)),
+      m_data(new QCheckBox(tr("Also &in data"), this)),
+      m_state(new Label(this)),
+      m_start(new QToolButton(this)),
+      m_stop(new QToolButton(this)) {
+    m_where->setWordWrap(true);
+    m_edit->setObjectName(u"znodeFind"_s);
+    m_edit->setClearButtonEnabled(true);
+    m_edit->installEventFilter(this);
+    m_data->setObjectName(u"znodeFindData"_s);
+    m_state->setObjectName(u"znodeFindState"_s);
+    m_state->setForegroundRole(QPalette::PlaceholderText);
+    m_start->setObjectName(u"znodeFindStart"_s);
+    m_start->setText(tr("Search"));
+    m_stop->setObjectName(u"znodeFindStop"_s);
+    auto* grid = new QGridLayout(this);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setVerticalSpacing(2);
+    grid->addWidget(m_where, 0, 0, 1, 3);
+    grid->addWidget(m_edit, 1, 0);
+    grid->addWidget(m_start, 1, 1);
+    grid->addWidget(m_stop, 1, 2);
+    auto* last = new QHBoxLayout;
+    last->addWidget(m_data);
+    last->addSpacing(8);
+    last->addWidget(m_state, 1);
+    grid->addLayout(last, 2, 0, 1, 3);
+    connect(m_edit, &QLineEdit::textChanged, this, &FindBar::asked);
+    connect(m_data, &QCheckBox::toggled, this, [this] {
+        showWanted();
+        emit asked();
+    });
+    connect(this, &FindBar::asked, this, [this] { m_isChanged = true; });
+    connect(m_start, &QToolButton::clicked, this, [this] {
+        m_isChanged = false;
+        emit startAsked();
+    });
+    connect(m_stop, &QToolButton::clicked, this, [this] {
+        if (!m_stop->property("stops").toBool()) return close();
+        ignoreSecondClick();
+        emit stopAsked();
+    });
+    setState({}, false);
+    hide();
+}
+
+void FindBar::open(Mode mode, const QString& folder) {
+    m_mode = mode;
+    setFolder(folder);
+    m_where->setVisible(mode == Mode::Filter || mode == Mode::Subtree);
+    showWanted();
+    m_data->setVisible(mode == Mode::Search || mode == Mode::Subtree);
+    m_start->setVisible(mode == Mode::Subtree);
+    m_state->setWordWrap(mode == Mode::Subtree);
+    show();
+    m_edit->selectAll();
+    m_edit->setFocus(Qt::ShortcutFocusReason);
+    emit asked();
+}
+
+void FindBar::setFolder(const QString& folder) {
+    const QString words = m_mode == Mode::Search    ? tr("Search all znodes")
+                          : m_mode == Mode::Subtree ? tr("Search %1 and all below it").arg(folder)
+                          : m_mode == Mode::Value   ? tr("Find in this value")
+                                                    : tr("Filter the children of %1").arg(folder);
+    m_where->setText(words);
+    m_edit->setAccessibleName(words);
+    m_isChanged = true;
+}
+
+void FindBar::showWanted() {
+    m_edit->setPlaceholderText(m_mode == Mode::Filter  ? tr("part of a name")
+                               : m_mode == Mode::Value ? tr("text in this value; Enter: next")
+                               : inData()              ? tr("words of a path or of the data")
+                                                       : tr("words of a path"));
+}
+
+QString FindBar::text() const {
+    return m_edit->text();
+}
+
+bool FindBar::inData() const {
+    return m_data->isChecked();
+}
+
+void FindBar::setState(const QString& words, bool stoppable) {
+    m_state->setText(words);
+    m_state->setVisible(!words.isEmpty());
+    m_start->setEnabled(!stoppable && !text().trimmed().isEmpty());
+    m_stop->setProperty("stops", stoppable);
+    m_stop->setText(stoppable ? tr("Stop") : tr("Close"));
+    m_stop->setToolTip(stoppable ? tr("Stop searching; what was found stays") : tr("Close (Esc)"));
+}
+
+void FindBar::close() {
+    hide();  // first, so that the empty text starts no search, which would forget the chosen hit
+    m_edit->clear();
+    emit closed();
+}
+
+void FindBar::keyPressEvent(QKeyEvent* event) {
+    if (event->key() != Qt::Key_Escape) return QWidget::keyPressEvent(event);
+    close();
+    event->accept();
+}
+
+bool FindBar::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == m_edit && event->type() == QEvent::KeyPress) {
+        const int key = static_cast<QKeyEvent*>(event)->key();
+        if (key == Qt::Key_Down || key == Qt::Key_Return || key == Qt::Key_Enter) {
+            const bool starts = m_mode == Mode::Subtree && m_isChanged && key != Qt::Key_Down;
+            starts ? m_start->click() : emit leftDown();
+            return true;
+        }
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+}  // namespace qs::app
+
+#include "moc_find_bar.cpp"

@@ -1,0 +1,243 @@
+#include "app/views/znodes/editor/json_text.h"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <cstdint>
+
+namespace qs::app {
+
+namespace {
+
+enum class JsonKind : std::uint8_t { Value, Open, Close, OpenList, CloseList, Colon, Comma, End, Space };
+
+constexpr std::array<JsonKind, 256> JsonKinds = [] {
+    using enum JsonKind;
+    std::array<JsonKind, 256> out{};
+    out[' '] = out['\t'] = out['\n'] = out['\r'] = Space;
+    out['{'] = Open;
+    out['}'] = Close;
+    out['['] = OpenList;
+    out[']'] = CloseList;
+    out[':'] = Colon;
+    out[','] = Comma;
+    return out;
+}();
+
+JsonKind jsonKindOf(char c) {
+    return JsonKinds[static_cast<unsigned char>(c)];
+}
+
+/// Walks over the tokens of a text that may be broken JSON. The last token is empty, with the white space at the end.
+class JsonWalk {
+public:
+    explicit JsonWalk(std::string_view text) : m_text(text) { step(); }
+
+    JsonKind kind() const { return m_begin == m_end ? JsonKind::End : jsonKindOf(m_text[m_begin]); }
+    std::string_view token() const { return {m_text.data() + m_begin, m_end - m_begin}; }
+    /// The white space before the token.
+    std::string_view gap() const { return {m_text.data() + m_gap, m_begin - m_gap}; }
+    std::size_t offset() const { return m_begin; }
+    /// Offset of gap().
+    std::size_t gapOffset() const { return m_gap; }
+
+    void step() {
+        const std::size_t size = m_text.size();
+        std::size_t at = m_gap = m_end;
+        while (at < size && jsonKindOf(m_text[at]) == JsonKind::Space)
+            ++at;
+        m_begin = at;
+        if (at < size && m_text[at] == '"') {
+            for (++at; at < size && m_text[at] != '"'; ++at)
+                if (m_text[at] == '\\') ++at;
+            at = std::min(at + 1, size);
+        } else if (at < size && jsonKindOf(m_text[at]) != JsonKind::Value) {
+            ++at;
+        } else {
+            while (at < size && jsonKindOf(m_text[at]) == JsonKind::Value && m_text[at] != '"')
+                ++at;
+        }
+        m_end = at;
+    }
+    std::size_t tokensLeft() const {
+        std::size_t count = 0;
+        for (JsonWalk rest = *this; rest.kind() != JsonKind::End; rest.step())
+            ++count;
+        return count;
+    }
+
+private:
+    std::string_view m_text;
+    std::size_t m_gap = 0;
+    std::size_t m_begin = 0;
+    std::size_t m_end = 0;
+};
+
+bool isJsonNumber(std::string_view rest) {
+    const auto skip = [&rest](std::string_view anyOf) {
+        const bool isThere = !rest.empty() && std::ranges::find(anyOf, rest.front()) != anyOf.end();
+        if (isThere) rest.remove_prefix(1);
+        return isThere;
+    };
+    const auto skipDigits = [&rest] {
+        const auto count = std::ranges::find_if(rest, [](char c) { return c < '0' || c > '9'; }) - rest.begin();
+        rest.remove_prefix(static_cast<std::size_t>(count));
+        return count > 0;
+    };
+    skip("-");
+    if (!skip("0") && !skipDigits()) return false;
+    if (skip(".") && !skipDigits()) return false;
+    if (!skip("eE")) return rest.empty();
+    skip("+-");
+    return skipDigits() && rest.empty();
+}
+
+QJsonParseError::ParseError errorInString(std::string_view token) {
+    const auto isHex = [](char c) { return std::isxdigit(static_cast<unsigned char>(c)) != 0; };
+    for (std::size_t at = 1; at < token.size() && static_cast<unsigned char>(token[at]) >= ' '; ++at) {
+        if (token[at] == '"') return QJsonParseError::NoError;
+        if (token[at] != '\\' || ++at == token.size()) continue;
+        const bool isKnown = token[at] == 'u' ? std::ranges::count_if(token.substr(at + 1, 4), isHex) == 4
+                                              : std::string_view("\"\\/bfnrt").find(token[at]) != token.npos;
+        if (!isKnown) return QJsonParseError::IllegalEscapeSequence;
+    }
+    return QJsonParseError::UnterminatedString;
+}
+
+/// Checks the value at which the walk stands, and steps behind it. After an error the walk stands at that.
+QJsonParseError::ParseError errorInValue(JsonWalk& walk, int depth) {
+    using enum JsonKind;
+    using Error = QJsonParseError;
+    constexpr int Deepest = 1024;
+    if (walk.kind() == Value) {
+        const std::string_view token = walk.token();
+        const bool isBare = token.front() != '"';
+        if (isBare && token != "true" && token != "false" && token != "null" && !isJsonNumber(token))
+            return Error::IllegalValue;
+        if (const auto error = isBare ? Error::NoError : errorInString(token)) return error;
+        walk.step();
+        return Error::NoError;
+    }
+    if (walk.kind() != Open && walk.kind() != OpenList) return Error::IllegalValue;
+    if (depth == Deepest) return Error::DeepNesting;
+    const bool isObject = walk.kind() == Open;
+    const JsonKind last = isObject ? Close : CloseList;
+    walk.step();
+    for (bool isFirst = true; walk.kind() != last; isFirst = false) {
+        if (walk.kind() == End) return isObject ? Error::UnterminatedObject : Error::UnterminatedArray;
+        if (!isFirst && walk.kind() != Comma) return Error::MissingValueSeparator;
+        if (!isFirst) walk.step();
+        if (isObject) {
+            if (!walk.token().starts_with('"')) return Error::IllegalValue;
+            if (const auto error = errorInString(walk.token())) return error;
+            walk.step();
+            if (walk.kind() != Colon) return Error::MissingNameSeparator;
+            walk.step();
+        }
+        if (const auto error = errorInValue(walk, depth + 1)) return error;
+    }
+    walk.step();
+    return Error::NoError;
+}
+
+/// The white space that a text has between tokens of two kinds, at the first place where they meet.
+class JsonSpacing {
+public:
+    explicit JsonSpacing(std::string_view text) {
+        for (JsonWalk walk(text); walk.kind() != JsonKind::End;) {
+            const JsonKind last = walk.kind();
+            walk.step();
+            if (auto& gap = m_gaps[placeOf(last, walk.kind())]; !gap) gap = walk.gap();
+        }
+    }
+    /// `last`: kind of the token before that of the walk.
+    std::string_view before(const JsonWalk& walk, JsonKind last) const {
+        // In broken JSON two values would become one.
+        if (last == JsonKind::Value && walk.kind() == JsonKind::Value) return walk.gap();
+        return m_gaps[placeOf(last, walk.kind())].value_or(std::string_view());
+    }
+
+private:
+    static constexpr auto Kinds = static_cast<std::size_t>(JsonKind::Space);
+    static std::size_t placeOf(JsonKind a, JsonKind b) {
+        return static_cast<std::size_t>(a) * Kinds + static_cast<std::size_t>(b);
+    }
+    std::array<std::optional<std::string_view>, Kinds * Kinds> m_gaps;
+};
+
+}  // namespace
+
+std::optional<QJsonParseError> jsonErrorIn(std::string_view text) {
+    JsonWalk walk(text);
+    auto error = walk.kind() == JsonKind::Value ? QJsonParseError::IllegalValue : errorInValue(walk, 0);
+    if (!error && walk.kind() != JsonKind::End) error = QJsonParseError::GarbageAtEnd;
+    if (!error) return std::nullopt;
+    return QJsonParseError{static_cast<int>(walk.offset()), error};
+}
+
+std::string formattedJson(std::string_view text) {
+    using enum JsonKind;
+    constexpr std::size_t MaxIndentLevels = 16;  // Without a limit, deep nesting multiplies the size by up to 1,000.
+    std::string out(2 * text.size(), ' ');       // spaces are skipped, not written
+    std::size_t at = 0;
+    std::size_t depth = 0;
+    JsonKind last = End;
+    for (JsonWalk walk(text); walk.kind() != End; walk.step()) {
+        const bool hasOpened = last == Open || last == OpenList;
+        const bool closes = walk.kind() == Close || walk.kind() == CloseList;
+        if (hasOpened) ++depth;
+        if (closes) --depth;
+        const std::string_view token = walk.token();
+        const std::size_t indent = 2 * std::min(depth, MaxIndentLevels);
+        if (const std::size_t most = at + indent + 1 + token.size(); most > out.size()) out.resize(2 * most, ' ');
+        if (hasOpened != closes || last == Comma) {
+            out[at] = '\n';
+            at += indent + 1;
+        }
+        if (last == Colon) ++at;
+        for (const char c : token)
+            out[at++] = c;
+        last = walk.kind();
+    }
+    out.resize(at);
+    return out;
+}
+
+/// The tokens at the beginning and at the end that both texts share are copied from `before`, with their white space.
+std::string withSpaceOf(std::string_view text, std::string_view before) {
+    JsonWalk now(text);
+    JsonWalk old(before);
+    JsonKind last = JsonKind::End;
+    for (; now.token() == old.token(); now.step(), old.step()) {
+        last = now.kind();
+        if (last == JsonKind::End) return std::string(before);
+    }
+    std::string out(before.substr(0, old.gapOffset()));
+    JsonWalk changed = now;
+    const std::size_t nowLeft = now.tokensLeft();
+    const std::size_t oldLeft = old.tokensLeft();
+    for (std::size_t left = std::max(nowLeft, oldLeft); left > std::min(nowLeft, oldLeft); --left)
+        (nowLeft > oldLeft ? now : old).step();
+    std::size_t nowTail = now.offset();
+    std::size_t oldTail = old.gapOffset();
+    while (now.kind() != JsonKind::End) {
+        const bool differs = now.token() != old.token();
+        now.step();
+        old.step();
+        if (!differs) continue;
+        nowTail = now.offset();
+        oldTail = old.gapOffset();
+    }
+    const JsonSpacing spacing(before);
+    for (; changed.offset() < nowTail; changed.step()) {
+        out += last == JsonKind::End ? changed.gap() : spacing.before(changed, last);
+        out += changed.token();
+        last = changed.kind();
+    }
+    // In broken JSON two values would become one.
+    const bool wouldJoin = last == JsonKind::Value && changed.kind() == last;
+    if (wouldJoin && JsonWalk(before.substr(oldTail)).gap().empty()) out += changed.gap();
+    return out += before.substr(oldTail);
+}
+
+}  // namespace qs::app

@@ -1,0 +1,73 @@
+// The result of work whose input goes on changing. Long work is done on a thread of the pool, one piece at a time; of
+// those that are asked for meanwhile, only the last one follows.
+#pragma once
+
+#include <QFutureWatcher>
+#include <functional>
+#include <optional>
+#include <utility>
+
+#include "app/views/znodes/editor/aside.h"
+
+namespace qs::app {
+
+template <class Value>
+class LatestAside {
+public:
+    /// `changed` is called when result() is new.
+    explicit LatestAside(std::function<void()> changed) : m_changed(std::move(changed)) {
+        QObject::connect(&m_work, &QFutureWatcherBase::finished, &m_work, [this] { finish(); });
+    }
+    ~LatestAside() { clear(); }
+    Q_DISABLE_COPY_MOVE(LatestAside)
+
+    /// Does the work at once unless it `isLong`. Requires: `work` owns all that it reads.
+    void make(bool isLong, std::function<Value()> work) {
+        if (!isLong) {
+            clear();
+            return replace(work());
+        }
+        m_due = std::move(work);
+        if (!m_isWorking) begin();
+    }
+    /// Forgets the result, and the work that is under way.
+    void clear() {
+        m_due = nullptr;
+        m_isWanted = false;
+        if (m_result) freeAside(std::exchange(m_result, std::nullopt));
+    }
+    /// Whether a newer result is to come.
+    bool isBusy() const { return m_isWanted || m_due; }
+    const std::optional<Value>& result() const { return m_result; }
+    /// Requires: there is a result().
+    Value take() { return *std::exchange(m_result, std::nullopt); }
+
+private:
+    void begin() {
+        m_isWorking = m_isWanted = true;
+        m_work.setFuture(runAside([work = std::exchange(m_due, nullptr)] { return std::make_shared<Value>(work()); }));
+    }
+    void finish() {
+        m_isWorking = false;
+        Value made = std::move(*m_work.result());
+        const bool isWanted = std::exchange(m_isWanted, false);
+        if (m_due) begin();
+        isWanted ? replace(std::move(made)) : freeAside(std::move(made));
+    }
+    void replace(Value made) {
+        if (m_result) freeAside(std::move(*m_result));
+        m_result = std::move(made);
+        m_changed();
+    }
+
+    std::function<void()> m_changed;
+    std::optional<Value> m_result;
+    std::function<Value()> m_due;  ///< waits for the end of m_work; null: nothing does
+    /// The result is moved out through the pointer. QFuture::takeResult() would reset the future, which its promise
+    /// then finishes a second time.
+    QFutureWatcher<std::shared_ptr<Value>> m_work;
+    bool m_isWorking = false;
+    bool m_isWanted = false;  ///< m_work is under way, and no clear() came after its beginning
+};
+
+}  // namespace qs::app

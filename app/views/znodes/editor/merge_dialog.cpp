@@ -1,0 +1,151 @@
+#include "app/views/znodes/editor/merge_dialog.h"
+
+#include <QDialogButtonBox>
+#include <QKeyEvent>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include "app/common/plain_text.h"
+#include "app/model/store/znode_text.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/long_line_edit.h"
+#include "app/views/znodes/editor/discard_question.h"
+#include "app/views/znodes/editor/side_by_side.h"
+#include "app/views/znodes/editor/text_merge.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, QWidget* parent)
+    : QDialog(parent),
+      m_sides(std::move(sides)),
+      m_panes(new SideBySide({&m_sides.base, &m_sides.mine, &m_sides.theirs}, view, this)),
+      m_hint(new Label(this)),
+      m_newer(new Label(this)) {
+    setWindowTitle(tr("Merge %1").arg(abbreviated(path)));
+    m_hint->setObjectName(u"mergeHint"_s);
+    m_hint->setWordWrap(true);
+    m_newer->setObjectName(u"mergeNewer"_s);
+    m_newer->setWordWrap(true);
+    m_newer->hide();
+    auto* buttons = new QDialogButtonBox(this);
+    m_save = buttons->addButton(tr("&Save this text"), QDialogButtonBox::ActionRole);
+    auto* theirs = buttons->addButton(tr("&Discard mine…"), QDialogButtonBox::ActionRole);
+    auto* cancel = buttons->addButton(QDialogButtonBox::Cancel);
+    auto* overwrite = new QPushButton(tr("&Overwrite theirs with mine"), this);
+    m_save->setObjectName(u"mergeSave"_s);
+    theirs->setObjectName(u"mergeTheirs"_s);
+    overwrite->setObjectName(u"mergeOverwrite"_s);
+    overwrite->setToolTip(tr("Saves your text as it was before the merge, without any of their changes"));
+    for (QPushButton* button : {m_save, theirs, cancel, overwrite})
+        button->setAutoDefault(false);
+    auto* row = new QHBoxLayout;
+    row->addWidget(buttons, 1);
+    row->addWidget(overwrite);
+    auto* column = new QVBoxLayout(this);
+    column->addWidget(m_hint);
+    column->addWidget(m_panes, 1);
+    column->addWidget(m_newer);
+    column->addLayout(row);
+    connect(m_save, &QPushButton::clicked, this, [this] { finish(Choice::SaveMerged); });
+    connect(theirs, &QPushButton::clicked, this, [this] {
+        askToDiscard(*this, tr("Discard your text?"), tr("Their version takes its place."),
+                     [this] { finish(Choice::TakeTheirs); });
+    });
+    connect(overwrite, &QPushButton::clicked, this, [this] {
+        if (!isEdited()) return finish(Choice::Overwrite);
+        askToDiscard(*this, tr("Discard their changes, and what you typed here?"),
+                     tr("Your text from before the merge is saved over theirs."),
+                     [this] { finish(Choice::Overwrite); });
+    });
+    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
+    m_pause.setSingleShot(true);
+    connect(&m_pause, &QTimer::timeout, this, &MergeDialog::followMine);
+    fillPanes();
+    resize(860, 480);
+}
+
+void MergeDialog::fillPanes() {
+    m_mine = m_panes->addPane(tr("To save"), u"mergeMine"_s);
+    m_theirs = m_panes->addPane(tr("Theirs, version %1").arg(m_sides.theirVersion), u"mergeTheirText"_s);
+    m_base = m_panes->addPane(tr("Before both changes, version %1").arg(m_sides.baseVersion), u"mergeBaseText"_s);
+    m_panes->then([this] { m_base->setText(m_baseText = shownText(m_sides.base, m_panes->view())); });
+    m_panes->then([this] { m_theirs->setText(m_theirText = shownText(m_sides.theirs, m_panes->view())); });
+    m_panes->then([this] { merge(); });
+    m_panes->then([this] { m_mine->setText(m_merged); });
+    m_panes->compareWith(m_base);
+    m_panes->then([this] {
+        m_mine->setReadOnly(false);
+        connect(m_mine, &LongLineEdit::textChanged, this, [this] {
+            constexpr int PauseMs = 400;
+            m_panes->isLong() ? m_pause.start(PauseMs) : followMine();
+        });
+    });
+}
+
+void MergeDialog::merge() {
+    const QString mine = shownText(m_sides.mine, m_panes->view());
+    MergeResult merged = mergeLines(m_baseText, mine, m_theirText);
+    if (merged.conflicts > 0 && m_panes->view().format == DataFormat::Json) {
+        MergeResult json = mergeJsonLines(m_baseText, mine, m_theirText);
+        if (json.conflicts == 0 && !problemIn(json.text, DataFormat::Json)) merged = std::move(json);
+    }
+    m_merged = merged.text;
+    m_hint->setText(
+        merged.conflicts == 0
+            ? tr("Both changed this znode, in different places: the text on the left holds both changes. It is "
+                 "saved only if the znode still has version %1.")
+                  .arg(m_sides.theirVersion)
+            : tr("\u26a0 %n conflict(s), from line %1 on: you both changed the same lines. The text on the left has "
+                 "yours there, so saving it undoes their change of those lines.",
+                 nullptr, merged.conflicts)
+                  .arg(merged.firstConflict));
+}
+
+void MergeDialog::sayOutdated(const QString& why) {
+    m_newer->setText(tr("\u26a0 %1 So nothing is saved yet: your text goes back to the editor.").arg(why));
+    m_newer->show();
+    m_save->setText(tr("&Keep this text"));
+}
+
+void MergeDialog::followMine() {
+    m_panes->then([this] { m_save->setEnabled(canSave()); });
+    m_panes->follow(m_mine);
+}
+
+bool MergeDialog::canSave() const {
+    return m_panes->view().format != DataFormat::Hex || fromHexText(m_mine->text());
+}
+
+std::string MergeDialog::bytes() const {
+    if (m_choice == Choice::Overwrite) return m_sides.mine;
+    return bytesOfText(m_mine->text(), m_panes->view(), m_sides.mine).value_or(m_sides.mine);
+}
+
+/// No button is the default one: Enter must not save over a change that nobody has looked at.
+void MergeDialog::keyPressEvent(QKeyEvent* event) {
+    if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter) return QDialog::keyPressEvent(event);
+    if (auto* button = qobject_cast<QAbstractButton*>(focusWidget())) button->click();
+}
+
+void MergeDialog::reject() {
+    if (!isEdited()) return QDialog::reject();
+    askToDiscard(*this, tr("Discard the merge?"), tr("You have edited the merged text."),
+                 [this] { QDialog::reject(); });
+}
+
+bool MergeDialog::isEdited() const {
+    return !m_mine->isReadOnly() && m_mine->text() != m_merged;
+}
+
+void MergeDialog::finish(Choice choice) {
+    m_panes->finish();
+    if (choice == Choice::SaveMerged && !canSave()) return;
+    m_choice = choice;
+    accept();
+}
+
+}  // namespace qs::app
+
+#include "moc_merge_dialog.cpp"

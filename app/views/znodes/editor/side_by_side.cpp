@@ -1,0 +1,275 @@
+#include "app/views/znodes/editor/side_by_side.h"
+
+#include <QAction>
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QFontDatabase>
+#include <QScrollBar>
+#include <QSplitter>
+#include <QToolButton>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <optional>
+
+#include "app/common/plain_text.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/long_line_edit.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A coloured bar and bold type, so that the marks do not depend on colour alone.
+QTextCharFormat markFormat(const QPalette& palette, bool isStrong) {
+    QTextCharFormat format;
+    QColor tint = palette.color(QPalette::Highlight);
+    tint.setAlphaF(isStrong ? 0.35f : 0.15f);
+    format.setBackground(tint);
+    format.setFontWeight(QFont::Bold);
+    format.setProperty(QTextFormat::FullWidthSelection, true);
+    return format;
+}
+
+/// Puts the cursor at the place, and that into the middle of the pane. `line`, `column`: from 0.
+void showPlace(LongLineEdit& edit, int line, int column) {
+    QScrollBar* across = edit.horizontalScrollBar();
+    edit.goTo(line + 1, column + 1);
+    edit.centerCursor();
+    const int x = across->value() + edit.cursorRect().x();
+    const int width = edit.viewport()->width();
+    across->setValue(x < width * 3 / 4 ? 0 : x - width / 2);
+}
+
+}  // namespace
+
+SideBySide::SideBySide(const std::vector<const std::string*>& values, DataView wanted, QWidget* parent)
+    : QWidget(parent), m_view(wanted), m_count(new Label(this)), m_splitter(new QSplitter(this)) {
+    for (const std::string* value : values) {
+        if (!isEditableText(*value)) m_view = {DataFormat::Hex};
+        m_view.formatted = m_view.formatted && canBeFormatted(*value);
+        m_isLong = m_isLong || value->size() > LongLineEdit::Long;
+    }
+    m_count->setObjectName(u"differenceCount"_s);
+    m_splitter->setChildrenCollapsible(false);
+    addMove(tr("\u25b2 Previous"), u"previousDifference"_s, {Qt::SHIFT | Qt::Key_F8, Qt::ALT | Qt::Key_Up}, -1);
+    addMove(tr("\u25bc Next"), u"nextDifference"_s, {Qt::Key_F8, Qt::ALT | Qt::Key_Down}, 1);
+    auto* row = new QHBoxLayout;
+    for (QAction* action : actions()) {
+        auto* button = new QToolButton(this);
+        button->setDefaultAction(action);
+        button->setFocusPolicy(Qt::TabFocus);
+        row->addWidget(button);
+        if (action == actions().last()) button->setFocus();
+    }
+    row->addWidget(m_count, 1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(m_splitter, 1);
+    column->addLayout(row);
+    connect(&m_next, &QTimer::timeout, this, &SideBySide::step);
+}
+
+void SideBySide::addMove(const QString& text, const QString& name, const QList<QKeySequence>& keys, int by) {
+    QAction* action = addAction(text, this, [this, by] { go(by); });
+    action->setObjectName(name);
+    action->setShortcuts(keys);
+    action->setToolTip(QKeySequence::listToString(keys, QKeySequence::NativeText));
+    action->setEnabled(false);
+}
+
+LongLineEdit* SideBySide::addPane(const QString& title, const QString& name) {
+    auto* box = new QWidget(m_splitter);
+    auto* column = new QVBoxLayout(box);
+    column->setContentsMargins(0, 0, 0, 0);
+    auto* label = new Label(title, box);
+    label->setWordWrap(true);
+    auto* edit = new LongLineEdit(box);
+    edit->setObjectName(name);
+    edit->setAccessibleName(title);
+    edit->setReadOnly(true);
+    edit->setTabChangesFocus(true);
+    edit->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
+    // Without wrapping, each row of a long line would be a whole piece to lay out and paint.
+    if (!m_isLong) edit->setLineWrapMode(LongLineEdit::NoWrap);
+    label->setBuddy(edit);
+    column->addWidget(label);
+    column->addWidget(edit, 1);
+    const auto followSight = [this, i = m_panes.size()] {
+        if (inSightOf(*m_panes[i].edit) != m_panes[i].inSight) showMarks(m_panes[i]);
+    };
+    connect(edit, &LongLineEdit::updateRequest, edit, followSight, Qt::QueuedConnection);
+    connect(edit->verticalScrollBar(), &QScrollBar::rangeChanged, edit, followSight, Qt::QueuedConnection);
+    m_panes.push_back({edit});
+    m_origins.emplace_back();
+    return edit;
+}
+
+void SideBySide::then(std::function<void()> step) {
+    if (!m_isLong) return step();
+    m_steps.push_back(std::move(step));
+    m_next.start();
+}
+
+void SideBySide::finish() {
+    while (!m_steps.empty())
+        step();
+}
+
+void SideBySide::step() {
+    const std::function<void()> first = std::move(m_steps.front());
+    m_steps.pop_front();
+    if (m_steps.empty()) m_next.stop();
+    first();
+}
+
+// --- Differences ---------------------------------------------------------------------------------------------------
+
+std::size_t SideBySide::placeOf(const LongLineEdit* edit) const {
+    return static_cast<std::size_t>(std::ranges::find(m_panes, edit, &Pane::edit) - m_panes.begin());
+}
+
+void SideBySide::compareWith(const LongLineEdit* base) {
+    m_base = placeOf(base);
+    for (std::size_t i = 0; i < m_panes.size(); ++i)
+        then([this, i] { read((m_base + i) % m_panes.size()); });
+    then([this] { findDifferences(); });
+    addMarkingSteps();
+    then([this] { go(0); });
+}
+
+/// Short texts are compared before their panes have a size.
+void SideBySide::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    if (!event->spontaneous()) go(0);
+}
+
+void SideBySide::follow(const LongLineEdit* edited) {
+    then([this, edited] {
+        read(placeOf(edited));
+        findDifferences();
+    });
+    addMarkingSteps();
+}
+
+/// Do not call this from a step. The new steps would run after later steps that expect the marks to exist.
+void SideBySide::addMarkingSteps() {
+    for (std::size_t i = 0; i < m_panes.size(); ++i)
+        then([this, i] { findMarks(i); });
+}
+
+/// Requires: the base was read before any other pane.
+void SideBySide::read(std::size_t pane) {
+    Pane& own = m_panes[pane];
+    own.text = own.edit->text();
+    own.lines = linesOf(own.text);
+    m_origins[pane] = originsOf(own.lines, m_panes[m_base].lines);
+}
+
+/// The present difference stays at its place in the base.
+void SideBySide::findDifferences() {
+    const int line = m_differences.empty() ? 0 : m_differences[m_present][m_base].begin;
+    m_differences = differencesOf(m_origins);
+    m_present = 0;
+    while (m_present + 1 < m_differences.size() && m_differences[m_present][m_base].end < line)
+        ++m_present;
+    showCount();
+}
+
+/// Marks the lines that the base lacks, or in the base all lines of the differences.
+void SideBySide::findMarks(std::size_t pane) {
+    Pane& own = m_panes[pane];
+    const std::vector<int> starts = own.edit->lineStarts();
+    own.marks.clear();
+    for (std::size_t i = 0; i < m_differences.size(); ++i) {
+        const LineRun run = m_differences[i][pane];
+        // The user may have deleted lines since the pane was read.
+        const std::size_t end = std::min(static_cast<std::size_t>(run.end), starts.size() - 1);
+        for (auto line = static_cast<std::size_t>(run.begin); line < end; ++line) {
+            if (pane != m_base && m_origins[pane][line] >= 0) continue;
+            if (own.marks.empty() || own.marks.back().span.end != starts[line])
+                own.marks.push_back({{starts[line]}, i});
+            own.marks.back().span.end = starts[line + 1];
+        }
+    }
+    showMarks(own);
+}
+
+SideBySide::Span SideBySide::inSightOf(const LongLineEdit& edit) {
+    const QTextBlock last = edit.cursorForPosition(edit.viewport()->rect().bottomLeft()).block();
+    return {edit.cursorForPosition({}).block().position(), last.position() + last.length()};
+}
+
+/// Gives the editor only the marks that are in sight, since it lays out the text of each one.
+void SideBySide::showMarks(Pane& pane) const {
+    QTextDocument* document = pane.edit->document();
+    pane.inSight = inSightOf(*pane.edit);
+    QList<QTextEdit::ExtraSelection> shown;
+    for (const Mark& mark : pane.marks) {
+        if (mark.span.end <= pane.inSight.begin || mark.span.begin >= pane.inSight.end) continue;
+        QTextCursor run(document);
+        run.setPosition(std::max(mark.span.begin, pane.inSight.begin));
+        run.setPosition(std::min({mark.span.end, pane.inSight.end, document->characterCount() - 1}),
+                        QTextCursor::KeepAnchor);
+        shown.append({run, markFormat(palette(), mark.difference == m_present)});
+    }
+    pane.edit->setExtraSelections(shown);
+}
+
+void SideBySide::go(int by) {
+    if (m_differences.empty()) return;
+    const auto count = std::ssize(m_differences);
+    m_present = static_cast<std::size_t>((static_cast<std::ptrdiff_t>(m_present) + by + count) % count);
+    showCount();
+    const int column = firstColumn();
+    for (std::size_t i = 0; i < m_panes.size(); ++i) {
+        showPlace(*m_panes[i].edit, m_differences[m_present][i].begin, column);
+        showMarks(m_panes[i]);
+    }
+}
+
+/// The column, from 0, at which the present difference begins in its first line. That line may be the whole value.
+int SideBySide::firstColumn() const {
+    const TextDifference& place = m_differences[m_present];
+    std::optional<qsizetype> first;
+    for (std::size_t i = 0; i < m_panes.size(); ++i)
+        if (place[i].begin == place[i].end) return 0;
+    const QStringView was = m_panes[m_base].lines[place[m_base].begin];
+    for (std::size_t i = 0; i < m_panes.size(); ++i) {
+        const QStringView is = m_panes[i].lines[place[i].begin];
+        if (is == was) continue;
+        qsizetype same = std::ranges::mismatch(is, was).in1 - is.begin();
+        if (same > 0 && is[same - 1].isHighSurrogate()) --same;
+        first = std::min(same, first.value_or(same));
+    }
+    return static_cast<int>(first.value_or(0));
+}
+
+void SideBySide::showCount() {
+    m_count->setText(m_differences.empty() ? tr("No difference in the text")
+                                           : tr("Difference %1 of %2").arg(m_present + 1).arg(m_differences.size()));
+    for (QAction* action : actions())
+        action->setEnabled(!m_differences.empty());
+}
+
+void compareValues(const QString& path, const TitledValue& before, const TitledValue& now, QWidget* parent) {
+    auto* dialog = new QDialog(parent);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(SideBySide::tr("Compare %1").arg(abbreviated(path)));
+    auto* panes = new SideBySide({&before.bytes, &now.bytes}, {DataFormat::Json, true}, dialog);
+    LongLineEdit* left = panes->addPane(before.title, u"comparedBefore"_s);
+    LongLineEdit* right = panes->addPane(now.title, u"comparedNow"_s);
+    panes->then([=] { left->setText(shownText(before.bytes, panes->view())); });
+    panes->then([=] { right->setText(shownText(now.bytes, panes->view())); });
+    panes->compareWith(left);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
+    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    auto* column = new QVBoxLayout(dialog);
+    column->addWidget(panes, 1);
+    column->addWidget(buttons);
+    dialog->resize(760, 480);
+    dialog->open();
+}
+
+}  // namespace qs::app

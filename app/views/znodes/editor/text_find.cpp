@@ -1,0 +1,31 @@
+#include "app/views/znodes/editor/text_find.h"
+
+#include <QRegularExpression>
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+bool selectNext(LongLineEdit& edit, const QStringList& words, int position) {
+    if (words.isEmpty()) return false;
+    const QString endOfPiece = u"(?:%1\\n?)?"_s.arg(LongLineEdit::Mark);
+    QStringList patterns;
+    for (const QString& word : words) {
+        QStringList letters;
+        for (const char32_t letter : word.toUcs4())
+            letters << QRegularExpression::escape(QString::fromUcs4(&letter, 1));
+        patterns << letters.join(endOfPiece);
+    }
+    const QRegularExpression pattern(patterns.join(u'|'), QRegularExpression::CaseInsensitiveOption);
+    const QString text = edit.toPlainText();
+    QRegularExpressionMatch match = pattern.match(text, position);
+    if (!match.hasMatch() && position > 0) match = pattern.match(text);
+    if (!match.hasMatch()) return false;
+    QTextCursor cursor(edit.document());
+    cursor.setPosition(static_cast<int>(match.capturedStart()));
+    cursor.setPosition(static_cast<int>(match.capturedEnd()), QTextCursor::KeepAnchor);
+    edit.setTextCursor(cursor);
+    return true;
+}
+
+}  // namespace qs::app

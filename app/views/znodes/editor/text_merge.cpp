@@ -1,0 +1,232 @@
+#include "app/views/znodes/editor/text_merge.h"
+
+#include <QStringTokenizer>
+#include <algorithm>
+#include <span>
+#include <utility>
+
+namespace qs::app {
+
+namespace {
+
+/// Limit of the pairs of lines that matchBetween() compares. Above it, all lines between the common beginning and the
+/// common end count as changed.
+constexpr int MostPairs = 1'000'000;
+
+/// Notes in `out` for each line of `a` the line of `b` that it matches, plus `offset`.
+/// The work grows with the changed lines of the shorter text, so that a long paste costs little. Source: Wu, Manber,
+/// Myers and Miller, An O(NP) Sequence Comparison Algorithm, 1990; x is a line of `a`, and k = x - y.
+void matchBetween(std::span<const QStringView> a, std::span<const QStringView> b, std::span<int> out, int offset) {
+    /// Equal lines of `a` from `begin` to before `end`, on the diagonal k. `before`: index of the snake before it.
+    struct Snake {
+        int k = 0;
+        int begin = -1;
+        int end = -1;
+        std::size_t before = 0;
+    };
+    const auto n = static_cast<int>(a.size());
+    const auto m = static_cast<int>(b.size());
+    std::vector<Snake> snakes(1);  // the first one stands for none
+    std::vector<std::size_t> furthest(a.size() + b.size() + 3);
+    const auto on = [&](int k) -> std::size_t& { return furthest[static_cast<std::size_t>(k + m + 1)]; };
+    int pairs = 0;
+    const auto extend = [&](int k) {
+        const bool skipsInB = snakes[on(k + 1)].end > snakes[on(k - 1)].end;
+        const std::size_t before = on(skipsInB ? k + 1 : k - 1);
+        const int begin = snakes[before].end + (skipsInB ? 0 : 1);
+        int x = begin;
+        while (x < n && x - k < m && a[static_cast<std::size_t>(x)] == b[static_cast<std::size_t>(x - k)])
+            ++x;
+        pairs += 1 + x - begin;
+        on(k) = snakes.size();
+        snakes.push_back({k, begin, x, before});
+    };
+    const int last = n - m;
+    for (int p = 0; snakes[on(last)].end < n; ++p) {
+        if (pairs >= MostPairs) return;
+        for (int k = std::min(0, last) - p; k < last; ++k)
+            extend(k);
+        for (int k = std::max(0, last) + p; k >= last; --k)
+            extend(k);
+    }
+    for (std::size_t i = on(last); i != 0; i = snakes[i].before)
+        for (int x = snakes[i].begin; x < snakes[i].end; ++x)
+            out[static_cast<std::size_t>(x)] = offset + x - snakes[i].k;
+}
+
+using Lines = std::span<const QStringView>;
+
+Lines partOf(const TextLines& lines, LineRun run) {
+    return {lines.data() + run.begin, lines.data() + run.end};
+}
+
+/// Lines of the base, and those that one side has in their place.
+struct Change {
+    LineRun was;
+    Lines is;
+    bool isMine = false;
+
+    bool addsLines() const { return std::ssize(is) > was.end - was.begin; }
+};
+
+/// A run of lines that is replaced by as many counts as one change for each line.
+void addChanges(std::vector<Change>& out, const TextLines& base, const TextLines& side, bool isMine) {
+    for (const TextDifference& place : differencesOf({originsOf(base, base), originsOf(side, base)})) {
+        const Lines is = partOf(side, place[1]);
+        if (std::ssize(is) != place[0].end - place[0].begin) {
+            out.push_back({place[0], is, isMine});
+            continue;
+        }
+        for (int line = place[0].begin; const QStringView& now : is) {
+            if (now != base[line]) out.push_back({{line, line + 1}, {&now, 1}, isMine});
+            ++line;
+        }
+    }
+}
+
+/// Changes that can only be taken from one side, and the lines of the base that they cover.
+struct Clash {
+    std::span<const Change> changes;
+    LineRun was;
+};
+
+/// The first change with those that clash with it. Requires: `changes` are sorted by place, and not empty.
+Clash firstClashOf(std::span<const Change> changes) {
+    LineRun was = changes.front().was;
+    bool addsAtEnd = changes.front().addsLines();
+    std::size_t count = 1;
+    for (; count < changes.size(); ++count) {
+        const Change& next = changes[count];
+        if (next.was.begin > was.end || (next.was.begin == was.end && !(addsAtEnd && next.addsLines()))) break;
+        if (next.was.end > was.end) addsAtEnd = false;
+        was.end = std::max(was.end, next.was.end);
+        addsAtEnd = addsAtEnd || (next.was.end == was.end && next.addsLines());
+    }
+    return {changes.first(count), was};
+}
+
+void append(QString& text, Lines lines) {
+    for (const QStringView line : lines)
+        text.append(line).append(u'\n');
+}
+
+/// Appends the lines that one side has at the place of the clash.
+void appendSide(QString& text, const TextLines& base, const Clash& clash, bool isMine) {
+    int done = clash.was.begin;
+    for (const Change& change : clash.changes) {
+        if (change.isMine != isMine) continue;
+        append(text, partOf(base, {done, change.was.begin}));
+        append(text, change.is);
+        done = change.was.end;
+    }
+    append(text, partOf(base, {done, clash.was.end}));
+}
+
+}  // namespace
+
+TextLines linesOf(const QString& text) {
+    TextLines out;
+    for (const QStringView line : QStringTokenizer(text, u'\n'))
+        out.append(line);
+    return out;
+}
+
+std::vector<int> originsOf(const TextLines& lines, const TextLines& before) {
+    const TextLines& a = lines;
+    const TextLines& b = before;
+    std::vector<int> out(static_cast<std::size_t>(a.size()), -1);
+    qsizetype head = 0;
+    while (head < a.size() && head < b.size() && a[head] == b[head]) {
+        out[static_cast<std::size_t>(head)] = static_cast<int>(head);
+        ++head;
+    }
+    qsizetype tail = 0;
+    while (tail < a.size() - head && tail < b.size() - head && a[a.size() - 1 - tail] == b[b.size() - 1 - tail]) {
+        ++tail;
+        out[static_cast<std::size_t>(a.size() - tail)] = static_cast<int>(b.size() - tail);
+    }
+    const auto middle = [&](auto& all) { return std::span(all.data() + head, all.data() + all.size() - tail); };
+    if (head + tail < std::min(a.size(), b.size()))
+        matchBetween(middle(a), middle(b), middle(out), static_cast<int>(head));
+    return out;
+}
+
+std::vector<TextDifference> differencesOf(const std::vector<std::vector<int>>& origins) {
+    std::vector<std::size_t> keepers;  // for each line of the base, the number of texts that have it
+    for (const std::vector<int>& text : origins) {
+        for (const int origin : text) {
+            if (origin < 0) continue;
+            if (origin >= std::ssize(keepers)) keepers.resize(static_cast<std::size_t>(origin) + 1);
+            ++keepers[static_cast<std::size_t>(origin)];
+        }
+    }
+    const auto isCommon = [&](int origin) {
+        return origin >= 0 && keepers[static_cast<std::size_t>(origin)] == origins.size();
+    };
+    std::vector<TextDifference> out;
+    for (TextDifference place; place[0].end <= std::ssize(origins[0]);) {
+        bool differs = false;
+        for (std::size_t i = 0; i < origins.size(); ++i) {
+            const auto common = std::find_if(origins[i].begin() + place[i].begin, origins[i].end(), isCommon);
+            place[i].end = static_cast<int>(common - origins[i].begin());
+            differs = differs || place[i].begin < place[i].end;
+        }
+        if (differs) out.push_back(place);
+        for (LineRun& run : place)
+            run.begin = ++run.end;
+    }
+    return out;
+}
+
+MergeResult mergeLines(const QString& base, const QString& mine, const QString& theirs) {
+    const TextLines b = linesOf(base);
+    const TextLines m = linesOf(mine);
+    const TextLines t = linesOf(theirs);
+    std::vector<Change> changes;
+    addChanges(changes, b, m, true);
+    addChanges(changes, b, t, false);
+    std::ranges::sort(changes, {}, [](const Change& c) { return std::pair(c.was.begin, c.was.end); });
+    MergeResult result;
+    QString& text = result.text;
+    text.reserve(mine.size() + 1);
+    QString others;
+    int done = 0;           // lines of the base
+    int lastConflict = -1;  // line of the base at which it ends
+    for (std::span<const Change> rest = changes; !rest.empty();) {
+        const Clash clash = firstClashOf(rest);
+        rest = rest.subspan(clash.changes.size());
+        append(text, partOf(b, {std::exchange(done, clash.was.end), clash.was.begin}));
+        const bool isBoth = clash.changes.size() > 1;
+        const qsizetype begin = text.size();
+        appendSide(text, b, clash, isBoth || clash.changes.front().isMine);
+        if (!isBoth) continue;
+        others.resize(0);
+        appendSide(others, b, clash, false);
+        if (others == QStringView(text).sliced(begin)) continue;
+        if (result.conflicts == 0)
+            result.firstConflict = 1 + static_cast<int>(QStringView(text).first(begin).count(u'\n'));
+        if (std::exchange(lastConflict, clash.was.end) != clash.was.begin) ++result.conflicts;
+    }
+    append(text, partOf(b, {done, static_cast<int>(b.size())}));
+    text.chop(1);
+    return result;
+}
+
+MergeResult mergeJsonLines(const QString& base, const QString& mine, const QString& theirs) {
+    const auto bare = [](QString text) { return text.replace(QStringLiteral(",\n"), QStringLiteral("\n")); };
+    MergeResult result = mergeLines(bare(base), bare(mine), bare(theirs));
+    const QString merged = std::exchange(result.text, {});
+    const auto isAmong = [](QChar c, QStringView all) { return all.contains(c); };
+    qsizetype valueEnd = -1;  // place in the result behind the last line that has ended a value
+    for (const QStringView line : linesOf(merged)) {
+        const QStringView tokens = line.trimmed();
+        if (!tokens.isEmpty() && valueEnd >= 0 && !isAmong(tokens.front(), u"}]")) result.text.insert(valueEnd, u',');
+        result.text.append(line);
+        if (!tokens.isEmpty()) valueEnd = isAmong(tokens.back(), u"{[:") ? -1 : result.text.size();
+        result.text.append(u'\n');
+    }
+    result.text.chop(1);
+    return result;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,16 @@
+// The conclusion about CAP that a run allows: what each system gave up during a cut. Source: Gilbert and Lynch,
+// "Brewer's conjecture" (2002). The words name no winner, and no property that the figures do not deny.
+#pragma once
+
+#include "app/workspaces/compare/compared_moment.h"
+
+namespace qs::app {
+
+/// The theorem in a few sentences, with the words that the conclusions use.
+QString capMeaning();
+/// One sentence on all systems during `moment.cuts[cut]`.
+QString conclusionOn(const ComparedMoment& moment, std::size_t cut);
+/// The same for the last cut that had begun at the moment shown. Without one, the sentence says that there was none.
+QString conclusionOf(const ComparedMoment& moment);
+
+}  // namespace qs::app

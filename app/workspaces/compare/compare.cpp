@@ -1,0 +1,19 @@
+#include "app/workspaces/compare/compare.h"
+
+#include <utility>
+
+#include "app/workspaces/compare/compare_page.h"
+
+namespace qs::app {
+
+Workspace compareWorkspace(LiveFacts& live, std::shared_ptr<KeptComparison> kept,
+                           std::function<void(const scenario::Scenario&)> explore) {
+    const auto make = [&live, kept = std::move(kept), explore = std::move(explore)] {
+        auto* page = new ComparePage(kept->run(), live);
+        QObject::connect(page, &ComparePage::exploreAsked, page, explore);
+        return page;
+    };
+    return {QStringLiteral("compare"), ComparePage::tr("Compare"), 4, make, {}, false, false};
+}
+
+}  // namespace qs::app

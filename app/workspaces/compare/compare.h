@@ -1,0 +1,16 @@
+// The workspace Compare: two systems under one clock, with the same clients and the same faults, and what each of them
+// gives up.
+#pragma once
+
+#include "app/model/run/live_facts.h"
+#include "app/ui/frame/workspace.h"
+#include "app/workspaces/compare/kept_comparison.h"
+
+namespace qs::app {
+
+/// `live`: has the looks of the window, and takes its notices. `explore`: goes on with the run of one system in the
+/// workspace Explore. Requires: `live` outlives the workspace.
+Workspace compareWorkspace(LiveFacts& live, std::shared_ptr<KeptComparison> kept,
+                           std::function<void(const scenario::Scenario&)> explore);
+
+}  // namespace qs::app

@@ -1,0 +1,400 @@
+#include "app/workspaces/compare/compare_page.h"
+
+#include <QAction>
+#include <QActionGroup>
+#include <QGridLayout>
+#include <QMenu>
+#include <QPainter>
+#include <QPushButton>
+#include <algorithm>
+#include <span>
+
+#include "app/model/store/command_sink.h"
+#include "app/ui/frame/window_frame.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/elided_label.h"
+#include "app/ui/widgets/file_dialog.h"
+#include "app/ui/widgets/label.h"
+#include "app/workspaces/compare/cap_words.h"
+#include "app/workspaces/compare/compare_band.h"
+#include "app/workspaces/compare/compare_pane.h"
+#include "app/workspaces/compare/compare_report.h"
+#include "app/workspaces/compare/compare_words.h"
+#include "app/workspaces/compare/offered_systems.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int LookEveryMs = 50;
+constexpr std::size_t MostLost = 4;  ///< lost writes that are listed
+constexpr int ConclusionHeight = 28;
+constexpr int RoomForNotes = 680;  ///< least height of a window in which the meters have their details
+constexpr int RoomForTime = 640;   ///< least height of a window on stage that has the row of the time
+constexpr int PauseWidth = 112;
+constexpr int TimeMargin = 16;
+constexpr int BandGap = 24;  ///< between the buttons of the time and the band
+
+std::vector<ComparePane*> panesOf(const compare::Plan& plan, QWidget* page) {
+    std::vector<ComparePane*> out;
+    for (const compare::SystemPlan& system : plan.systems)
+        out.push_back(new ComparePane(system, page));
+    return out;
+}
+
+}  // namespace
+
+ComparePage::ComparePage(ComparedRun& run, LiveFacts& live, QWidget* parent)
+    : QWidget(parent),
+      m_live(live),
+      m_run(run),
+      m_pause(new QAction(this)),
+      m_why(new QAction(lineIcon(Icon::Cause), tr("Why?"), this)),
+      m_present(new QAction(lineIcon(Icon::Forward), tr("Return"), this)),
+      m_panes(panesOf(run.thread.plan(), this)),  // before the buttons, as the Tab key goes to them from the pictures
+      m_conclusion(new ElidedLabel(this)),
+      m_sentence(new SentenceBar({nullptr, nullptr, m_why, m_present}, this)),
+      m_row(new CompareRow(run.thread.plan().load, this)),
+      m_now(new Label(this)),
+      m_band(new CompareBand(this)),
+      m_time(makeTime()) {
+    setObjectName(u"comparePage"_s);
+    m_conclusion->setObjectName(u"compareConclusion"_s);
+    m_conclusion->setContentsMargins(TimeMargin, 0, TimeMargin, 0);
+    m_conclusion->setAutoFillBackground(true);
+    auto* panes = new QHBoxLayout;
+    panes->setSpacing(1);  // for the line between them
+    for (ComparePane* pane : m_panes)
+        panes->addWidget(pane, 1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addLayout(panes, 1);
+    column->addWidget(m_conclusion);
+    for (QWidget* bar : {static_cast<QWidget*>(m_sentence), static_cast<QWidget*>(m_row), m_time})
+        column->addWidget(bar);
+    connect(m_row, &CompareRow::startAsked, this, &ComparePage::start);
+    connect(m_row, &CompareRow::presetAsked, this, qOverload<Preset>(&ComparePage::bring));
+    connect(m_row, &CompareRow::healAsked, this, &ComparePage::heal);
+    connect(m_row, &CompareRow::reportAsked, this, &ComparePage::saveReport);
+    connect(m_band, &CompareBand::momentAsked, this, [this](VirtualTime moment) { showPast({moment}); });
+    for (std::size_t i = 0; i < m_panes.size(); ++i)
+        connectPane(i);
+    makeActions();
+    m_looks.setInterval(LookEveryMs);
+    connect(&m_looks, &QTimer::timeout, this, &ComparePage::look);
+    setFocusProxy(m_panes.front()->picture());
+    refresh();
+}
+
+void ComparePage::connectPane(std::size_t system) {
+    const ComparePane* pane = m_panes[system];
+    connect(&pane->systems(), &QMenu::aboutToShow, this, [this, system] { offerSystems(system); });
+    connect(pane, &ComparePane::faultAsked, this, [this](const QString& fault) { execute({fault}); });
+    connect(pane, &ComparePane::exploreAsked, this, [this, system] {
+        if (refuseWhileBusy()) return;
+        emit exploreAsked(
+            m_run.thread.alone(system, m_shown && m_shown->isPast() ? m_shown->now : VirtualTime::never()));
+    });
+    connect(pane, &ComparePane::plotsAsked, this, [this](bool on) {
+        for (ComparePane* each : m_panes)
+            each->showPlots(on);
+    });
+}
+
+void ComparePage::offerSystems(std::size_t pane) {
+    const std::vector<compare::SystemPlan>& shown = m_run.thread.plan().systems;
+    QMenu& menu = m_panes[pane]->systems();
+    menu.clear();
+    delete menu.findChild<QActionGroup*>();
+    auto* marks = new QActionGroup(&menu);
+    for (const compare::SystemPlan& each : offeredSystems(shown[pane])) {
+        const auto isSame = [&each](const compare::SystemPlan& s) {
+            return compare::format(s) == compare::format(each);
+        };
+        QAction* action = menu.addAction(systemName(each), this, [this, pane, each] { choose(pane, each); });
+        action->setCheckable(true);
+        action->setActionGroup(marks);
+        action->setChecked(isSame(shown[pane]));
+        action->setEnabled(action->isChecked() || std::ranges::none_of(shown, isSame));
+        action->setToolTip(action->isEnabled() ? systemMeaning(each) : tr("It stands beside this one."));
+    }
+    menu.addSeparator();
+    menu.addAction(ComparePane::tr("Open in Explore"), m_panes[pane], &ComparePane::exploreAsked);
+}
+
+void ComparePage::choose(std::size_t pane, const compare::SystemPlan& system) {
+    compare::Plan plan = m_run.thread.plan();
+    if (compare::format(plan.systems[pane]) == compare::format(system)) return;
+    plan.systems[pane] = system;
+    showPresent();
+    m_run.thread.begin(std::move(plan), m_run.hasBegun ? m_run.thread.newest() : nullptr);
+    setTime();
+}
+
+void ComparePage::makeActions() {
+    m_why->setObjectName(u"compareWhy"_s);
+    m_why->setToolTip(tr("The reads and writes behind the figures: what proves a verdict, and which writes were lost"));
+    m_present->setObjectName(u"comparePresent"_s);
+    m_present->setToolTip(tr("Returns to the present"));
+    connect(m_pause, &QAction::triggered, this, [this] { setPaused(!m_run.isPaused); });
+    connect(m_why, &QAction::triggered, this, &ComparePage::showWhy);
+    connect(m_present, &QAction::triggered, this, &ComparePage::showPresent);
+}
+
+void ComparePage::execute(const QStringList& commands) {
+    std::vector<compare::Order> orders;
+    for (const QString& each : commands)
+        orders.push_back({{}, each.toStdString()});
+    showPresent();
+    m_run.thread.execute(orders);
+}
+
+QWidget* ComparePage::makeTime() {
+    auto* out = new QWidget(this);
+    out->setBackgroundRole(QPalette::Base);
+    out->setAutoFillBackground(true);
+    auto* pause = new QPushButton(out);
+    pause->setObjectName(u"comparePause"_s);
+    pause->setFocusPolicy(Qt::TabFocus);
+    m_pause->setShortcut(Qt::Key_Space);
+    addAction(m_pause);
+    connect(m_pause, &QAction::changed, pause, [this, pause] {
+        pause->setText(m_pause->text());
+        pause->setIcon(m_pause->icon());
+        pause->setToolTip(m_pause->toolTip());
+        pause->setEnabled(m_pause->isEnabled());
+    });
+    connect(pause, &QPushButton::clicked, m_pause, &QAction::trigger);
+    m_now->setObjectName(u"compareNow"_s);
+    m_now->setAlignment(Qt::AlignCenter);
+    m_now->setAccessibleName(tr("Virtual time"));
+    m_now->setToolTip(tr("Virtual time, the same for both systems"));
+    auto* grid = new QGridLayout(out);
+    grid->setContentsMargins(TimeMargin, 3, 0, 3);
+    grid->setHorizontalSpacing(BandGap);
+    grid->setVerticalSpacing(4);
+    grid->addWidget(pause, 0, 0);
+    grid->addWidget(m_now, 1, 0);
+    grid->addWidget(m_band, 0, 1, 2, 1);
+    grid->setColumnStretch(1, 1);
+    return out;
+}
+
+void ComparePage::setHeights() {
+    const bool isLow = window()->height() < scaled(WindowFrame::LowWindow);
+    for (ComparePane* pane : m_panes)
+        pane->dress(isLow, m_isOnStage || window()->height() < scaled(RoomForNotes));
+    m_conclusion->setFont(typeFont(Type::Text));
+    m_conclusion->setFixedHeight(scaled(ConclusionHeight));
+    m_time->setVisible(!m_isOnStage || window()->height() >= scaled(RoomForTime));
+    m_sentence->setFixedHeight(scaled(isLow ? SentenceBar::LowHeight : SentenceBar::Height));
+    m_row->setFixedHeight(scaled(isLow ? ButtonRow::LowHeight : ButtonRow::Height));
+    m_time->setFixedHeight(scaled(isLow ? WindowFrame::LowTimeHeight : WindowFrame::TimeHeight));
+    m_time->findChild<QPushButton*>()->setFixedWidth(scaled(PauseWidth));
+    m_now->setFont(typeFont(Type::Table, true));
+    m_now->setFixedWidth(scaled(PauseWidth));
+}
+
+void ComparePage::setOnStage(bool on) {
+    m_isOnStage = on;
+    m_row->setOnStage(on);
+    setHeights();
+    refresh();
+}
+
+std::vector<ComparePage::StageKey> ComparePage::stageKeys() {
+    return {{Qt::Key_S, tr("start, or start again"), [](ComparePage& page) { page.start(); }},
+            {Qt::Key_Period, tr("pause and continue; Space too"), [](ComparePage& page) { page.m_pause->trigger(); }},
+            {Qt::Key_C, tr("cut 3 | 2"), [](ComparePage& page) { page.bring(Preset::LeaderWithThree); }},
+            {Qt::Key_M, tr("cut 2 | 2 | 1: nobody has a majority"),
+             [](ComparePage& page) { page.bring(Preset::NoMajority); }},
+            {Qt::Key_K, tr("crash the leader's node in both systems"),
+             [](ComparePage& page) { page.bring(u"kill"_s, true); }},
+            {Qt::Key_F, tr("freeze the leader's node in both systems"),
+             [](ComparePage& page) { page.bring(u"freeze"_s, true); }},
+            {Qt::Key_T, tr("thaw everybody"), [](ComparePage& page) { page.bring(u"thaw"_s, false); }},
+            {Qt::Key_R, tr("restart all crashed nodes"), [](ComparePage& page) { page.bring(u"restart"_s, false); }},
+            {Qt::Key_H, tr("heal all faults"), [](ComparePage& page) { page.heal(); }}};
+}
+
+void ComparePage::heal() {
+    if (!m_row->takesFaults()) return;
+    QStringList remedies;
+    if (m_shown->faults.isEmpty()) remedies << u"heal all"_s;  // takes back the faults that are still to come
+    for (const command::Command& each : remediesOf(m_shown->faults))
+        remedies << commandText(each);
+    execute(remedies);
+}
+
+void ComparePage::bring(Preset preset) {
+    if (m_row->takesFaults()) m_run.thread.execute(ordersOf(preset, *m_shown));
+}
+
+void ComparePage::bring(const QString& verb, bool ofLeader) {
+    if (m_row->takesFaults())
+        execute({verb + u' ' + (ofLeader ? QString::number(leaderIn(*m_shown).value) : u"all"_s)});
+}
+
+void ComparePage::start() {
+    if (m_run.hasBegun) m_run.thread.beginAnew();
+    m_run.hasBegun = true;
+    setPaused(false);
+}
+
+void ComparePage::setPaused(bool paused) {
+    m_run.isPaused = paused;
+    m_run.goesOnLater = false;
+    setTime();
+}
+
+void ComparePage::showPast(const PastMoment& moment, const QString& event) {
+    if (!m_run.hasBegun || !m_shown || moment.at >= m_shown->newest) return;
+    m_eventAt = moment.at;
+    m_event = event;
+    const bool ran = !m_run.isPaused || m_run.goesOnLater;
+    setPaused(true);
+    m_run.goesOnLater = ran;
+    m_run.thread.show(moment);
+}
+
+void ComparePage::showPresent() {
+    m_run.thread.show({});
+    if (m_run.goesOnLater) setPaused(false);
+}
+
+void ComparePage::showWhy() {
+    auto* menu = new QMenu(this);
+    menu->setObjectName(u"compareReasons"_s);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    const auto add = [&](const QString& words, const PastMoment& moment) {
+        menu->addAction(words, this, [this, moment, words] { showPast(moment, words); });
+    };
+    for (const ComparedSystem& system : m_latest->systems) {
+        if (!system.breach.empty()) addMenuTitle(*menu, breachWords(system));
+        for (const compare::Operation& op : system.breach) {
+            const VirtualTime seen = op.outcome == compare::Outcome::Ok ? op.ended : op.asked;
+            add(operationWords(op), {seen, op.key});
+        }
+        if (!system.lost.empty())
+            addMenuTitle(*menu, tr("%1: the last writes that it lost").arg(systemName(system.plan)));
+        const std::span last = std::span(system.lost).last(std::min(system.lost.size(), MostLost));
+        const compare::LostWrite* example = exampleIn(system, *m_latest);
+        const auto addLost = [&add](const compare::LostWrite& lost) {
+            add(lostWords(lost), {std::max(lost.at, lost.write.ended), lost.write.key});
+        };
+        if (example && example < last.data()) addLost(*example);  // the sentence leads here
+        for (const compare::LostWrite& lost : last)
+            addLost(lost);
+    }
+    const QSize size = menu->sizeHint();
+    menu->popup(m_sentence->mapToGlobal(m_sentence->rect().topRight()) - QPoint(size.width(), size.height()));
+}
+
+/// After a system is replaced, the thread repeats the whole run. Reading the run then would block the window.
+bool ComparePage::refuseWhileBusy() {
+    if (m_run.thread.newest()) return false;
+    emit m_live.noticed(tr("The comparison is still being computed. Try again in a moment."));
+    return true;
+}
+
+void ComparePage::saveReport() {
+    if (refuseWhileBusy()) return;
+    const QString filter = tr("Web page (*.html);;PDF (*.pdf)");
+    const QString file =
+        FileDialog(this, tr("Save report"), filter, tr("comparison", "name of a file") + u".html"_s).ask();
+    if (file.isEmpty()) return;
+    const QString problem = writeReport(file, *m_run.thread.present());
+    if (problem.isEmpty()) m_row->setSavedReport(file);
+    emit m_live.noticed(problem.isEmpty() ? tr("Saved: %1").arg(file) : tr("Not saved: %1").arg(problem));
+}
+
+void ComparePage::setTime() {
+    m_run.thread.setRunning(isVisible() && m_run.hasBegun && !m_run.isPaused);
+    refresh();
+}
+
+void ComparePage::look() {
+    const ComparedMomentPtr newest = m_run.thread.newest();
+    if (!newest || newest == m_shown) return;
+    for (std::size_t i = 0; i < m_panes.size(); ++i)
+        if (isAwaited(i, newest.get()) != isAwaited(i, m_shown.get())) m_panes[i]->setSystem(newest->systems[i].plan);
+    m_shown = newest;
+    if (!m_shown->isPast()) m_latest = m_shown;
+    const bool glides = !m_live.looks().reducedMotion;
+    for (std::size_t i = 0; i < m_panes.size(); ++i)
+        m_panes[i]->showMoment(*m_shown, i, glides);
+    m_band->showMoment(m_shown);
+    refresh();
+}
+
+/// Whether the moment still has another system in that pane than the one that was chosen.
+bool ComparePage::isAwaited(std::size_t pane, const ComparedMoment* moment) const {
+    const compare::SystemPlan& chosen = m_run.thread.plan().systems[pane];
+    return moment && compare::format(moment->systems[pane].plan) != compare::format(chosen);
+}
+
+/// Shows what depends on the moment, and on whether time runs.
+void ComparePage::refresh() {
+    const bool isPaused = m_run.isPaused;
+    m_row->refresh(m_shown.get(), m_run.hasBegun);
+    if (m_time->isHidden() && isPaused && m_run.hasBegun) m_row->setWords(tr("Time stands. Space lets it run."));
+    m_pause->setText(isPaused ? tr("Continue") : tr("Pause"));
+    m_pause->setIcon(lineIcon(isPaused ? Icon::Continue : Icon::Pause));
+    m_pause->setToolTip(isPaused ? tr("Lets virtual time run (Space)") : tr("Stops virtual time (Space)"));
+    m_pause->setEnabled(isVisible() && m_run.hasBegun && m_shown && !m_shown->isOver);
+    m_why->setEnabled(m_latest && std::ranges::any_of(m_latest->systems, [](const ComparedSystem& system) {
+                          return !system.breach.empty() || !system.lost.empty();
+                      }));
+    m_present->setEnabled(m_shown && m_shown->isPast());
+    if (!m_shown) return;
+    m_conclusion->setText(conclusionOf(*m_shown));
+    m_conclusion->setToolTip(m_conclusion->text() + u"\n\n"_s + capMeaning());
+    for (std::size_t i = 0; i < m_panes.size() && m_run.hasBegun; ++i)
+        if (isAwaited(i, m_shown.get()))
+            return m_sentence->say(
+                {tr("One moment."),
+                 asSentence(
+                     tr("%1 goes through the same run", "a system").arg(systemCalled(m_run.thread.plan().systems[i]))),
+                 {}});
+    m_sentence->say(sentenceOf(*m_shown, m_run.hasBegun, m_shown->now == m_eventAt ? m_event : QString()));
+    m_now->setText(tr("%1 s").arg(static_cast<double>(m_shown->now.us) / 1e6, 0, 'f', 1));
+}
+
+void ComparePage::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    m_looks.start();
+    showPresent();  // also as the window may have another language than when the last moment was made
+    setTime();
+}
+
+void ComparePage::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    m_looks.stop();
+    setTime();
+}
+
+void ComparePage::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    setHeights();
+}
+
+void ComparePage::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange) setHeights();
+}
+
+void ComparePage::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    const Theme theme = themeOf(palette());
+    p.fillRect(rect(), theme.surface);
+    for (std::size_t i = 1; i < m_panes.size(); ++i)
+        p.fillRect(m_panes[i]->x() - 1, 0, 1, m_conclusion->y(), theme.border);
+}
+
+}  // namespace qs::app
+
+#include "moc_compare_page.cpp"

@@ -1,0 +1,106 @@
+// The workspace's page: a pane for each system, the conclusion about CAP, and below them, at the places that they have
+// in every workspace, the sentence, the large buttons and the time. It has a comparison of its own, which leaves the
+// ensemble of the window alone, and stands while the page is hidden.
+#pragma once
+
+#include <QTimer>
+#include <QWidget>
+
+#include "app/model/run/live_facts.h"
+#include "app/workspaces/compare/compare_row.h"
+#include "app/workspaces/compare/kept_comparison.h"
+
+class QAction;
+class QLabel;
+class QMenu;
+
+namespace qs::app {
+
+class CompareBand;
+class ComparePane;
+class SentenceBar;
+
+class ComparePage : public QWidget {
+    Q_OBJECT
+public:
+    /// Requires: `run` and `live` outlive the page.
+    ComparePage(ComparedRun& run, LiveFacts& live, QWidget* parent = nullptr);
+
+    /// A single key that acts on the comparison in presenter mode.
+    struct StageKey {
+        int key;  ///< a Qt::Key
+        QString meaning;
+        void (*act)(ComparePage&);
+    };
+    static std::vector<StageKey> stageKeys();
+    /// `on`: the page is shown to an audience, and notes and side matter give their room to the pictures.
+    void setOnStage(bool on);
+
+    /// The moment on the screen; null: the systems have not started yet.
+    const ComparedMomentPtr& shown() const { return m_shown; }
+    ComparisonThread& comparison() { return m_run.thread; }
+
+signals:
+    /// The user wants to go on with this run of one system in Explore.
+    void exploreAsked(const qs::scenario::Scenario& run);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void changeEvent(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    void connectPane(std::size_t system);
+    /// Fills the menu of a pane with the systems that it can show.
+    void offerSystems(std::size_t pane);
+    /// Puts another system into that pane, and lets it go through the same run.
+    void choose(std::size_t pane, const compare::SystemPlan& system);
+    QWidget* makeTime();
+    void makeActions();
+    void setHeights();
+    void start();
+    void heal();
+    /// Makes the fault, if one can be made at the moment shown.
+    void bring(Preset preset);
+    /// The same for a command on nodes. `ofLeader`: it is for the leader alone, else for all.
+    void bring(const QString& verb, bool ofLeader);
+    void setPaused(bool paused);
+    /// Lets time run or stand, as the user wants it and as the page is seen.
+    void setTime();
+    /// Shows a moment of the past, and lets time stand there. `event`: what happened then; may be empty.
+    void showPast(const PastMoment& moment, const QString& event = {});
+    /// Returns from there. Time runs if it did so before.
+    void showPresent();
+    /// Lists the operations that prove what a system does not promise.
+    void showWhy();
+    /// Gives all systems these commands now.
+    void execute(const QStringList& commands);
+    bool refuseWhileBusy();
+    void saveReport();
+    bool isAwaited(std::size_t pane, const ComparedMoment* moment) const;
+    void look();
+    void refresh();
+
+    LiveFacts& m_live;
+    ComparedRun& m_run;
+    ComparedMomentPtr m_shown;
+    ComparedMomentPtr m_latest;  ///< the last moment on the screen that was the present
+    VirtualTime m_eventAt = VirtualTime::never();
+    QString m_event;  ///< what happened at m_eventAt
+    bool m_isOnStage = false;
+    QAction* m_pause;
+    QAction* m_why;
+    QAction* m_present;
+    std::vector<ComparePane*> m_panes;
+    QLabel* m_conclusion;
+    SentenceBar* m_sentence;
+    CompareRow* m_row;
+    QLabel* m_now;
+    CompareBand* m_band;
+    QWidget* m_time;
+    QTimer m_looks;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,118 @@
+#include "app/workspaces/compare/compare_pane.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QMenu>
+#include <QPushButton>
+#include <QToolButton>
+
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/elided_label.h"
+#include "app/workspaces/compare/compare_words.h"
+#include "app/workspaces/compare/compared_picture.h"
+#include "app/workspaces/compare/distance_plots.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int PaneMargin = 16;
+constexpr int HeadHeight = 44;
+constexpr int MeterRows = 5;
+constexpr int BriefMeterRows = 3;
+
+}  // namespace
+
+ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
+    : QWidget(parent),
+      m_name(new QToolButton(this)),
+      m_words(new ElidedLabel(this)),
+      m_plotsButton(makeButton(u"comparePlots"_s, tr("Distance"),
+                               tr("Shows what the distance between the nodes costs, in place of the nodes"))),
+      m_explore(makeButton(u"compareExplore"_s, tr("Open in Explore"),
+                           tr("Goes on with this system alone, from this very moment"))),
+      m_picture(new ComparedPicture(system.lab.membership(), this)),
+      m_plots(new DistancePlots(this)),
+      m_meters(new MeterTable(this)) {
+    m_words->setForegroundRole(QPalette::PlaceholderText);
+    m_name->setObjectName(u"comparedSystem"_s);
+    m_name->setMenu(new QMenu(m_name));
+    m_name->menu()->setToolTipsVisible(true);
+    m_name->setPopupMode(QToolButton::InstantPopup);
+    m_name->setAutoRaise(true);
+    m_name->setFocusPolicy(Qt::TabFocus);
+    setSystem(system);
+    m_plotsButton->setCheckable(true);
+    auto* head = new QHBoxLayout;
+    head->setSpacing(12);
+    head->addWidget(m_name);
+    head->addWidget(m_words, 1);
+    head->addWidget(m_plotsButton);
+    head->addWidget(m_explore);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(PaneMargin, 0, PaneMargin, 0);
+    column->setSpacing(0);
+    column->addLayout(head);
+    column->addWidget(m_picture, 1);
+    column->addWidget(m_plots, 1);
+    column->addWidget(m_meters);
+    connect(m_picture, &ComparedPicture::faultAsked, this, &ComparePane::faultAsked);
+    connect(m_plotsButton, &QPushButton::clicked, this, &ComparePane::plotsAsked);
+    connect(m_explore, &QPushButton::clicked, this, &ComparePane::exploreAsked);
+    showPlots(false);
+    dress(false, false);
+}
+
+QPushButton* ComparePane::makeButton(const QString& name, const QString& text, const QString& tip) {
+    auto* button = new QPushButton(text, this);
+    button->setObjectName(name);
+    button->setToolTip(tip);
+    button->setFocusPolicy(Qt::TabFocus);
+    return button;
+}
+
+void ComparePane::dress(bool isLow, bool isBrief) {
+    m_name->setFont(typeFont(Type::Heading, true));
+    m_words->setFont(typeFont(Type::Text));
+    m_name->setFixedHeight(scaled(HeadHeight));
+    m_explore->setVisible(!isBrief);
+    m_meters->setBrief(isBrief);
+    m_meters->setFixedHeight((isBrief ? BriefMeterRows : MeterRows) *
+                             scaled(isLow ? MeterTable::LowRowHeight : MeterTable::RowHeight));
+}
+
+void ComparePane::setSystem(const compare::SystemPlan& system) {
+    m_name->setText(systemName(system));
+    m_words->setText(systemWords(system));
+    m_words->setToolTip(systemMeaning(system));
+    m_name->setToolTip(m_words->toolTip() + u"\n\n"_s + tr("A click offers other systems, for the same run."));
+}
+
+QMenu& ComparePane::systems() const {
+    return *m_name->menu();
+}
+
+QWidget* ComparePane::picture() const {
+    return m_picture;
+}
+
+void ComparePane::showPlots(bool on) {
+    m_plotsButton->setChecked(on);
+    QWidget* shown = on ? static_cast<QWidget*>(m_plots) : m_picture;
+    QWidget* hidden = on ? static_cast<QWidget*>(m_picture) : m_plots;
+    shown->show();
+    if (hidden->hasFocus()) shown->setFocus(Qt::OtherFocusReason);  // else it goes to the next button
+    hidden->hide();
+}
+
+void ComparePane::showMoment(const ComparedMoment& moment, std::size_t system, bool glides) {
+    m_picture->showSystem(moment.systems[system], glides);
+    m_plots->showMoment(moment, system);
+    m_meters->setLines(meterLinesOf(moment.systems[system], moment));
+}
+
+}  // namespace qs::app
+
+#include "moc_compare_pane.cpp"

@@ -1,0 +1,54 @@
+// The pane of one system: its name, how it works, its picture or its plots, and its meters.
+#pragma once
+
+#include <QWidget>
+
+#include "app/workspaces/compare/compared_moment.h"
+
+class QLabel;
+class QMenu;
+class QPushButton;
+class QToolButton;
+
+namespace qs::app {
+
+class ComparedPicture;
+class DistancePlots;
+class MeterTable;
+
+class ComparePane : public QWidget {
+    Q_OBJECT
+public:
+    explicit ComparePane(const compare::SystemPlan& system, QWidget* parent = nullptr);
+
+    QWidget* picture() const;
+    /// The menu below the name, for other systems.
+    QMenu& systems() const;
+    void setSystem(const compare::SystemPlan& system);
+    /// Shows the system of that number.
+    void showMoment(const ComparedMoment& moment, std::size_t system, bool glides);
+    /// `on`: the plots stand in the place of the picture.
+    void showPlots(bool on);
+    /// `isLow`: the window is low, and the rows of the meters with it. `isBrief`: notes and side matter give their room
+    /// to the picture.
+    void dress(bool isLow, bool isBrief);
+
+signals:
+    void faultAsked(const QString& command);
+    void plotsAsked(bool on);
+    /// The user wants the system in Explore.
+    void exploreAsked();
+
+private:
+    QPushButton* makeButton(const QString& name, const QString& text, const QString& tip);
+
+    QToolButton* m_name;
+    QLabel* m_words;
+    QPushButton* m_plotsButton;
+    QPushButton* m_explore;
+    ComparedPicture* m_picture;
+    DistancePlots* m_plots;
+    MeterTable* m_meters;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,375 @@
+#include "app/workspaces/compare/compare_report.h"
+
+#include <QAbstractTextDocumentLayout>
+#include <QBuffer>
+#include <QCoreApplication>
+#include <QFile>
+#include <QGuiApplication>
+#include <QLocale>
+#include <QPdfWriter>
+#include <QPixmap>
+#include <QScreen>
+#include <QTextBlock>
+#include <QTextDocument>
+#include <QTextFrame>
+#include <algorithm>
+#include <cmath>
+
+#include "app/common/save_file.h"
+#include "app/model/store/text.h"
+#include "app/ui/style/type.h"
+#include "app/views/history/charts/axis_scale.h"
+#include "app/workspaces/compare/cap_words.h"
+#include "app/workspaces/compare/compare_band.h"
+#include "app/workspaces/compare/compare_words.h"
+#include "app/workspaces/compare/distance_plots.h"
+#include "app/workspaces/compare/followed_run.h"
+#include "engine/base/check.h"
+#include "engine/base/io/read_file.h"
+#include "engine/base/printable.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int PageWidth = 900;   ///< size at which pictures are drawn, in pixels
+constexpr int PaperWidth = 600;  ///< room for them on a sheet of paper; a browser shows them in their own size
+constexpr qreal TextPoints = 10;
+constexpr int BandLine = 30;  ///< height of a line in the picture of the story
+constexpr int PlotHeight = 230;
+
+class Report {
+    Q_DECLARE_TR_FUNCTIONS(CompareReport)
+public:
+    /// The figures of the report speak of the whole run.
+    explicit Report(const ComparedMoment& moment) : m_moment(std::make_shared<ComparedMoment>(moment)) {
+        for (ComparedSystem& system : m_moment->systems) {
+            system.meters.lately = system.meters.whole;
+            system.meters.writes = system.meters.allWrites;
+            system.meters.reads = system.meters.allReads;
+        }
+    }
+
+    QString title() const {
+        const QString name = inWindowLanguage(m_moment->plan.name);
+        return name.isEmpty() ? tr("Comparison") : name;
+    }
+
+    QString body() const {
+        return u"<h1>%1</h1>\n"_s.arg(title().toHtmlEscaped()) + question() +
+               section(tr("What the run says about CAP"), conclusions()) +
+               section(tr("The systems"), systems() + setting()) + section(tr("Cut by cut"), cuts()) +
+               section(tr("Who answered"), story() + legend()) + section(tr("The whole run"), verdicts()) +
+               section(tr("In numbers"), figures()) + section(tr("What proves it"), proofs()) +
+               section(tr("What distance costs"), plots()) + section(tr("Do it again"), recipe()) +
+               section(tr("What the figures mean"), meanings());
+    }
+
+private:
+    static QString section(const QString& title, const QString& content) {
+        return content.isEmpty() ? QString() : u"<h2>%1</h2>\n%2"_s.arg(title.toHtmlEscaped(), content);
+    }
+    static QString paragraph(const QString& words, const char* style = "") {
+        return u"<p class=\"%1\">%2</p>\n"_s.arg(QLatin1String(style), words.toHtmlEscaped());
+    }
+
+    static QString definition(const QString& term, const QString& words) {
+        return u"<p><b>%1</b>: %2</p>\n"_s.arg(term.toHtmlEscaped(), words.toHtmlEscaped());
+    }
+
+    QString question() const {
+        const QString words = inWindowLanguage(m_moment->plan.question);
+        return words.isEmpty() ? QString() : paragraph(words, "question");
+    }
+
+    QString setting() const {
+        const compare::Workload& load = m_moment->plan.load;
+        const QString fault = faultWords(*m_moment);
+        const QString end = fault.isEmpty() ? QString() : tr("It stops while a fault lasts: %1.").arg(fault);
+        return paragraph(tr("Each system has %1 nodes. At each node, a reader and a writer that know no other node ask "
+                            "%2 times a second; %3 % of that are reads. The run took %4 s of virtual time.")
+                             .arg(m_moment->systems.front().scene.nodes.size())
+                             .arg(load.rate)
+                             .arg(load.reads)
+                             .arg(inSeconds(m_moment->now), 0, 'f', 1),
+                         "muted") +
+               (end.isEmpty() ? QString() : paragraph(end));
+    }
+
+    /// Places in `cuts` of those that lasted. Several commands of one moment leave others between them.
+    std::vector<std::size_t> lastingCuts() const {
+        std::vector<std::size_t> out;
+        for (std::size_t i = 0; i < m_moment->cuts.size(); ++i)
+            if (m_moment->cuts[i].since < m_moment->cuts[i].until) out.push_back(i);
+        return out;
+    }
+
+    QString conclusions() const {
+        QStringList out;
+        for (const std::size_t cut : lastingCuts())
+            out << paragraph(conclusionOn(*m_moment, cut), "conclusion");
+        if (out.isEmpty()) out << paragraph(conclusionOf(*m_moment), "conclusion");
+        out.removeDuplicates();
+        return out.join(QString()) + paragraph(capMeaning());
+    }
+
+    QString systems() const {
+        QString out;
+        for (const ComparedSystem& system : m_moment->systems)
+            out += definition(systemName(system.plan), systemMeaning(system.plan));
+        return out;
+    }
+
+    /// The beginning of a table with a column for each system.
+    QString tableHead() const {
+        QString out = u"<table class=\"lined\" width=\"100%\" cellspacing=\"0\">\n<tr><td></td>"_s;
+        for (const ComparedSystem& system : m_moment->systems)
+            out += u"<td><b>%1</b></td>"_s.arg(systemName(system.plan).toHtmlEscaped());
+        return out + u"</tr>\n"_s;
+    }
+
+    static QString cell(const QString& value, const QStringList& details, bool isBad = false) {
+        return u"<td><b class=\"%1\">%2</b><br><span class=\"muted\">%3</span></td>"_s.arg(
+            isBad ? u"bad"_s : QString(), value.toHtmlEscaped(),
+            details.join(u'\n').toHtmlEscaped().replace(u'\n', u"<br>"_s));
+    }
+
+    static QString cellOf(const CutCost& cost) {
+        QStringList details;
+        if (!cost.noWrite.empty()) details << tr("no write confirmed at %1").arg(atNodes(cost.noWrite));
+        if (!cost.stopped.empty()) details << tr("not counted while crashed or frozen: %1").arg(atNodes(cost.stopped));
+        details << tr("old reads: %1").arg(cost.oldReads)
+                << (cost.atRisk > 0 ? tr("writes at risk: %1").arg(cost.atRisk) : tr("lost writes: %1").arg(cost.lost));
+        return cell(cost.asked.due == 0 ? tr("no answer was due") : tr("%1 % answered").arg(cost.asked.percent()),
+                    details, cost.asked.answered < cost.asked.due);
+    }
+
+    QString cuts() const {
+        QString rows;
+        for (const std::size_t i : lastingCuts()) {
+            const compare::Cut& cut = m_moment->cuts[i];
+            QStringList sides;
+            for (const NodeSet& side : cut.sides)
+                sides << listed(side);
+            const QString time = tr("%1 to %2 s")
+                                     .arg(inSeconds(cut.since), 0, 'f', 1)
+                                     .arg(inSeconds(std::min(cut.until, m_moment->now)), 0, 'f', 1);
+            rows += u"<tr>"_s + cell(tr("Cut %1").arg(sizesOf(cut)), {tr("nodes %1").arg(sides.join(u" | "_s)), time});
+            for (const ComparedSystem& system : m_moment->systems)
+                rows += cellOf(system.meters.cuts.at(i));
+            rows += u"</tr>\n"_s;
+        }
+        if (rows.isEmpty()) return {};
+        return tableHead() + rows + u"</table>\n"_s +
+               paragraph(
+                   tr("A row counts the requests that were sent and due during its cut. A node that is cut off "
+                      "may still answer reads until it notices.") +
+                       u' ' +
+                       tr("Lost writes here are those that were overwritten from the other side of the partition."),
+                   "muted");
+    }
+
+    QString legend() const {
+        const Theme light = lightTheme();
+        const auto entry = [](const QColor& ink, const QColor& ground, const QString& words) {
+            return u"<span style=\"color: %1; background-color: %2\">&nbsp;%3&nbsp;</span> "_s.arg(
+                ink.name(), ground.name(), words.toHtmlEscaped());
+        };
+        return u"<p>%1</p>\n"_s.arg(
+            entry(light.good, light.goodSoft, tr("Green: all running nodes answer.")) +
+            entry(light.looking, light.lookingSoft, tr("Yellow: some answer reads, but no writes.")) +
+            entry(light.bad, light.badSoft, tr("Red: a running node does not answer, or no node is running.")) +
+            tr("Time runs to the right, up to the blue line.").toHtmlEscaped());
+    }
+
+    QString verdicts() const {
+        QString out;
+        for (const ComparedSystem& system : m_moment->systems)
+            out += definition(systemName(system.plan), verdictOf(system));
+        return out;
+    }
+
+    QString story() const {
+        CompareBand band;
+        band.showMoment(m_moment);
+        return u"<p>%1</p>\n"_s.arg(picture(band, BandLine * (static_cast<int>(m_moment->systems.size()) + 1)));
+    }
+
+    QString figures() const {
+        std::vector<std::vector<MeterLine>> columns;
+        for (const ComparedSystem& system : m_moment->systems)
+            columns.push_back(meterLinesOf(system, *m_moment));
+        QString out = tableHead();
+        for (std::size_t row = 0; row < columns.front().size(); ++row) {
+            out += u"<tr><td class=\"muted\">%1</td>"_s.arg(columns.front()[row].name.toHtmlEscaped());
+            for (const std::vector<MeterLine>& column : columns)
+                out += cell(column[row].value, {column[row].details}, column[row].isBad);
+            out += u"</tr>\n"_s;
+        }
+        return out + u"</table>\n"_s;
+    }
+
+    QString proofs() const {
+        constexpr int LostLines = 5;  // for each system
+        const auto proof = [](const QString& title, const QStringList& lines) {
+            return lines.isEmpty() ? QString()
+                                   : paragraph(title) + u"<pre>%1</pre>\n"_s.arg(lines.join(u'\n').toHtmlEscaped());
+        };
+        QString out;
+        for (const ComparedSystem& system : m_moment->systems) {
+            QStringList operations;
+            for (const compare::Operation& op : system.breach)
+                operations << operationWords(op);
+            QStringList lost;
+            for (const compare::LostWrite& each : system.lost)
+                lost << lostWords(each);
+            out += proof(asSentence(breachWords(system)), operations) +
+                   proof(tr("%1: the last writes that it lost").arg(systemName(system.plan)),
+                         lost.mid(std::max<qsizetype>(0, lost.size() - LostLines)));
+        }
+        return out;
+    }
+
+    /// Empty: the nodes stayed where they were.
+    QString plots() const {
+        QString out;
+        for (std::size_t i = 0; i < m_moment->systems.size() && m_moment->distances.size() > 1; ++i) {
+            DistancePlots plots;
+            plots.showMoment(*m_moment, i);
+            out += u"<p><b>%1</b><br>%2</p>\n"_s.arg(systemName(m_moment->systems[i].plan).toHtmlEscaped(),
+                                                     picture(plots, PlotHeight));
+        }
+        return out.isEmpty() ? out : out + paragraph(tr("Each mark is a node at one distance."), "muted");
+    }
+
+    QString recipe() const {
+        compare::Plan plan = m_moment->plan;
+        plan.end = m_moment->now;
+        // In one language the lines are short enough for a sheet of paper.
+        plan.name = {inWindowLanguage(plan.name).toStdString()};
+        plan.question = {inWindowLanguage(plan.question).toStdString()};
+        std::erase_if(plan.script, [&plan](const compare::Order& order) { return order.at > plan.end; });
+        const QString command = u"quorumscope-sim compare FILE"_s;
+        return paragraph(
+                   tr("Save these lines as a file, and run %1 with it. Every figure will be the same.").arg(command)) +
+               u"<pre class=\"recipe\">%1</pre>\n"_s.arg(QString::fromStdString(compare::format(plan)).toHtmlEscaped());
+    }
+
+    QString meanings() const {
+        QString out;
+        std::vector<MeterLine> lines = meterLinesOf(m_moment->systems.front(), *m_moment);
+        lines.front().tip =
+            tr("The share of all requests that succeeded within their deadline. Requests to crashed or frozen nodes "
+               "are not counted.");
+        lines.back().tip =
+            tr("Time from a request to its answer, in the whole run. Half of the writes took no longer "
+               "than the first figure.");
+        for (const MeterLine& line : lines)
+            out += definition(line.name, line.tip);
+        return out;
+    }
+
+    /// A view of the window in light colours, at twice its size, so that it is sharp on paper.
+    static QString picture(QWidget& view, int height) {
+        constexpr int Sharpness = 2;
+        const Theme light = lightTheme();
+        QPalette palette(light.text, light.surface, light.surface, light.border, light.border, light.text,
+                         light.surface);
+        palette.setColor(QPalette::Window, light.surface);
+        view.setPalette(palette);
+        view.resize(scaled(PageWidth), scaled(height));
+        QPixmap pixmap(view.size() * Sharpness);
+        pixmap.setDevicePixelRatio(Sharpness);
+        pixmap.fill(light.surface);
+        view.render(&pixmap);
+        QBuffer png;
+        pixmap.save(&png, "PNG");
+        return u"<img alt=\"%1\" width=\"%2\" height=\"%3\" src=\"data:image/png;base64,%4\">"_s.arg(
+            view.accessibleName().toHtmlEscaped(), QString::number(PaperWidth),
+            QString::number(height * PaperWidth / PageWidth), QString::fromLatin1(png.data().toBase64()));
+    }
+
+    const std::shared_ptr<ComparedMoment> m_moment;
+};
+
+/// Lets a new page begin before what would be torn in two: a paragraph with a picture, a table, or a heading and what
+/// it stands above.
+void keepWhole(QTextDocument& document, QPdfWriter& pdf) {
+    constexpr double MarginInches = 2 / 2.54;  // as QTextDocument::print() has it
+    const QTextFrameFormat before = document.rootFrame()->frameFormat();
+    QTextFrameFormat format = before;
+    format.setMargin(static_cast<int>(MarginInches * QGuiApplication::primaryScreen()->logicalDotsPerInchY()));
+    document.documentLayout()->setPaintDevice(&pdf);
+    document.rootFrame()->setFrameFormat(format);
+    document.setPageSize(QSizeF(pdf.width(), pdf.height()));
+    const qreal page = pdf.height();
+    QTextBlock first;  // of what has to stay together
+    for (auto it = document.rootFrame()->begin(); !it.atEnd(); ++it) {
+        const QTextBlock block = it.currentBlock();
+        if (!first.isValid()) first = block;
+        if (block.isValid() && block.blockFormat().headingLevel() > 0) continue;
+        const QAbstractTextDocumentLayout& layout = *document.documentLayout();
+        const QRectF last =
+            block.isValid() ? layout.blockBoundingRect(block) : layout.frameBoundingRect(it.currentFrame());
+        const qreal top = first.isValid() ? layout.blockBoundingRect(first).top() : last.top();
+        const qreal end = (std::floor(top / page) + 1) * page - MarginInches * pdf.logicalDpiY();
+        const bool isTorn = last.bottom() > end;
+        if (isTorn && first.isValid() && last.bottom() - top < page) {
+            QTextCursor cursor(first);
+            QTextBlockFormat breaks;
+            breaks.setPageBreakPolicy(QTextFormat::PageBreak_AlwaysBefore);
+            cursor.mergeBlockFormat(breaks);
+        }
+        first = QTextBlock();
+    }
+    document.setPageSize(QSizeF());
+    document.rootFrame()->setFrameFormat(before);
+    document.documentLayout()->setPaintDevice(nullptr);
+}
+
+}  // namespace
+
+QString reportOf(const ComparedMoment& moment) {
+    QFile file(u":/comparisons/report.html"_s);
+    QS_CHECK(file.open(QIODevice::ReadOnly));
+    const Report report(moment);
+    // All placeholders are replaced in one pass, because the title and the body contain text from the comparison file.
+    const QString html =
+        QString::fromUtf8(file.readAll()).arg(QLocale().bcp47Name(), report.title().toHtmlEscaped(), report.body());
+    return QString::fromStdString(printableLines(html.toStdString()));
+}
+
+QString writeReport(const QString& file, const ComparedMoment& moment) {
+    if (!file.endsWith(u".pdf"_s, Qt::CaseInsensitive)) return saveFile(file, reportOf(moment).toUtf8());
+    return saveFile(file, [&moment](QIODevice& out) {
+        QPdfWriter pdf(&out);
+        pdf.setPageSize(QPageSize(QPageSize::A4));
+        pdf.setTitle(Report(moment).title());
+        QTextDocument document;
+        QFont font = document.defaultFont();
+        font.setPointSizeF(TextPoints);  // headings are multiples of it, and of no size in pixels
+        document.setDefaultFont(font);
+        document.setMetaInformation(QTextDocument::CssMedia, u"print"_s);
+        document.setHtml(reportOf(moment));
+        keepWhole(document, pdf);
+        document.print(&pdf);
+    });
+}
+
+QString playAndReport(const QString& comparison, const QString& report) {
+    const auto text = io::readFile(comparison.toStdString(), scenario::LongestText, io::Pipes::Allow);
+    const auto plan = text ? compare::parsePlan(*text, comparison.toStdString()) : text.error();
+    if (!plan) return QString::fromStdString(plan.error().message());
+    constexpr std::uint64_t MaxRecords = 10'000'000;  // The report keeps the traces of all systems in memory.
+    FollowedRun run(*plan, [](std::uint64_t records) { return records > MaxRecords; });
+    run.runFor(plan->end);
+    if (const auto exceeded = run.exceededLimit()) return comparison + u": "_s + QString::fromStdString(*exceeded);
+    if (run.isStopped())
+        return u"%1: the run exceeds the limit of %2 trace records for a report"_s.arg(comparison,
+                                                                                       QString::number(MaxRecords));
+    return writeReport(report, *run.moment());
+}
+
+}  // namespace qs::app

@@ -1,0 +1,291 @@
+#include "app/workspaces/compare/compared_moment.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+#include <utility>
+
+#include "app/model/store/text.h"
+#include "app/model/text/status_sentence.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+class MomentWords {
+    Q_DECLARE_TR_FUNCTIONS(CompareWords)
+};
+
+constexpr VirtualTime Lately = VirtualTime::ofMs(2000);
+constexpr std::size_t AReadAndAWrite = 2;              ///< number of requests to a server that tell how it serves
+constexpr VirtualTime Slice = VirtualTime::ofMs(500);  ///< least length of an AnswerSpan
+
+bool isDone(const compare::Operation& op, VirtualTime deadline) {
+    return op.outcome == compare::Outcome::Ok && op.ended - op.asked <= deadline;
+}
+
+/// Whether the request failed because its server was crashed or frozen. availabilityOf() excludes the same requests.
+bool isExcluded(const compare::Operation& op, VirtualTime deadline) {
+    return !isDone(op, deadline) && op.stopped - op.asked < deadline;
+}
+
+bool hasRunningNode(const Scene& scene, const NodeSet& side) {
+    return std::ranges::any_of(
+        scene.nodes, [&side](const NodeItem& node) { return side.contains(node.id) && node.alive && !node.frozen; });
+}
+
+/// Whether nobody can know at that moment if the operation will be done in time.
+bool isPending(const compare::Operation& op, VirtualTime deadline, VirtualTime now) {
+    return op.ended > now && now - op.asked < deadline;
+}
+
+/// The time since which there are these sides, or have been others.
+VirtualTime sidesSince(const std::vector<compare::Cut>& cuts, VirtualTime now) {
+    VirtualTime out;
+    for (const compare::Cut& cut : cuts) {
+        if (cut.since <= now) out = cut.since;
+        if (cut.until <= now) out = cut.until;
+    }
+    return out;
+}
+
+/// `since`: reads from before are left out.
+std::optional<QStringList> seenAt(const NodeSet& servers, std::uint32_t key, const compare::History& history,
+                                  VirtualTime deadline, VirtualTime since, VirtualTime now) {
+    for (auto op = history.rbegin(); op != history.rend() && op->asked >= since; ++op) {
+        if (op->isWrite || op->key != key || !servers.contains(op->node) || op->asked > now) continue;
+        if (op->outcome == compare::Outcome::Ok && op->ended <= now) {
+            QStringList out{spelt(op->value)};
+            for (const std::string& value : op->beside)
+                out << spelt(value);
+            return out;
+        }
+        if (!isPending(*op, deadline, now) && !isExcluded(*op, deadline)) return QStringList();
+    }
+    return std::nullopt;
+}
+
+/// The scene without messages, proposals and clients, which come and go faster than anybody could follow.
+Scene stillSceneOf(const TraceIndex& index) {
+    const ViewState nothingChosen;
+    Scene out = sceneOf(index, nothingChosen, {});
+    out.passages = {};
+    out.pies.clear();
+    out.cards.clear();
+    for (NodeItem& node : out.nodes) {
+        node.clients.clear();
+        node.details.clear();
+    }
+    for (IslandItem& island : out.islands) {
+        if (hasRunningNode(out, island.nodes)) continue;
+        island.title = MomentWords::tr("No node is running");
+        island.narrowTitle = MomentWords::tr("No node\nis running");
+    }
+    return out;
+}
+
+/// Finds the servers whose writes take much longer than those of all, as if they were far away.
+void noteSlow(ComparedMeters& out, const compare::History& history, VirtualTime since) {
+    std::map<NodeId, compare::History> writes;
+    for (const compare::Operation& op : history)
+        if (op.isWrite && op.asked >= since) writes[op.node].push_back(op);
+    for (const auto& [node, own] : writes) {
+        const VirtualTime median = compare::latencyOf(own, true).median;
+        if (median <= out.writes.median + out.writes.median) continue;
+        out.slow.insert(node);
+        out.slowest = std::max(out.slowest, median);
+    }
+}
+
+/// The values in whose place the last write came that replaced several; empty: none did.
+std::vector<std::string> lastSiblings(const compare::History& history, const compare::Lineage& lineage) {
+    std::vector<std::string> out;
+    for (auto op = history.rbegin(); op != history.rend() && out.empty(); ++op) {
+        const auto* write = op->isWrite ? lineage.find(compare::pathOf(op->key), op->value) : nullptr;
+        if (!write || write->onTop.size() < 2) continue;
+        for (const compare::Lineage::Id below : write->onTop)
+            out.push_back(lineage.writes()[below].value);
+    }
+    return out;
+}
+
+/// `ages`: agesOfReads() of the history. The writes that are lost or at risk are left at 0.
+CutCost costOf(const compare::Cut& cut, const compare::History& history, const std::vector<VirtualTime>& ages,
+               VirtualTime deadline, VirtualTime now) {
+    const VirtualTime end = std::min(cut.until, now);
+    const compare::Availability asked = compare::availabilityOf(history, deadline, cut.since, end);
+    CutCost out;
+    out.asked = asked.together;
+    out.stopped = asked.stopped;
+    out.isTelling = asked.together.due > 0 && std::ranges::all_of(asked.byServer, [](const auto& server) {
+                        return server.second.due >= AReadAndAWrite;
+                    });
+    for (const auto& [node, writes] : asked.writes)
+        if (writes.answered == 0) out.noWrite.insert(node);
+    std::map<std::uint32_t, NodeSet> writers;  // by register
+    for (std::size_t i = 0; i < history.size() && history[i].asked < end; ++i) {
+        const compare::Operation& op = history[i];
+        if (op.asked < cut.since || op.ended > end || op.outcome != compare::Outcome::Ok) continue;
+        if (ages[i] > VirtualTime{}) ++out.oldReads;
+        if (op.isWrite) writers[op.key].insert(op.node);
+    }
+    for (const auto& [key, nodes] : writers)
+        for (const NodeSet& side : cut.sides)
+            if (!nodes.intersect(side).empty() && !nodes.without(side).empty()) out.isForked = true;
+    return out;
+}
+
+/// A lost write counts for the first cut that lasted until its answer or longer.
+std::vector<CutCost> costsOf(const compare::System& system, VirtualTime deadline) {
+    const std::vector<compare::Cut>& cuts = system.cuts();
+    if (cuts.empty()) return {};
+    const std::vector<VirtualTime> ages = compare::agesOfReads(system.history());
+    std::vector<CutCost> out;
+    for (const compare::Cut& cut : cuts)
+        out.push_back(costOf(cut, system.history(), ages, deadline, system.lab().now()));
+    for (const compare::LostWrite& lost : compare::lostWrites(system.history(), system.lineage(), cuts)) {
+        const auto cut = std::ranges::find_if(cuts, [&lost](const compare::Cut& each) {
+            return each.since < each.until && each.until >= lost.write.ended;
+        });
+        if (lost.toOtherSide && cut != cuts.end()) ++out[static_cast<std::size_t>(cut - cuts.begin())].lost;
+    }
+    return out;
+}
+
+}  // namespace
+
+ComparedMeters metersOf(const compare::System& system, VirtualTime deadline) {
+    const compare::History& history = system.history();
+    const compare::Lineage& lineage = system.lineage();
+    const std::vector<compare::Cut>& cuts = system.cuts();
+    const VirtualTime now = system.lab().now();
+    ComparedMeters out;
+    // Without its first moment the span has the same number of requests at any time.
+    const VirtualTime from = now - deadline - Lately + VirtualTime{1};
+    const VirtualTime changed = system.changedAt();
+    out.isSinceChange = changed > from;
+    out.lately = compare::availabilityOf(history, deadline, std::max(from, changed), now);
+    for (const NodeId node : system.lab().membership().all().nodes())
+        if (system.lab().alive(node) && !system.lab().frozen(node) && out.lately.byServer[node].due < AReadAndAWrite) {
+            out.lately = {};
+            break;
+        }
+    out.whole = compare::availabilityOf(history, deadline, {}, now);
+    out.consistency = compare::consistencyOf(history, lineage);
+    out.oldReads = compare::oldReadsIn(history);
+    out.cuts = costsOf(system, deadline);
+    if (!cuts.empty() && cuts.back().until.isNever())
+        out.atRisk = out.cuts.back().atRisk = compare::atRisk(history, lineage, cuts.back().sides).size();
+    out.lost = compare::lostIn(history, lineage, cuts);
+    out.settled = lineage.settled();
+    out.siblings = out.settled > 0 ? lastSiblings(history, lineage) : std::vector<std::string>();
+    out.writes = compare::latencyOf(history, true, changed);
+    out.reads = compare::latencyOf(history, false, changed);
+    noteSlow(out, history, changed);
+    out.allWrites = compare::latencyOf(history, true);
+    out.allReads = compare::latencyOf(history, false);
+    return out;
+}
+
+std::vector<AnswerSpan> answersOf(const compare::History& history, const std::vector<compare::Cut>& cuts,
+                                  VirtualTime deadline, VirtualTime now) {
+    const auto waitedForHealing = [&cuts](const compare::Operation& op) {
+        return std::ranges::any_of(
+            cuts, [&op](const compare::Cut& cut) { return op.asked < cut.until && cut.until <= op.ended; });
+    };
+    std::vector<AnswerSpan> out;
+    for (auto op = history.begin(); op != history.end();) {
+        AnswerSpan span;
+        span.from = VirtualTime{op->asked.us / Slice.us * Slice.us};
+        span.until = span.from + Slice;
+        if (span.until > now) return out;
+        // At a low request rate, a slice has no request for some servers. They keep their previous state.
+        const AnswerSpan previous = out.empty() ? AnswerSpan() : out.back();
+        NodeSet excluded;
+        NodeSet due;
+        NodeSet askedToWrite;
+        NodeSet wrote;
+        NodeSet answered;
+        for (; op != history.end() && op->asked < span.until; ++op) {
+            if (isPending(*op, deadline, now)) return out;
+            if (isExcluded(*op, deadline)) {
+                excluded.insert(op->node);
+                continue;
+            }
+            due.insert(op->node);
+            if (op->isWrite) askedToWrite.insert(op->node);
+            if (!isDone(*op, deadline) || waitedForHealing(*op)) continue;
+            answered.insert(op->node);
+            if (op->isWrite) wrote.insert(op->node);
+        }
+        // A slice in which a cut begins or ends is of two kinds, and tells nothing about either.
+        const auto isInside = [&span](VirtualTime at) { return span.from <= at && at < span.until; };
+        const bool isMixed = std::ranges::any_of(
+            cuts, [&](const compare::Cut& cut) { return isInside(cut.since) || isInside(cut.until); });
+        if (isMixed && !out.empty() && out.back().until == span.from) {
+            out.back().until = span.until;
+            continue;
+        }
+        span.stopped = previous.stopped.unite(excluded).without(due);
+        span.silent = previous.silent.unite(due).without(answered).without(span.stopped);
+        span.readsOnly = askedToWrite.intersect(answered).without(wrote);
+        const bool goesOn = !out.empty() && out.back().until == span.from && out.back().silent == span.silent &&
+                            out.back().readsOnly == span.readsOnly && out.back().stopped == span.stopped;
+        if (goesOn) {
+            out.back().until = span.until;
+        } else {
+            out.push_back(span);
+        }
+    }
+    return out;
+}
+
+const compare::Cut* ComparedMoment::lastCut() const {
+    const auto next = std::ranges::upper_bound(cuts, now, {}, &compare::Cut::since);
+    return next == cuts.begin() ? nullptr : &*(next - 1);
+}
+
+const compare::Cut* ComparedMoment::cut() const {
+    const compare::Cut* last = lastCut();
+    return last && now < last->until ? last : nullptr;
+}
+
+VirtualTime ComparedMoment::nextCommand() const {
+    const auto next = std::ranges::upper_bound(plan.script, now, {}, &compare::Order::at);
+    return next == plan.script.end() ? VirtualTime::never() : next->at;
+}
+
+const compare::Distances& ComparedMoment::distance() const {
+    return *(std::ranges::upper_bound(distances, now, {}, &compare::Distances::since) - 1);
+}
+
+ComparedSystem comparedSystemOf(const compare::System& system, const TraceIndex& index, VirtualTime deadline,
+                                std::uint32_t key) {
+    const VirtualTime now = index.now();
+    ComparedSystem out;
+    out.plan = system.plan();
+    out.key = key;
+    out.scene = stillSceneOf(index);
+    out.status = statusSentence(index.shown(), index.membership());
+    std::vector<NodeSet> sides;
+    for (const IslandItem& island : out.scene.islands)
+        sides.push_back(island.nodes);
+    if (sides.empty()) sides.push_back(index.membership().all());
+    for (const NodeSet& side : sides)
+        out.values.push_back(seenAt(side, key, system.history(), deadline, sidesSince(system.cuts(), now), now));
+    // One register is read too seldom to tell in time that a side no longer answers.
+    for (std::size_t i = 0; i < out.scene.islands.size(); ++i)
+        if (out.scene.islands[i].state == IslandState::Refuses) out.values[i] = QStringList();
+    for (std::size_t i = 0; i < sides.size(); ++i)
+        if (!hasRunningNode(out.scene, sides[i])) out.values[i].reset();
+    for (const auto& [id, node] : index.nodes())
+        out.acts[id] = faultActsOf(node, index.shown());
+    out.answers = answersOf(system.history(), system.cuts(), deadline, system.lab().now());
+    out.served = compare::servedBy(system);
+    out.lost = compare::lostWrites(system.history(), system.lineage(), system.cuts());
+    std::erase_if(out.lost, [now](const compare::LostWrite& lost) { return lost.isCrossed() || lost.at > now; });
+    return out;
+}
+
+}  // namespace qs::app

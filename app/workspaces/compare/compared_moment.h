@@ -1,0 +1,131 @@
+// A comparison at one moment, as the window shows it: a plain value that the thread of the comparison makes, and the
+// window reads.
+#pragma once
+
+#include <QString>
+#include <map>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "app/model/history/trace_index.h"
+#include "app/views/faults/fault_panel.h"
+#include "app/views/topology/fault_acts.h"
+#include "app/views/topology/scene.h"
+#include "engine/simulation/compare/breach.h"
+#include "engine/simulation/compare/comparison.h"
+
+namespace qs::app {
+
+inline constexpr std::uint32_t ShownRegister = 0;  ///< the register whose values stand in the pictures
+
+/// A moment of the past to be looked at, and the register whose values then stand in the pictures.
+struct PastMoment {
+    VirtualTime at;
+    std::uint32_t key = ShownRegister;
+};
+
+/// A time during which the same faults were active.
+struct ComparedFault {
+    VirtualTime from;
+    VirtualTime until = VirtualTime::never();
+    QString words;
+    bool operator==(const ComparedFault&) const = default;
+};
+
+/// The price of one cut in one system.
+struct CutCost {
+    compare::Share asked;      ///< the requests that were both sent and due during the cut
+    NodeSet stopped;           ///< servers whose requests `asked` excludes because they were crashed or frozen
+    bool isTelling = false;    ///< each server that had requests among them had a read and a write
+    NodeSet noWrite;           ///< servers that confirmed none of the writes among them
+    bool isForked = false;     ///< servers on two sides confirmed writes of the same register
+    std::size_t oldReads = 0;  ///< reads that were sent and answered during the cut
+    std::size_t lost = 0;      ///< confirmed writes that gave way to another side
+    std::size_t atRisk = 0;    ///< 0 once the cut has ended
+};
+
+/// The figures of one system. engine/simulation/compare/meters.h defines each of them.
+struct ComparedMeters {
+    /// Availability of the requests whose deadline fell into the last two seconds, and that came after the last fault
+    /// or healing. Without requests until each server that runs has had a few.
+    compare::Availability lately;
+    bool isSinceChange = false;  ///< `lately` begins with a fault or a healing, and not two seconds ago
+    compare::Availability whole;
+    compare::Consistency consistency = compare::Consistency::Linearizable;
+    compare::OldReads oldReads;
+    std::size_t atRisk = 0;  ///< 0 while there is no cut
+    compare::Lost lost;
+    std::vector<CutCost> cuts;          ///< one for each cut so far, in the order of ComparedMoment::cuts
+    std::size_t settled = 0;            ///< writes in the place of several that stood beside each other
+    std::vector<std::string> siblings;  ///< the values that the last of these took the place of
+    /// Since the last fault or healing.
+    compare::Latency writes;
+    compare::Latency reads;
+    NodeSet slow;         ///< servers whose writes take more than twice as long as those of all
+    VirtualTime slowest;  ///< the longest median of one of them
+    compare::Latency allWrites;
+    compare::Latency allReads;
+};
+/// `deadline`: that of the workload.
+ComparedMeters metersOf(const compare::System& system, VirtualTime deadline);
+
+/// A time during which the same servers answered.
+struct AnswerSpan {
+    VirtualTime from;
+    VirtualTime until;
+    NodeSet silent;     ///< running servers that answered no request in time
+    NodeSet readsOnly;  ///< servers that answered reads, and no write
+    NodeSet stopped;    ///< servers that were crashed or frozen
+    bool operator==(const AnswerSpan&) const = default;
+};
+/// The spans up to `now`, in the order of their times. They end before the first request whose answer is not due yet.
+/// An answer that had to wait for a cut to heal counts as none.
+std::vector<AnswerSpan> answersOf(const compare::History& history, const std::vector<compare::Cut>& cuts,
+                                  VirtualTime deadline, VirtualTime now);
+
+struct ComparedSystem {
+    compare::SystemPlan plan;
+    Scene scene;                        ///< nodes, links and islands, without messages and clients
+    QString status;                     ///< sentence on the nodes that can write
+    std::uint32_t key = ShownRegister;  ///< number of the register in the picture
+    /// For each island, or for the whole ensemble, the answer to its last read of that register: the value or the
+    /// siblings, or nothing if there was no answer. nullopt: nobody has asked yet, or no node is running.
+    std::vector<std::optional<QStringList>> values;
+    std::map<NodeId, std::vector<FaultAct>> acts;  ///< what can be done to each node
+    ComparedMeters meters;
+    std::vector<AnswerSpan> answers;  ///< of the whole run, also while the past is shown
+    /// The operations because of which the run so far is no more consistent than the meter says; may be empty.
+    compare::History breach;
+    std::vector<compare::Served> served;   ///< how distance told, in the whole run
+    std::vector<compare::LostWrite> lost;  ///< up to the moment shown; Lost::withoutCrossed() of them
+};
+
+struct ComparedMoment {
+    VirtualTime now;                 ///< the moment that is shown
+    VirtualTime newest;              ///< the moment up to which the systems have run
+    bool isOver = false;             ///< the plan has come to its end
+    compare::Plan plan;              ///< with all commands so far
+    std::vector<compare::Cut> cuts;  ///< all so far, in the order of their times
+    std::vector<compare::Distances> distances;
+    QList<ActiveFault> faults;         ///< the same in all systems
+    std::vector<ComparedFault> story;  ///< the faults of the whole run, in the order of their times
+    std::vector<ComparedSystem> systems;
+
+    bool isPast() const { return now < newest; }
+    /// The last cut that had begun, which may be healed; null: there was none.
+    const compare::Cut* lastCut() const;
+    /// The cut that divides the servers; null: none does.
+    const compare::Cut* cut() const;
+    /// Time of the next command that is already planned, such as the next break of a link that flaps; never(): none is.
+    VirtualTime nextCommand() const;
+    /// The distances in force.
+    const compare::Distances& distance() const;
+};
+using ComparedMomentPtr = std::shared_ptr<const ComparedMoment>;
+
+/// The system at the moment that `index` shows, with its present figures. `key`: the register in the picture.
+ComparedSystem comparedSystemOf(const compare::System& system, const TraceIndex& index, VirtualTime deadline,
+                                std::uint32_t key);
+
+}  // namespace qs::app

@@ -1,0 +1,233 @@
+#include "app/workspaces/compare/compared_picture.h"
+
+#include <QContextMenuEvent>
+#include <QFocusEvent>
+#include <QHelpEvent>
+#include <QMenu>
+#include <QPainter>
+#include <QToolTip>
+#include <algorithm>
+
+#include "app/model/store/command_sink.h"
+#include "app/model/store/text.h"
+#include "app/ui/style/type.h"
+#include "app/ui/style/value_mark.h"
+#include "app/ui/widgets/open_tip.h"
+#include "app/views/topology/scene_painter.h"
+#include "app/workspaces/compare/compare_words.h"
+#include "app/workspaces/compare/pane_layout.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int GlideMs = 300;
+constexpr int ValueHeight = 30;
+constexpr int UsualValueWidth = 132;  ///< so that the width does not change with the value
+constexpr int ValueMargin = 12;       ///< between a value and the lower edge of its island
+constexpr int StatusHeight = 28;
+constexpr VirtualTime Farther = VirtualTime::ofMs(100);  ///< delay of a link that the user makes longer
+
+}  // namespace
+
+ComparedPicture::ComparedPicture(const Membership& membership, QWidget* parent)
+    : QWidget(parent), m_membership(membership) {
+    setObjectName(QStringLiteral("comparedPicture"));
+    setFocusPolicy(Qt::TabFocus);
+    setAccessibleName(tr("Nodes"));
+    m_glide.setStartValue(0.0);
+    m_glide.setEndValue(1.0);
+    m_glide.setDuration(GlideMs);
+    m_glide.setEasingCurve(QEasingCurve::InOutCubic);
+    connect(&m_glide, &QVariantAnimation::valueChanged, this, qOverload<>(&QWidget::update));
+}
+
+void ComparedPicture::showSystem(const ComparedSystem& system, bool glides) {
+    m_acts = system.acts;
+    if (system.scene == m_scene && system.status == m_status && system.values == m_values && system.key == m_key)
+        return;
+    const bool isFirst = m_scene.nodes.empty();
+    const auto sameSides = [](const IslandItem& a, const IslandItem& b) { return a.nodes == b.nodes; };
+    const bool stays = std::ranges::equal(system.scene.islands, m_scene.islands, sameSides) &&
+                       system.scene.reach.has_value() == m_scene.reach.has_value();
+    m_scene = system.scene;
+    m_status = system.status;
+    m_values = system.values;
+    m_key = system.key;
+    if (!stays || isFirst) place(glides && !isFirst);
+    setAccessibleDescription(inWords());
+    update();
+    renewTip(*this);
+}
+
+QString ComparedPicture::inWords() const {
+    QStringList out;
+    for (const IslandItem& island : m_scene.islands)
+        out << island.title;
+    return out.isEmpty() ? m_status : out.join(u'\n');
+}
+
+/// Without a cut, a sentence stands above the nodes, and the value below them.
+void ComparedPicture::place(bool glides) {
+    m_glide.stop();
+    m_from = m_layout;
+    std::vector<NodeSet> sides;
+    for (const IslandItem& island : m_scene.islands)
+        sides.push_back(island.nodes);
+    Layout corner;  // that of the words on cuts that make no sides
+    corner.scale = typeScale();
+    const int above = m_scene.reach   ? static_cast<int>(reachBox(m_scene, corner).bottom())
+                      : sides.empty() ? scaled(StatusHeight)
+                                      : 0;
+    const QRectF area = QRectF(rect()).adjusted(0, above, 0, 0);
+    m_layout = paneLayoutOf(m_membership, sides, area, scaled(ValueHeight + ValueMargin), typeScale());
+    if (glides) m_glide.start();
+}
+
+Layout ComparedPicture::layoutNow() const {
+    if (m_glide.state() != QAbstractAnimation::Running) return m_layout;
+    return between(m_from, m_layout, m_glide.currentValue().toReal());
+}
+
+QPointF ComparedPicture::valueAt(std::size_t side) const {
+    const QRectF island = m_layout.islands[side].box;
+    const QRectF room = island.isNull() ? QRectF(rect()) : island;
+    return {room.center().x(), room.bottom() - scaled(ValueMargin) - scaled(ValueHeight) / 2.0};
+}
+
+bool ComparedPicture::event(QEvent* event) {
+    if (event->type() != QEvent::ToolTip) return QWidget::event(event);
+    const auto* help = static_cast<QHelpEvent*>(event);
+    QString tip;
+    for (std::size_t side = 0; side < m_values.size(); ++side)
+        if (m_values[side] && (valueAt(side) - help->pos()).manhattanLength() < scaled(2 * ValueHeight))
+            tip = valueWords(side) + u"\n\n"_s +
+                  tr("What the clients on this side read last, from one of the keys that they write. The writes "
+                     "are numbered, so a greater number is a later write.");
+    if (nodeAt(m_layout, help->pos()) || linkAt(m_layout, help->pos()))
+        tip = tr("A right click offers faults. They hit both systems.");
+    QToolTip::showText(help->globalPos(), tip, this);
+    return true;
+}
+
+QString ComparedPicture::valueWords(std::size_t side) const {
+    const std::optional<QStringList>& values = m_values[side];
+    if (values && !values->isEmpty()) return tr("key %1 = %2").arg(m_key).arg(values->join(u" | "_s));
+    const bool isRefused = !m_scene.islands.empty() && m_scene.islands[side].state == IslandState::Refuses;
+    return isRefused ? tr("refused") : tr("no answer");
+}
+
+/// Equal values have the same mark, so that one sees at once whether the sides agree.
+void ComparedPicture::paintValue(QPainter& p, std::size_t side, const Theme& theme) const {
+    if (!m_values[side]) return;
+    const qreal high = scaled(ValueHeight);
+    const QPointF middle = valueAt(side);
+    const QFont font = typeFont(Type::Text, true);
+    ValueLine line(theme);
+    if (m_values[side]->isEmpty()) {
+        line.add(valueWords(side), font, theme.bad).paintAround(p, middle);
+        return;
+    }
+    const auto same = std::ranges::find(m_values, m_values[side]);
+    const auto number = static_cast<int>(same - m_values.begin());
+    line.add(ValueItem{{}, number}, font).add(valueWords(side), font, valueColour(number, theme));
+    const QRectF island = m_layout.islands[side].box;
+    const qreal usual = island.isNull() ? scaled(UsualValueWidth)
+                                        : std::min<qreal>(scaled(UsualValueWidth), island.width() - 2 * ValueMargin);
+    const qreal wide = std::max(line.width() + scaled(ValueMargin), usual);
+    p.setPen(QPen(valueColour(number, theme), 1.5));
+    p.setBrush(theme.surface);
+    p.drawRoundedRect(QRectF(middle - QPointF(wide, high) / 2, QSizeF(wide, high)), 6, 6);
+    line.paintAround(p, middle);
+}
+
+void ComparedPicture::paintEvent(QPaintEvent*) {
+    if (m_scene.nodes.empty()) return;
+    QPainter p(this);
+    p.setRenderHint(QPainter::Antialiasing);
+    const Theme theme = themeOf(palette());
+    const Layout layout = layoutNow();
+    paintIslands(p, m_scene, layout, theme);
+    paintLinks(p, m_scene, layout, theme);
+    for (const NodeItem& node : m_scene.nodes)
+        paintDisc(p, node, layout, theme, groundOf(m_scene, node.id, theme));
+    for (std::size_t side = 0; side < m_values.size(); ++side)
+        paintValue(p, side, theme);
+    if (hasFocus() && m_hasRing) {
+        p.setPen(QPen(theme.accent, 2));
+        p.setBrush(Qt::NoBrush);
+        p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
+    }
+    if (!m_scene.islands.empty() || m_scene.reach) return;
+    p.setFont(typeFont(Type::Text));
+    p.setPen(theme.muted);
+    p.drawText(QRect(0, 0, width(), scaled(StatusHeight)), Qt::AlignCenter, m_status);
+}
+
+void ComparedPicture::offer(QMenu& menu, const FaultAct& act) {
+    const QString command = commandText(act.command);
+    QAction* action = menu.addAction(lineIcon(act.icon), act.text, this, [this, command] { emit faultAsked(command); });
+    action->setToolTip(command);
+    action->setEnabled(act.isPossible);
+}
+
+void ComparedPicture::fillMenu(QMenu& menu, NodeId node) {
+    for (const FaultAct& act : m_acts.at(node))
+        offer(menu, act);
+}
+
+void ComparedPicture::fillMenu(QMenu& menu, DirectedLink link) {
+    const command::Selection one = command::only(link.first);
+    const command::Selection other = command::only(link.second);
+    const DirectedLink ends = std::minmax(link.first, link.second);
+    const auto item = std::ranges::find_if(
+        m_scene.links, [&ends](const LinkItem& each) { return DirectedLink(each.from, each.to) == ends; });
+    const bool isCut = item != m_scene.links.end() && item->isCut();
+    const bool isLong = item != m_scene.links.end() && item->isFaulty();
+    offer(menu, isCut ? FaultAct{Icon::Heal, tr("Heal"), command::Heal{one, other, true}}
+                      : FaultAct{Icon::Split, tr("Cut"), command::Cut{one, other, true}});
+    offer(menu, {Icon::Slow, isLong ? tr("No longer delayed") : tr("Delay by 100 ms each way"),
+                 command::Delay{one, other, true, isLong ? VirtualTime() : Farther, command::Spread::None}});
+}
+
+/// The menu of what is under the mouse. By keyboard, each node has a menu of its own.
+void ComparedPicture::contextMenuEvent(QContextMenuEvent* event) {
+    const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
+    const auto node = nodeAt(m_layout, event->pos());
+    const auto link = linkAt(m_layout, event->pos());
+    if (m_acts.empty() || (!byKey && !node && !link)) return event->ignore();
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setToolTipsVisible(true);
+    if (byKey) {
+        for (const NodeItem& each : m_scene.nodes)
+            fillMenu(*menu->addMenu(tr("Node &%1").arg(each.name)), each.id);
+    } else if (node) {
+        addMenuTitle(*menu, tr("Node %1, in both systems").arg(spelt(*node)));
+        fillMenu(*menu, *node);
+    } else {
+        addMenuTitle(*menu, tr("Link %1 ↔ %2, in both systems").arg(spelt(link->first), spelt(link->second)));
+        fillMenu(*menu, *link);
+    }
+    menu->popup(byKey ? mapToGlobal(rect().center()) : event->globalPos());
+}
+
+void ComparedPicture::focusInEvent(QFocusEvent* event) {
+    m_hasRing = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
+    QWidget::focusInEvent(event);
+}
+
+void ComparedPicture::resizeEvent(QResizeEvent*) {
+    if (!m_scene.nodes.empty()) place(false);
+}
+
+void ComparedPicture::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange && !m_scene.nodes.empty()) place(false);
+}
+
+}  // namespace qs::app
+
+#include "moc_compared_picture.cpp"

@@ -1,0 +1,47 @@
+// Two plots of what distance costs one system: the time of a write against the round trip to a quorum, and the age of
+// old reads against the time of a write. Each mark is a server at one distance; those of one server are joined.
+#pragma once
+
+#include <QWidget>
+
+#include "app/workspaces/compare/compared_moment.h"
+
+namespace qs::app {
+
+class DistancePlots : public QWidget {
+    Q_OBJECT
+public:
+    explicit DistancePlots(QWidget* parent = nullptr);
+
+    /// Shows the system of that number. The axes suit all systems, so that plots beside each other compare.
+    void showMoment(const ComparedMoment& moment, std::size_t system);
+    /// Place of the name of a mark, in pixels: above it, or where there is room. Requires: the mark is within `room`.
+    static QRectF labelOf(QPointF mark, const QRectF& room);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    bool event(QEvent* event) override;
+
+private:
+    struct Mark {
+        NodeId node;
+        QPointF at;  ///< in milliseconds
+        QString words;
+    };
+    struct Plot {
+        QString up;      ///< name of the vertical axis
+        QString across;  ///< name of the horizontal axis
+        std::vector<Mark> marks;
+        QSizeF range;  ///< the axes begin at 0 and end here
+    };
+    static std::array<Plot, 2> plotsOf(const std::vector<compare::Served>& served);
+    QRectF roomOf(std::size_t plot) const;
+    static QPointF pixelOf(QPointF mark, const Plot& plot, const QRectF& room);
+    void paintAxes(QPainter& p, const Plot& plot, const QRectF& room) const;
+    void paintMarks(QPainter& p, const Plot& plot, const QRectF& room) const;
+
+    std::array<Plot, 2> m_plots;
+    bool m_haveMoved = false;  ///< the nodes were at more than one distance from each other
+};
+
+}  // namespace qs::app

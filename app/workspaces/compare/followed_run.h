@@ -1,0 +1,61 @@
+// A comparison, followed by the models of the window, which know its past.
+#pragma once
+
+#include <QLocale>
+#include <deque>
+#include <functional>
+#include <optional>
+
+#include "app/workspaces/compare/compared_moment.h"
+#include "engine/simulation/scenario/scenario.h"
+
+namespace qs::app {
+
+class FollowedRun {
+public:
+    /// Called with the total number of trace records after each slice of a long run. Returns true to stop the run.
+    using ShouldStop = std::function<bool(std::uint64_t records)>;
+
+    /// Stands where the clients begin to ask.
+    explicit FollowedRun(const compare::Plan& plan, ShouldStop shouldStop = {});
+
+    /// Whether the ShouldStop function or a limit has stopped the run. A stopped run does not advance any more.
+    bool isStopped() const { return m_isStopped; }
+    std::optional<std::string> exceededLimit() const { return m_comparison.exceededLimit(); }
+    bool isOver() const { return m_comparison.now() >= m_comparison.plan().end; }
+    void runFor(VirtualTime span) { runUntil(m_comparison.now() + span); }
+    /// Runs up to that moment as if somebody had looked on, so that its past can be shown.
+    void reach(VirtualTime moment);
+    /// Gives all systems the commands in place of earlier ones that are not due yet. Their times count from the
+    /// present.
+    void execute(const std::vector<compare::Order>& orders);
+    /// `past`: the moment to be shown; nullopt: the present one.
+    ComparedMomentPtr moment(std::optional<PastMoment> past = {});
+    /// The run of one system, up to the present moment or to an earlier one.
+    scenario::Scenario alone(std::size_t system, VirtualTime until = VirtualTime::never()) const;
+
+private:
+    void runUntil(VirtualTime until);
+    void collectTraces();
+    void note();
+    std::vector<ComparedFault> story();
+
+    /// The figures of all systems at a moment. They speak of all that had happened by then, so they are kept.
+    struct Figures {
+        VirtualTime at;
+        std::vector<ComparedMeters> meters;
+        std::vector<compare::History> breaches;
+    };
+
+    compare::Comparison m_comparison;
+    ShouldStop m_shouldStop;
+    bool m_isStopped = false;
+    std::uint64_t m_records = 0;  ///< The number of trace records in m_indices.
+    std::deque<TraceIndex> m_indices;
+    std::vector<Figures> m_figures;
+    std::vector<ComparedFault> m_story;
+    std::size_t m_told = 0;  ///< number of commands of the plan that m_story knows
+    QLocale m_language;      ///< that of m_story
+};
+
+}  // namespace qs::app

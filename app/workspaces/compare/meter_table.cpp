@@ -1,0 +1,137 @@
+#include "app/workspaces/compare/meter_table.h"
+
+#include <QFontMetrics>
+#include <QHelpEvent>
+#include <QPainter>
+#include <QToolTip>
+#include <algorithm>
+#include <utility>
+
+#include "app/ui/style/theme.h"
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/open_tip.h"
+#include "app/workspaces/compare/compare_words.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int ColumnGap = 20;
+constexpr int ValueWidth = 164;  ///< room for the widest value, so that no value moves the details beside it
+constexpr int BarWidth = 76;
+constexpr int BarHeight = 12;
+constexpr int MostBoxes = 5;
+constexpr int BoxSide = 12;
+constexpr int BoxGap = 3;
+constexpr int GaugeGap = 10;  ///< between a gauge and the value, and behind the value
+
+int widthOf(const MeterLine::Gauge& gauge) {
+    return scaled(gauge.parts > MostBoxes ? BarWidth : gauge.parts * (BoxSide + BoxGap) - BoxGap);
+}
+
+void paintGauge(QPainter& p, const MeterLine::Gauge& gauge, QPoint left, const Theme& theme) {
+    if (gauge.parts > MostBoxes) {
+        const QRect bar(left.x(), left.y() - scaled(BarHeight) / 2, scaled(BarWidth), scaled(BarHeight));
+        p.fillRect(bar, theme.grid);
+        p.fillRect(QRect(bar.topLeft(), QSize(bar.width() * gauge.filled / gauge.parts, bar.height())), theme.good);
+        return;
+    }
+    const int side = scaled(BoxSide);
+    for (int i = 0; i < gauge.parts; ++i) {
+        p.setPen(QPen(theme.following, 1.5));
+        p.setBrush(i < gauge.filled ? QBrush(theme.following) : QBrush(Qt::NoBrush));
+        p.drawRoundedRect(QRectF(left.x() + i * scaled(BoxSide + BoxGap), left.y() - side / 2.0, side, side), 2, 2);
+    }
+}
+
+}  // namespace
+
+MeterTable::MeterTable(QWidget* parent) : QWidget(parent) {
+    setObjectName(QStringLiteral("meters"));
+    setAccessibleName(tr("Meters"));
+}
+
+void MeterTable::setLines(std::vector<MeterLine> lines) {
+    if (lines == m_lines) return;
+    m_lines = std::move(lines);
+    QStringList words;
+    for (const MeterLine& line : m_lines)
+        words << tr("%1: %2, %3", "a meter, its value, details").arg(line.name, line.value, line.details);
+    setAccessibleDescription(words.join(u'\n'));
+    update();
+    renewTip(*this);
+}
+
+void MeterTable::setBrief(bool on) {
+    m_isBrief = on;
+    update();
+}
+
+MeterTable::Columns MeterTable::columns() const {
+    const QFontMetrics plain(typeFont(Type::Text));
+    int names = 0;
+    for (const MeterLine& line : m_lines)
+        names = std::max(names, plain.horizontalAdvance(line.name));
+    Columns out;
+    out.value = names + scaled(m_isBrief ? GaugeGap : ColumnGap);
+    out.details = m_isBrief ? width() / 2 : out.value + scaled(ValueWidth);
+    return out;
+}
+
+QRect MeterTable::rowAt(std::size_t row) const {
+    const int abreast = m_isBrief ? 2 : 1;
+    const int place = static_cast<int>(row);
+    const QSize size(width() / abreast, height() / ((static_cast<int>(m_lines.size()) + abreast - 1) / abreast));
+    return {QPoint(place % abreast * size.width(), place / abreast * size.height()), size};
+}
+
+QStringList MeterTable::shortened() const {
+    const Columns at = columns();
+    QStringList out;
+    for (const MeterLine& line : m_lines) {
+        const int gauge = line.gauge && !m_isBrief ? widthOf(*line.gauge) + scaled(GaugeGap) : 0;
+        const int value = gauge + QFontMetrics(typeFont(Type::Text, true)).horizontalAdvance(line.value);
+        if (at.value + value > at.details - scaled(GaugeGap)) out << line.value;
+        if (!m_isBrief && QFontMetrics(typeFont(Type::Table)).horizontalAdvance(line.details) > width() - at.details)
+            out << line.details;
+    }
+    return out;
+}
+
+void MeterTable::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    p.setRenderHint(QPainter::Antialiasing);
+    const Theme theme = themeOf(palette());
+    const Columns at = columns();
+    const auto draw = [&p](const QRect& box, const QFont& font, const QColor& colour, const QString& words) {
+        p.setFont(font);
+        p.setPen(colour);
+        p.drawText(box, Qt::AlignVCenter | Qt::TextDontClip,
+                   QFontMetrics(font).elidedText(words, Qt::ElideRight, box.width()));
+    };
+    for (std::size_t i = 0; i < m_lines.size(); ++i) {
+        const MeterLine& line = m_lines[i];
+        const QRect row = rowAt(i);
+        p.fillRect(QRect(0, row.top(), width(), 1), theme.border);
+        draw(row.adjusted(0, 0, at.value - row.width(), 0), typeFont(Type::Text), theme.muted, line.name);
+        QRect value(row.left() + at.value, row.top(), at.details - at.value - scaled(GaugeGap), row.height());
+        if (line.gauge && !m_isBrief) {
+            paintGauge(p, *line.gauge, {value.left(), row.center().y()}, theme);
+            value.setLeft(value.left() + widthOf(*line.gauge) + scaled(GaugeGap));
+        }
+        draw(value, typeFont(Type::Text, true), line.isBad ? theme.bad : theme.text, line.value);
+        if (!m_isBrief) draw(row.adjusted(at.details, 0, 0, 0), typeFont(Type::Table), theme.muted, line.details);
+    }
+}
+
+bool MeterTable::event(QEvent* event) {
+    if (event->type() != QEvent::ToolTip || m_lines.empty()) return QWidget::event(event);
+    const auto* help = static_cast<QHelpEvent*>(event);
+    for (std::size_t i = 0; i < m_lines.size(); ++i)
+        if (rowAt(i).contains(help->pos())) QToolTip::showText(help->globalPos(), m_lines[i].tip, this);
+    return true;
+}
+
+}  // namespace qs::app
+
+#include "moc_meter_table.cpp"

@@ -1,0 +1,94 @@
+#include "app/workspaces/compare/pane_layout.h"
+
+#include <QPolygonF>
+#include <algorithm>
+
+#include "app/views/topology/geometry.h"
+
+namespace qs::app {
+
+namespace {
+
+// Lengths at scale 1.
+constexpr qreal LargestNode = 30;  ///< radius
+constexpr qreal SmallestNode = 10;
+constexpr qreal CutWidth = 32;
+constexpr qreal TitledWidth = 172;  ///< width of a side that has room for its sign and its title
+constexpr qreal EdgeGap = 8;
+constexpr std::size_t MostInARow = 3;
+
+using Centres = std::map<NodeId, QPointF>;
+
+/// Boxes side by side. Of two sides the one with more nodes is wider; three need all their room for their titles.
+std::vector<IslandPlace> rowOf(const std::vector<NodeSet>& sides, const QRectF& area, qreal gap) {
+    const auto weightOf = [&sides](const NodeSet& side) { return sides.size() == 2 ? side.size() + 5 : 1; };
+    int all = 0;
+    for (const NodeSet& side : sides)
+        all += weightOf(side);
+    const qreal unit = (area.width() - gap * static_cast<qreal>(sides.size() - 1)) / all;
+    std::vector<IslandPlace> out;
+    for (const NodeSet& side : sides) {
+        const qreal left = out.empty() ? area.left() : out.back().box.right() + gap;
+        out.push_back({side, QRectF(left, area.top(), unit * weightOf(side), area.height()), {}});
+    }
+    return out;
+}
+
+/// The figure that these nodes form on the canvas, stretched into the room. Each of them has room for a crown.
+Centres stretched(const NodeSet& nodes, const QRectF& room, qreal radius) {
+    Membership alone;
+    alone.voters = nodes;
+    Centres out = layoutOf(alone, {}, QSizeF(600, 600)).centres;
+    QPolygonF figure;
+    for (const auto& [node, centre] : out)
+        figure << centre;
+    const QRectF from = figure.boundingRect();
+    const qreal crown = radius * 0.62 + 6;
+    const QRectF to = room.adjusted(radius + EdgeGap, radius + crown, -radius - EdgeGap, -radius - EdgeGap / 2);
+    const qreal wide = std::clamp(to.width(), 0.0, radius * 1.7 * nodes.size());
+    const qreal high = std::clamp(to.height(), 0.0, wide * 0.7);
+    for (auto& [node, centre] : out) {
+        const QPointF off = centre - from.center();
+        centre = to.center() +
+                 QPointF(off.x() * wide / std::max(from.width(), 1.0), off.y() * high / std::max(from.height(), 1.0));
+    }
+    return out;
+}
+
+/// Whether the nodes stand apart, and no link between two of them runs through a third.
+bool isClear(const Centres& centres, qreal radius) {
+    for (const auto& [a, from] : centres) {
+        for (const auto& [b, to] : centres) {
+            if (a >= b) continue;
+            if (QLineF(from, to).length() < 2.8 * radius) return false;
+            for (const auto& [c, third] : centres)
+                if (c != a && c != b && distanceToSegment(third, {from, to}) < 1.15 * radius) return false;
+        }
+    }
+    return true;
+}
+
+}  // namespace
+
+Layout paneLayoutOf(const Membership& membership, const std::vector<NodeSet>& sides, const QRectF& area, qreal below,
+                    qreal scale) {
+    Layout out = layoutOf(membership, sides, area.size(), scale);
+    if (sides.size() > MostInARow) return out;
+    if (!sides.empty()) out.islands = rowOf(sides, area.adjusted(2, 2, -2, -EdgeGap), CutWidth * scale);
+    for (const IslandPlace& island : out.islands)
+        if (!island.box.isNull()) out.scale = std::clamp(island.box.width() / TitledWidth, 1.0, out.scale);
+    for (out.nodeRadius = LargestNode * scale;; --out.nodeRadius) {
+        bool fits = true;
+        for (const IslandPlace& island : out.islands) {
+            const QRectF room =
+                island.box.isNull() ? area : island.box.adjusted(0, IslandTitleHeight * out.scale, 0, 0);
+            const Centres centres = stretched(island.nodes, room.adjusted(0, 0, 0, -below), out.nodeRadius);
+            fits = fits && isClear(centres, out.nodeRadius);
+            for (const auto& [node, centre] : centres)
+                out.centres[node] = centre;
+        }
+        if (fits || out.nodeRadius <= SmallestNode) return out;
+    }
+}
+
+}  // namespace qs::app

@@ -1,0 +1,144 @@
+#include "app/workspaces/compare/preset.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+
+namespace qs::app {
+
+namespace {
+
+class PresetWords {
+    Q_DECLARE_TR_FUNCTIONS(PresetWords)
+};
+
+std::string selectionOf(const NodeSet& nodes) {
+    std::string out;
+    for (const NodeId node : nodes.nodes())
+        out += (out.empty() ? "" : ",") + toString(node);
+    return out;
+}
+
+/// The nodes of an ensemble, as the presets name them.
+struct Places {
+    NodeSet leader;
+    NodeSet others;
+    NodeSet two;  ///< the first two of the others
+};
+
+Places placesIn(const ComparedMoment& moment) {
+    Places out;
+    out.leader.insert(leaderIn(moment));
+    for (const NodeItem& node : moment.systems.front().scene.nodes)
+        if (!out.leader.contains(node.id)) out.others.insert(node.id);
+    for (const NodeId node : out.others.nodes())
+        if (out.two.size() < 2) out.two.insert(node);
+    return out;
+}
+
+/// The sides of a cut; empty: the preset is none.
+std::vector<NodeSet> sidesOf(Preset preset, const Places& at) {
+    NodeSet withLeader = at.leader;
+    withLeader.insert(at.others.nodes().back());
+    switch (preset) {
+        case Preset::LeaderWithThree:
+            return {at.two, at.others.without(at.two).unite(at.leader)};
+        case Preset::LeaderWithTwo:
+            return {withLeader, at.others.without(withLeader)};
+        case Preset::LeaderAlone:
+            return {at.leader, at.others};
+        case Preset::NoMajority:
+            return {at.two, at.others.without(at.two), at.leader};
+        case Preset::FlappingLink:
+        case Preset::TwoFar:
+        case Preset::Apart:
+            break;
+    }
+    return {};
+}
+
+std::vector<compare::Order> cutInto(const std::vector<NodeSet>& sides) {
+    std::vector<compare::Order> out;
+    NodeSet rest;
+    for (const NodeSet& side : sides)
+        rest = rest.unite(side);
+    for (std::size_t i = 0; i + 1 < sides.size(); ++i) {
+        rest = rest.without(sides[i]);
+        out.push_back({{}, "cut " + selectionOf(sides[i]) + "<->" + selectionOf(rest)});
+    }
+    return out;
+}
+
+/// The link is away for longer than the leader waits for a follower.
+std::vector<compare::Order> flapping(const Places& at) {
+    constexpr VirtualTime Away = VirtualTime::ofMs(3000);
+    const std::string link = selectionOf(at.leader) + "<->" + toString(at.others.nodes().front());
+    std::vector<compare::Order> out;
+    VirtualTime next;
+    for (int time = 0; time < 3; ++time) {
+        out.push_back({next, "cut " + link});
+        out.push_back({next + Away, "heal " + link});
+        next = next + Away + Away;
+    }
+    return out;
+}
+
+std::string delay(const std::string& link, int oneWayMs) {
+    return "delay " + link + " " + std::to_string(oneWayMs) + "ms";
+}
+
+/// Steps long enough for some requests at each node.
+std::vector<compare::Order> movingApart() {
+    constexpr VirtualTime Step = VirtualTime::ofMs(5000);
+    std::vector<compare::Order> out;
+    for (const int oneWayMs : {20, 50, 100, 150})
+        out.push_back({VirtualTime{Step.us * std::ssize(out)}, delay("all<->all", oneWayMs)});
+    return out;
+}
+
+}  // namespace
+
+NodeId leaderIn(const ComparedMoment& moment) {
+    for (const ComparedSystem& system : moment.systems)
+        for (const NodeItem& node : system.scene.nodes)
+            if (node.alive && node.role == trace::Role::Leading) return node.id;
+    return moment.systems.front().scene.nodes.back().id;
+}
+
+QString presetName(Preset preset) {
+    switch (preset) {
+        case Preset::LeaderWithThree:
+            return PresetWords::tr("3 | 2, the leader with &three");
+        case Preset::LeaderWithTwo:
+            return PresetWords::tr("3 | 2, the leader with t&wo");
+        case Preset::LeaderAlone:
+            return PresetWords::tr("4 | 1, the leader &alone");
+        case Preset::NoMajority:
+            return PresetWords::tr("2 | 2 | 1, &nobody has a majority");
+        case Preset::FlappingLink:
+            return PresetWords::tr("One link &flaps");
+        case Preset::TwoFar:
+            return PresetWords::tr("No cut: two nodes are far a&way");
+        case Preset::Apart:
+            return PresetWords::tr("No cut: the nodes &move apart");
+    }
+    return {};
+}
+
+std::vector<compare::Order> ordersOf(Preset preset, const ComparedMoment& moment) {
+    const Places places = placesIn(moment);
+    const std::vector<NodeSet> sides = sidesOf(preset, places);
+    const compare::Cut* cut = moment.cut();
+    if (cut && std::ranges::is_permutation(sides, cut->sides)) return {};
+    std::vector<compare::Order> out = cutInto(sides);
+    if (preset == Preset::FlappingLink) out = flapping(places);
+    if (preset == Preset::TwoFar)
+        out = {{{},
+                delay(selectionOf(places.two) + "<->" + selectionOf(places.others.without(places.two)) + "," +
+                          selectionOf(places.leader),
+                      100)}};
+    if (preset == Preset::Apart) out = movingApart();
+    if (!moment.faults.isEmpty()) out.insert(out.begin(), {{}, "heal all"});
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,64 @@
+#include "app/workspaces/debug/address_bar.h"
+
+#include <QHBoxLayout>
+#include <QPainter>
+#include <QPushButton>
+#include <algorithm>
+#include <set>
+
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/code_text.h"
+#include "app/ui/widgets/label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int BarHeight = 44;
+
+}  // namespace
+
+AddressBar::AddressBar(const Context& context, const QString& host, QWidget* parent)
+    : QWidget(parent), m_context(context), m_host(host), m_address(new CodeText(this)), m_count(new Label(this)) {
+    auto* words = new Label(tr("Your program connects to"), this);
+    words->setForegroundRole(QPalette::PlaceholderText);
+    m_address->setObjectName(u"debugAddress"_s);
+    m_address->setAccessibleName(words->text());
+    m_address->setPlaceholderText(tr("not listening yet"));
+    m_address->setLineWrapMode(QPlainTextEdit::NoWrap);
+    m_count->setObjectName(u"programCount"_s);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(16, 0, 16, 0);
+    row->setSpacing(12);
+    row->addWidget(words);
+    row->addWidget(m_address, 1);
+    row->addWidget(m_address->makeCopyButton(tr("Copy the connect string")));
+    row->addStretch(0);
+    row->addWidget(m_count);
+    refresh();
+}
+
+void AddressBar::refresh() {
+    setFixedHeight(scaled(BarHeight));
+    m_endpoints = withEarlierPorts(m_context.live.endpoints(), m_endpoints);
+    const QString address = connectString(m_endpoints, m_host);
+    if (m_address->toPlainText() != address) m_address->setPlainText(address);
+    const int letters = std::max<int>(static_cast<int>(address.size()), 24) + 3;
+    m_address->setMaximumWidth(letters * m_address->fontMetrics().horizontalAdvance(u'0'));
+    std::set<SessionId> sessions;  // one that was cut off has its old connection for a while, too
+    for (const auto& [connection, client] : m_context.run.index.clients())
+        if (client.outside && client.session) sessions.insert(client.session);
+    const auto programs = static_cast<int>(sessions.size());
+    m_count->setText(programs == 0 ? tr("No program is connected") : tr("%n program(s) connected", nullptr, programs));
+}
+
+void AddressBar::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    p.fillRect(0, height() - 1, width(), 1, palette().color(QPalette::Mid));
+}
+
+}  // namespace qs::app
+
+#include "moc_address_bar.cpp"

@@ -1,0 +1,164 @@
+#include "app/workspaces/debug/client_faults.h"
+
+#include <QHBoxLayout>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "app/model/clients/window_client.h"
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/elided_label.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/page_button.h"
+#include "app/views/common/client_deeds.h"
+#include "app/views/faults/fault_panel.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+std::optional<PlacedClient> clientNamed(const std::string& name, const Run& run) {
+    if (name.empty()) return std::nullopt;
+    const std::vector<PlacedClient> clients = clientsAt(run.index.shown(), run.clients.requests);
+    const auto found = std::ranges::find(clients, name, &PlacedClient::name);
+    return found == clients.end() ? std::nullopt : std::optional(*found);
+}
+
+ClientFaults::ClientFaults(const Context& context, QWidget* parent)
+    : QWidget(parent),
+      m_context(context),
+      m_title(new ElidedLabel(this)),
+      m_place(new Label(this)),
+      m_column(new QVBoxLayout(this)),
+      m_commands(PlaceCount) {
+    m_title->setObjectName(u"testedClient"_s);
+    m_place->setForegroundRole(QPalette::PlaceholderText);
+    auto* head = new QHBoxLayout;
+    head->addWidget(m_title, 1);
+    head->addWidget(m_place);
+    m_column->setContentsMargins(16, 8, 16, 8);
+    m_column->addLayout(head);
+    for (const QString& name : {u"faultBreak"_s, u"faultExpire"_s, u"faultDelay"_s, u"faultCut"_s, u"faultCutAll"_s,
+                                u"faultCrash"_s, u"faultHeal"_s})
+        m_buttons.append(add(name));
+    m_column->addStretch(1);
+    dress(false);
+}
+
+PageButton* ClientFaults::add(const QString& name) {
+    auto* button = new PageButton({}, this);
+    button->setObjectName(name);
+    button->setFocusPolicy(Qt::TabFocus);  // a click leaves the keyboard where it was
+    m_column->addWidget(button);
+    const auto place = static_cast<Place>(m_buttons.size());
+    connect(button, &QAbstractButton::clicked, this, [this, place] { press(place); });
+    return button;
+}
+
+void ClientFaults::dress(bool low) {
+    m_title->setFont(typeFont(Type::Text, true));
+    m_column->setSpacing(scaled(low ? 4 : 8));
+    for (PageButton* button : m_buttons) {
+        button->setFont(typeFont(Type::Text));
+        button->setLow(low);
+    }
+    refresh();
+}
+
+void ClientFaults::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    refresh();
+}
+
+void ClientFaults::press(Place place) {
+    if (place == Heal) return healEverything(m_context);
+    if (m_commands[place]) m_context.sink.submit(*m_commands[place]);
+}
+
+void ClientFaults::offer(Place place, const ClientDeed& deed, const QString& whyNot) {
+    PageButton& button = *m_buttons.at(place);
+    button.setWords(deed.words);
+    button.setLineIcon(deed.icon);
+    // A note gives way to the words. A blank one keeps them at the left, below those of the other buttons.
+    constexpr int BesideTexts = 66;  // padding, icon and gaps of a button
+    const int needed = scaled(BesideTexts) + QFontMetrics(typeFont(Type::Text)).horizontalAdvance(deed.words) +
+                       QFontMetrics(typeFont(Type::Small)).horizontalAdvance(deed.note);
+    button.setNote(needed <= button.width() ? deed.note : u" "_s);
+    button.setEnabled(whyNot.isEmpty());
+    button.setToolTip(whyNot.isEmpty() ? commandText(deed.command) : whyNot);
+    m_commands[place] = whyNot.isEmpty() ? std::optional(deed.command) : std::nullopt;
+}
+
+void ClientFaults::showClient(const PlacedClient* client) {
+    const Picture& now = m_context.run.index.shown();
+    const bool isNameless = client && !command::isClientName(client->name);
+    // A client that is cut off loses its session, and can still be connected again.
+    const std::string& selected = m_context.run.state.selectedClient();
+    const std::string name = command::isClientName(selected) ? selected : std::string("client");
+    const ConnectionId outside = client && client->outside ? client->connection : ConnectionId();
+    const bool isAny = !selected.empty();
+    const QString gone =
+        isAny ? tr("This client has no session now.") : tr("Choose a client among the sessions first.");
+    const QString nobody = client ? QString() : gone;
+    const QString ended = client && !client->lostAt ? QString() : gone;
+    const QString away = client && !client->connection ? tr("This client is not connected.") : nobody;
+    const QString nameless =
+        isNameless ? tr("Commands cannot name this client yet: give it a name, with a double click among the sessions.")
+                   : QString();
+    const auto whyNot = [&](const command::Command& command, const QString& other) {
+        const QString never = m_context.sink.whyNot(command);
+        return never.isEmpty() ? other : never;
+    };
+    for (ClientDeed deed : clientDeeds(name, outside, now)) {
+        if (std::holds_alternative<command::ExpireSession>(deed.command)) {
+            const auto its = now.clients().find(client ? client->connection : ConnectionId());
+            if (isNameless && its != now.clients().end())
+                deed.command = command::ExpireSession{{}, its->second.session};
+            offer(Expire, deed, whyNot(deed.command, ended));
+        }
+        if (std::holds_alternative<command::DelayClient>(deed.command))
+            offer(Delay, deed, whyNot(deed.command, isNameless ? nameless : nobody));
+        if (deed.icon == Icon::Split && !std::holds_alternative<command::CutClient>(deed.command)) {
+            if (isNameless) deed.command = breakingOf(client->name, outside);
+            offer(Break, deed, whyNot(deed.command, away));
+        }
+    }
+    const NodeId node = client ? client->node : now.nodes().begin()->first;
+    const ClientDeed cut = cutFromNode(name, node, now);
+    const bool isCut = std::holds_alternative<command::HealClient>(cut.command);
+    const QString alone = isCutFromAll(name, now) ? tr("This client is cut off from all servers.") : away;
+    offer(Cut, cut, whyNot(cut.command, isNameless ? nameless : isCut ? nobody : alone));
+    const ClientDeed all = cutFromAll(name, now);
+    const bool heals = std::holds_alternative<command::HealClient>(all.command);
+    offer(CutAll, all, whyNot(all.command, isNameless ? nameless : heals ? QString() : nobody));
+}
+
+void ClientFaults::showEnsemble() {
+    const TraceIndex& index = m_context.run.index;
+    const command::Command crash = command::Kill{{command::NodeSelector::leader()}};
+    const NodeId leader = index.leader();
+    QString why = m_context.sink.whyNot(crash);
+    if (why.isEmpty() && !leader) why = tr("Nobody leads now.");
+    offer(
+        Crash,
+        {Icon::Fault, tr("Crash the leader"), crash, leader ? tr("node %1").arg(leader.value) : tr("none", "a leader")},
+        why);
+    const auto faults = static_cast<int>(activeFaults(index).size()) + (m_context.live.trap().isEmpty() ? 0 : 1);
+    why = m_context.sink.whyNot(command::HealAll{});
+    if (why.isEmpty() && faults == 0) why = tr("Nothing is broken.");
+    offer(Heal, {Icon::Heal, tr("Heal all"), command::HealAll{}, tr("%n fault(s)", nullptr, faults)}, why);
+}
+
+void ClientFaults::refresh() {
+    const std::string& name = m_context.run.state.selectedClient();
+    const std::optional<PlacedClient> client = clientNamed(name, m_context.run);
+    m_title->setText(name.empty() ? tr("Test a program") : tr("Test %1").arg(listedName(name)));
+    m_place->setText(!client              ? QString()
+                     : client->connection ? tr("at node %1").arg(client->node.value)
+                                          : tr("not connected"));
+    showClient(client ? &*client : nullptr);
+    showEnsemble();
+}
+
+}  // namespace qs::app
+
+#include "moc_client_faults.cpp"

@@ -1,0 +1,36 @@
+#include "app/workspaces/debug/debug.h"
+
+#include <QCoreApplication>
+
+#include "app/ui/widgets/reason_page.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int NumberOfDebug = 6;
+
+struct Debug {
+    Q_DECLARE_TR_FUNCTIONS(Debug)
+};
+
+}  // namespace
+
+Workspace noDebugWorkspace(const std::function<void()>& begin) {
+    const Reason reason{
+        Debug::tr("This ensemble has no sessions and no tree of znodes"),
+        Debug::tr("Here you look at what your own program does with ZooKeeper, and break things between "
+                  "the two. That needs nodes with ZooKeeper's protocol."),
+        Debug::tr("Begin with 3 nodes of ZooKeeper's protocol"), u"debugBegin"_s};
+    const auto make = [reason, begin] { return makeReasonPage(reason, begin); };
+    return {u"debug"_s, Debug::tr("Debug"), NumberOfDebug, make, {}, false, false};
+}
+
+Workspace debugWorkspace(const Context& context, const DebugDesk& desk) {
+    const auto make = [context, desk] { return new DebugPage(context, desk); };
+    return {u"debug"_s, Debug::tr("Debug"), NumberOfDebug, make, {}, false, true, true};
+}
+
+}  // namespace qs::app

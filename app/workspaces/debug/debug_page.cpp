@@ -1,0 +1,204 @@
+#include "app/workspaces/debug/debug_page.h"
+
+#include <QElapsedTimer>
+#include <QEvent>
+#include <QResizeEvent>
+#include <QSplitter>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <utility>
+
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/label.h"
+#include "app/views/clients/session_view.h"
+#include "app/workspaces/debug/address_bar.h"
+#include "app/workspaces/debug/client_faults.h"
+#include "app/workspaces/debug/ensemble_sketch.h"
+#include "app/workspaces/debug/lock_line.h"
+#include "app/workspaces/debug/request_view.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int RefreshMs = 100;
+/// After an update the page waits this many times as long as the update took.
+constexpr int RestFactor = 8;
+constexpr int LowPage = 620;  ///< a page of less height has lower buttons and a smaller picture
+constexpr int SketchHeight = 250;
+constexpr int LowSketchHeight = 180;
+constexpr int LeastSketchHeight = 100;
+constexpr int DataWidth = 340;
+constexpr int LeastDataWidth = 280;
+constexpr int TestsWidth = 372;
+constexpr int LeastTestsWidth = 288;
+constexpr int SessionsHeight = 190;
+
+void makeThin(QSplitter& splitter) {
+    splitter.setChildrenCollapsible(false);
+    splitter.setHandleWidth(4);  // a thinner one would reach over its neighbours
+}
+
+/// A surface as that of the pictures.
+QWidget* makeSurface() {
+    auto* out = new QWidget;
+    out->setBackgroundRole(QPalette::Base);
+    out->setAutoFillBackground(true);
+    return out;
+}
+
+}  // namespace
+
+DebugPage::DebugPage(const Context& context, DebugDesk desk, QWidget* parent)
+    : QWidget(parent),
+      m_context(context),
+      m_desk(std::move(desk)),
+      m_client(context.sink, context.run.clients.requests),
+      m_address(new AddressBar(context, m_desk.host)),
+      m_title(new Label(tr("Sessions"))),
+      m_sessions(new SessionView(context.run.index, context.run.clients, context.run.state, m_client)),
+      m_lock(new LockLine(context, m_desk.showLock)),
+      m_requests(new RequestView(context)),
+      m_sketch(new EnsembleSketch(context)),
+      m_faults(new ClientFaults(context)),
+      m_data(new QWidget),
+      m_columns(new QSplitter(this)),
+      m_replica(context.run.index.nodes().begin()->first) {
+    setObjectName(u"debugPage"_s);
+    setFocusProxy(m_requests);
+    (new QVBoxLayout(m_data))->setContentsMargins(0, 8, 0, 0);
+    auto* middle = new QSplitter(Qt::Vertical);
+    makeThin(*middle);
+    middle->addWidget(makeSessions());
+    middle->addWidget(m_requests);
+    middle->setStretchFactor(1, 1);
+    middle->setSizes({scaled(SessionsHeight), scaled(2 * SessionsHeight)});
+    makeThin(*m_columns);
+    m_columns->addWidget(m_data);
+    m_columns->addWidget(middle);
+    m_columns->addWidget(makeTests());
+    m_columns->setStretchFactor(1, 1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_address);
+    column->addWidget(m_columns, 1);
+    connect(m_sessions, &SessionView::znodeChosen, this, m_desk.goToZnode);
+    m_soon.setSingleShot(true);
+    connect(&m_soon, &QTimer::timeout, this, &DebugPage::refresh);
+    connect(&context.run.index, &TraceIndex::updated, this, &DebugPage::refreshLater);
+    connect(&context.run.index, &TraceIndex::momentChanged, this, &DebugPage::refresh);
+    for (const auto signal : {&LiveFacts::outsideChanged, &LiveFacts::refreshAsked, &LiveFacts::trapChanged})
+        connect(&context.live, signal, this, &DebugPage::refresh);
+    connect(&context.run.state, &ViewState::changed, m_faults, &ClientFaults::refresh);
+}
+
+QWidget* DebugPage::makeSessions() {
+    QWidget* area = makeSurface();
+    m_title->setContentsMargins(16, 0, 16, 0);
+    dress();
+    m_sessions->showWide(
+        tr("No program has a session: start yours with the address above. Each session then stands here, with the "
+           "znodes that it owns and watches."));
+    auto* column = new QVBoxLayout(area);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_title);
+    column->addWidget(m_sessions, 1);
+    column->addWidget(m_lock);
+    return area;
+}
+
+QWidget* DebugPage::makeTests() {
+    QWidget* area = makeSurface();
+    auto* column = new QVBoxLayout(area);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_sketch);
+    column->addWidget(m_faults, 1);
+    return area;
+}
+
+void DebugPage::find() {
+    m_requests->focusSearch();
+}
+
+void DebugPage::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    QWidget* znodes = m_desk.borrowZnodes();
+    m_data->layout()->addWidget(znodes);
+    znodes->show();
+    refresh();
+}
+
+void DebugPage::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    fitTests();
+    if (event->oldSize().width() != width()) fitColumns();
+}
+
+void DebugPage::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() != QEvent::FontChange) return;
+    dress();
+    m_address->refresh();
+    fitTests();
+    fitColumns();
+}
+
+void DebugPage::dress() {
+    m_title->setFont(typeFont(Type::Text, true));
+    m_title->setFixedHeight(scaled(36));
+}
+
+/// The small picture has the room that the buttons leave, and is left out if that is too little.
+void DebugPage::fitTests() {
+    const bool isLow = height() < scaled(LowPage);
+    m_faults->dress(isLow);
+    const int room = height() - m_address->height() - m_faults->minimumSizeHint().height();
+    m_sketch->setVisible(room >= scaled(LeastSketchHeight));
+    m_sketch->setFixedHeight(std::clamp(room, 0, scaled(isLow ? LowSketchHeight : SketchHeight)));
+}
+
+void DebugPage::fitColumns() {
+    const int left = std::clamp(width() / 4, scaled(LeastDataWidth), scaled(DataWidth));
+    const int right = std::clamp(width() / 4, scaled(LeastTestsWidth), scaled(TestsWidth));
+    m_columns->setSizes({left, width() - left - right, right});
+}
+
+void DebugPage::refreshLater() {
+    if (isVisible() && !m_soon.isActive()) m_soon.start(RefreshMs);
+}
+
+void DebugPage::refresh() {
+    if (!isVisible()) return;
+    QElapsedTimer work;
+    work.start();
+    const TraceIndex& index = m_context.run.index;
+    m_replica = replicaToList(index, m_replica);
+    m_sessions->setReadOnly(m_context.sink.whyNot(command::ClientRequest{}));
+    m_sessions->refresh(m_replica);
+    m_lock->refresh();
+    m_requests->refresh();
+    m_sketch->refresh();
+    m_address->refresh();
+    chooseFirst();
+    m_faults->refresh();
+    const auto rest = static_cast<int>(work.elapsed()) * RestFactor;
+    if (rest > RefreshMs) m_soon.start(rest);
+}
+
+/// The first program that connects is the one to be tested, until the user selects another client.
+void DebugPage::chooseFirst() {
+    if (!m_context.run.state.selectedClient().empty()) return;
+    for (const auto& [connection, client] : m_context.run.index.live().clients()) {
+        const std::string& name = m_context.run.clients.requests.outsideName(client.session);
+        if (client.outside && !name.empty()) return m_context.run.state.selectClient(name);
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_debug_page.cpp"

@@ -1,0 +1,71 @@
+// The workspace Debug: one's own program against the ensemble. At the left its data, in the middle who is connected and
+// what was asked, at the right the ensemble and the faults for the selected client.
+#pragma once
+
+#include <QTimer>
+#include <QWidget>
+
+#include "app/model/clients/window_client.h"
+#include "app/model/run/context.h"
+#include "app/ui/widgets/find_here.h"
+
+class QLabel;
+class QSplitter;
+class QVBoxLayout;
+
+namespace qs::app {
+
+class AddressBar;
+class ClientFaults;
+class EnsembleSketch;
+class LockLine;
+class RequestView;
+class SessionView;
+
+/// What the window does for the page.
+struct DebugDesk {
+    QString host;                            ///< address at which the ensemble listens for programs
+    std::function<QWidget*()> borrowZnodes;  ///< gives the panel of znodes, which the page takes as its child
+    std::function<void(const std::string&)> goToZnode;  ///< chooses the znode in that panel
+    std::function<void(const std::string&)> showLock;   ///< opens the picture of the lock at that path
+};
+
+class DebugPage : public QWidget, public FindHere {
+    Q_OBJECT
+public:
+    DebugPage(const Context& context, DebugDesk desk, QWidget* parent = nullptr);
+
+    void find() override;
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void changeEvent(QEvent* event) override;
+
+private:
+    QWidget* makeSessions();
+    QWidget* makeTests();
+    void dress();
+    void fitTests();
+    void fitColumns();
+    void refreshLater();
+    void refresh();
+    void chooseFirst();
+
+    const Context m_context;
+    const DebugDesk m_desk;
+    WindowClient m_client;
+    AddressBar* m_address;
+    QLabel* m_title;  ///< above the sessions
+    SessionView* m_sessions;
+    LockLine* m_lock;
+    RequestView* m_requests;
+    EnsembleSketch* m_sketch;
+    ClientFaults* m_faults;
+    QWidget* m_data;  ///< holds the panel of znodes
+    QSplitter* m_columns;
+    QTimer m_soon;
+    NodeId m_replica;  ///< replica whose sessions are shown: the leader, or the last one
+};
+
+}  // namespace qs::app

@@ -1,0 +1,73 @@
+#include "app/workspaces/debug/lock_line.h"
+
+#include <QHBoxLayout>
+#include <QPainter>
+#include <QToolButton>
+#include <algorithm>
+#include <utility>
+
+#include "app/common/plain_text.h"
+#include "app/model/recipes/lock_picture.h"
+#include "app/model/store/text.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/widgets/wrapped_label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+LockLine::LockLine(const Context& context, const std::function<void(const std::string&)>& show, QWidget* parent)
+    : QWidget(parent), m_context(context), m_words(new WrappedLabel(this)) {
+    m_words->setObjectName(u"lockWords"_s);
+    m_words->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    auto* button = new QToolButton(this);
+    button->setObjectName(u"showLock"_s);
+    button->setText(tr("Show the lock"));
+    button->setFocusPolicy(Qt::TabFocus);
+    connect(button, &QToolButton::clicked, this, [this, show] { show(m_path); });
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(16, 4, 8, 4);
+    row->addWidget(m_words, 1);
+    row->addWidget(button);
+    hide();
+}
+
+/// The line stays when a lock is given back, so that the list above does not jump.
+void LockLine::refresh() {
+    Run& run = m_context.run;
+    const VirtualTime now = run.index.now();
+    const std::vector<Tenure>& tenures = run.clients.locks.tenures();
+    const std::vector<LostPlace> losses = lostPlacesOf({}, run.index, run.clients);
+    const auto lost = std::ranges::find_if(losses, &LostPlace::isLock);
+    const bool isLost = lost != losses.end();
+    const auto newest = std::find_if(tenures.rbegin(), tenures.rend(), [&](const Tenure& each) {
+        return each.isLock && each.from <= now && (!isLost || each.path == lost->path);
+    });
+    if (newest != tenures.rend()) {
+        m_path = newest->path;
+        const QString who = abbreviated(holderOf(*newest, run.clients.requests));
+        const QString text = dataInWords(newest->written, who);
+        QString words = newest->until <= now ? tr("Nobody holds the lock %1.").arg(abbreviated(spelt(m_path)))
+                        : text.isEmpty()     ? tr("%1 holds the lock %2.").arg(who, abbreviated(spelt(m_path)))
+                                             : tr("%1 holds the lock %2. Its znode has the %3.", "data and their text")
+                                               .arg(who, abbreviated(spelt(m_path)), text);
+        if (isLost)
+            words += u'\n' + tr("Before, %1 lost it. %2", "a client, the lock").arg(lost->who, lossInWords(*lost));
+        m_words->setWords(words);
+    }
+    setVisible(newest != tenures.rend());
+    run.state.selectLock(isLost ? m_path : std::string());
+    const bool warns = isLost && lost->worksUntil.isNever();
+    if (std::exchange(m_warns, warns) != warns) update();
+}
+
+void LockLine::paintEvent(QPaintEvent*) {
+    const Theme theme = themeOf(palette());
+    QPainter p(this);
+    p.fillRect(rect(), theme.background);
+    if (m_warns) p.fillRect(0, 0, 4, height(), theme.looking);
+}
+
+}  // namespace qs::app
+
+#include "moc_lock_line.cpp"

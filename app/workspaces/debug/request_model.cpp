@@ -1,0 +1,188 @@
+#include "app/workspaces/debug/request_model.h"
+
+#include <algorithm>
+
+#include "app/model/store/slice.h"
+#include "app/model/store/text.h"
+
+namespace qs::app {
+
+RequestModel::RequestModel(const Run& run, QObject* parent) : QAbstractTableModel(parent), m_run(run), m_reader(run) {
+    m_more.setSingleShot(true);
+    connect(&m_more, &QTimer::timeout, this, &RequestModel::refresh);
+    refresh();
+}
+
+const Call& RequestModel::callAt(int row) const {
+    const auto at = static_cast<std::size_t>(row);
+    return calls().at(m_filter.isEmpty() ? at : m_found.at(at));
+}
+
+int RequestModel::begun() const {
+    const std::uint64_t shown = m_run.index.shown().seq();
+    const auto hadBegun = [&](const Call& call) { return call.begin <= shown; };
+    if (m_filter.isEmpty()) {
+        if (m_run.index.isLive()) return static_cast<int>(calls().size());
+        return static_cast<int>(std::ranges::partition_point(calls(), hadBegun) - calls().begin());
+    }
+    const auto end = std::ranges::partition_point(m_found, hadBegun, [this](std::uint32_t i) { return calls()[i]; });
+    return static_cast<int>(end - m_found.begin());
+}
+
+void RequestModel::refresh() {
+    m_wordsOf = -1;
+    if (!m_filter.isEmpty()) {
+        filterAnswered();
+        filterOn();
+    }
+    setRows(begun());
+    if (m_rows > 0) emit dataChanged(index(0, 0), index(m_rows - 1, ColumnCount - 1));
+}
+
+void RequestModel::setRows(int rows) {
+    if (rows > m_rows) {
+        beginInsertRows({}, m_rows, rows - 1);
+        m_rows = rows;
+        endInsertRows();
+    } else if (rows < m_rows) {
+        beginRemoveRows({}, rows, m_rows - 1);
+        m_rows = rows;
+        endRemoveRows();
+    }
+}
+
+void RequestModel::setFilter(const QString& text) {
+    if (text == m_filter) return;
+    beginResetModel();
+    m_filter = text;
+    m_found.clear();
+    m_open.clear();
+    m_read = 0;
+    m_rows = 0;
+    m_more.stop();
+    endResetModel();
+    refresh();
+}
+
+bool RequestModel::passes(const Call& call) {
+    const CallWords words = m_reader.read(call);
+    return std::ranges::any_of(std::initializer_list<QString>{words.client, words.request(), words.answer},
+                               [this](const QString& text) { return text.contains(m_filter, Qt::CaseInsensitive); });
+}
+
+/// Reads on. If there is much to read, a timer reads the rest later.
+void RequestModel::filterOn() {
+    const Slice slice;
+    while (m_read < calls().size() && !slice.isOver()) {
+        const auto at = static_cast<std::uint32_t>(m_read++);
+        if (passes(calls()[at])) {
+            m_found.push_back(at);
+        } else if (calls()[at].end == 0) {
+            m_open.push_back(at);
+        }
+    }
+    if (m_read < calls().size()) m_more.start();
+}
+
+/// Reads the calls again that had no answer when the filter came to them.
+void RequestModel::filterAnswered() {
+    const auto answered =
+        std::ranges::stable_partition(m_open, [this](std::uint32_t i) { return calls()[i].end == 0; });
+    const std::vector<std::uint32_t> again(answered.begin(), answered.end());
+    m_open.erase(answered.begin(), answered.end());
+    for (const std::uint32_t at : again)
+        if (passes(calls()[at])) insertFound(at);
+}
+
+void RequestModel::insertFound(std::uint32_t call) {
+    const auto place = std::ranges::lower_bound(m_found, call);
+    const auto row = static_cast<int>(place - m_found.begin());
+    if (row >= m_rows) {
+        m_found.insert(place, call);
+        return;
+    }
+    beginInsertRows({}, row, row);
+    m_found.insert(place, call);
+    ++m_rows;
+    endInsertRows();
+}
+
+int RequestModel::rowOf(quint64 seq) const {
+    int first = 0;
+    for (int count = m_rows; count > 0;) {
+        const int half = count / 2;
+        const bool isBefore = callAt(first + half).begin < seq;
+        if (isBefore) first += half + 1;
+        count = isBefore ? count - half - 1 : half;
+    }
+    return first;
+}
+
+int RequestModel::rowCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : m_rows;
+}
+
+int RequestModel::columnCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : ColumnCount;
+}
+
+/// A view asks for the cells of a row one after the other.
+const CallWords& RequestModel::wordsAt(int row) const {
+    const Call& call = callAt(row);
+    const std::int64_t at = &call - calls().data();
+    if (m_wordsOf != at) m_words = m_reader.read(call);
+    m_wordsOf = at;
+    return m_words;
+}
+
+QVariant RequestModel::data(const QModelIndex& index, int role) const {
+    if (!index.isValid() || index.row() >= m_rows) return {};
+    const bool isNumber = index.column() == Time || index.column() == Took;
+    if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+    if (role == SeqRole) return QVariant::fromValue<quint64>(callAt(index.row()).begin);
+    if (role == NameRole) return spelt(m_reader.clientOf(callAt(index.row())));
+    const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole;
+    if (!isText && role != SignRole && role != VerbRole) return {};
+    const CallWords& words = wordsAt(index.row());
+    if (role == SignRole) return static_cast<int>(words.sign);
+    if (role == VerbRole) return words.verb;
+    switch (index.column()) {
+        case Time:
+            return spelt(toString(words.at));
+        case Client:
+            return words.client;
+        case Request:
+            return words.request();
+        case Answer:
+            return words.answer;
+        case Took:
+            return words.took;
+        default:
+            return {};
+    }
+}
+
+QVariant RequestModel::headerData(int section, Qt::Orientation orientation, int role) const {
+    if (orientation != Qt::Horizontal) return {};
+    const bool isNumber = section == Time || section == Took;
+    if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+    if (role != Qt::DisplayRole) return {};
+    switch (section) {
+        case Time:
+            return tr("Time");
+        case Client:
+            return tr("Client");
+        case Request:
+            return tr("Request");
+        case Answer:
+            return tr("Answer");
+        case Took:
+            return tr("Took");
+        default:
+            return {};
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_request_model.cpp"

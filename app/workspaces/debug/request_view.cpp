@@ -1,0 +1,268 @@
+#include "app/workspaces/debug/request_view.h"
+
+#include <QAction>
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QLineEdit>
+#include <QPainter>
+#include <QScrollBar>
+#include <QStyledItemDelegate>
+#include <QTableView>
+#include <QTimer>
+#include <QVBoxLayout>
+
+#include "app/ui/style/icons.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/wrapped_label.h"
+#include "app/workspaces/debug/request_model.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int SearchDelayMs = 150;
+constexpr int SearchWidth = 220;
+constexpr int HeadHeight = 44;
+constexpr int RowHeight = 27;
+constexpr int SignSide = 14;
+constexpr int WidthWithTime = 520;
+constexpr int WidthWithTook = 440;
+
+/// The colour and the icon of an answer.
+std::pair<QColor, std::optional<Icon>> lookOf(AnswerSign sign, const Theme& theme) {
+    switch (sign) {
+        case AnswerSign::Good:
+            return {theme.good, Icon::Tick};
+        case AnswerSign::Bad:
+            return {theme.bad, Icon::Close};
+        case AnswerSign::Unknown:
+            return {theme.bad, Icon::Question};
+        case AnswerSign::Waits:
+            return {theme.looking, Icon::Clock};
+        case AnswerSign::Past:
+            break;
+    }
+    return {theme.muted, std::nullopt};
+}
+
+/// Paints what is asked in bold before its path, and a sign before the answer. The name of the selected client is bold.
+class RequestDelegate : public QStyledItemDelegate {
+public:
+    RequestDelegate(const ViewState& state, QObject* parent) : QStyledItemDelegate(parent), m_state(state) {}
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        QStyleOptionViewItem whole = option;
+        initStyleOption(&whole, index);
+        const QString text = std::exchange(whole.text, {});
+        option.widget->style()->drawControl(QStyle::CE_ItemViewItem, &whole, painter, option.widget);
+        const Theme theme = themeOf(option.palette);
+        const bool isChosen = (option.state & QStyle::State_Selected) != 0;
+        const QColor ink = isChosen ? option.palette.color(QPalette::HighlightedText) : theme.text;
+        QRect room = option.rect.adjusted(Gap, 0, -Gap, 0);
+        QFont font = option.font;
+        painter->save();
+        const auto draw = [&](const QString& words, const QColor& colour, Qt::TextElideMode elide = Qt::ElideMiddle) {
+            const QFontMetrics metrics(font);
+            painter->setFont(font);
+            painter->setPen(colour);
+            painter->drawText(room, static_cast<int>(whole.displayAlignment),
+                              metrics.elidedText(words, elide, room.width()));
+            return metrics.horizontalAdvance(words);
+        };
+        if (index.column() == RequestModel::Request) {
+            const QString verb = index.data(RequestModel::VerbRole).toString();
+            font.setBold(true);
+            const int used = draw(verb, ink);
+            font.setBold(false);
+            room.setLeft(room.left() + used);
+            draw(text.mid(verb.size()), ink);
+        } else if (index.column() == RequestModel::Answer) {
+            const auto sign = static_cast<AnswerSign>(index.data(RequestModel::SignRole).toInt());
+            const auto [colour, icon] = lookOf(sign, theme);
+            const QColor shown = isChosen ? ink : colour;
+            const int side = scaled(SignSide);
+            if (icon) paintIcon(*painter, *icon, QRect(room.left(), room.center().y() - side / 2, side, side), shown);
+            room.setLeft(room.left() + side + Gap);
+            draw(text, shown, Qt::ElideRight);
+        } else {
+            const bool isClient = index.column() == RequestModel::Client;
+            const std::string& client = m_state.selectedClient();
+            font.setBold(isClient && !client.empty() &&
+                         index.data(RequestModel::NameRole).toString().toStdString() == client);
+            draw(text, isClient || isChosen ? ink : theme.muted);
+        }
+        painter->restore();
+    }
+
+private:
+    static constexpr int Gap = 6;
+    const ViewState& m_state;
+};
+
+}  // namespace
+
+RequestView::RequestView(const Context& context, QWidget* parent)
+    : QWidget(parent),
+      m_context(context),
+      m_model(new RequestModel(context.run, this)),
+      m_search(new QLineEdit(this)),
+      m_table(new QTableView(this)),
+      m_empty(new Label(m_table)),
+      m_title(new Label(tr("Requests"))),
+      m_omitted(new WrappedLabel(this)) {
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    makeTable();
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(makeHead());
+    column->addWidget(m_table, 1);
+    m_omitted->setObjectName(u"omittedRequests"_s);
+    m_omitted->setText(tr("Server processes do not record reads that set no watch. A Lab does."));
+    m_omitted->setForegroundRole(QPalette::PlaceholderText);
+    m_omitted->setContentsMargins(16, 2, 8, 4);
+    m_omitted->hide();
+    column->addWidget(m_omitted);
+    connectTable();
+    dress();
+    showWhyEmpty();
+}
+
+void RequestView::dress() {
+    m_title->setFont(typeFont(Type::Text, true));
+    m_title->parentWidget()->setFixedHeight(scaled(HeadHeight));
+    m_omitted->setFont(typeFont(Type::Small));
+    m_search->setFixedWidth(scaled(SearchWidth));
+    m_table->verticalHeader()->setDefaultSectionSize(scaled(RowHeight));
+    const int letter = fontMetrics().averageCharWidth();
+    for (const auto& [column, letters] :
+         {std::pair(RequestModel::Time, 13), {RequestModel::Client, 13}, {RequestModel::Took, 10}})
+        m_table->horizontalHeader()->resizeSection(column, letters * letter);
+}
+
+void RequestView::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange) dress();
+}
+
+QWidget* RequestView::makeHead() {
+    auto* head = new QWidget(this);
+    m_search->setObjectName(u"requestSearch"_s);
+    m_search->setPlaceholderText(tr("Client, path or answer"));
+    m_search->setAccessibleName(tr("Search the requests"));
+    m_search->setToolTip(tr("Search the requests (Ctrl+F)"));
+    m_search->setClearButtonEnabled(true);
+    m_search->addAction(lineIcon(Icon::Search), QLineEdit::LeadingPosition);
+    auto* row = new QHBoxLayout(head);
+    row->setContentsMargins(16, 0, 8, 0);
+    row->addWidget(m_title, 1);
+    row->addWidget(m_search);
+    auto* delay = new QTimer(this);
+    delay->setSingleShot(true);
+    delay->setInterval(SearchDelayMs);
+    connect(m_search, &QLineEdit::textChanged, delay, qOverload<>(&QTimer::start));
+    connect(m_search, &QLineEdit::returnPressed, this, &RequestView::search);
+    connect(delay, &QTimer::timeout, this, &RequestView::search);
+    return head;
+}
+
+void RequestView::makeTable() {
+    m_table->setObjectName(u"requestTable"_s);
+    m_table->setAccessibleName(tr("Requests"));
+    m_table->setModel(m_model);
+    m_table->setItemDelegate(new RequestDelegate(m_context.run.state, m_table));
+    m_table->setFrameShape(QFrame::NoFrame);
+    m_table->setShowGrid(false);
+    m_table->setTabKeyNavigation(false);
+    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);  // the columns keep their widths
+    m_table->verticalHeader()->hide();
+    m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
+    QHeaderView& header = *m_table->horizontalHeader();
+    header.setHighlightSections(false);
+    header.setMinimumSectionSize(scaled(40));
+    for (const int column : {RequestModel::Request, RequestModel::Answer})
+        header.setSectionResizeMode(column, QHeaderView::Stretch);
+    m_empty->setObjectName(u"noRequests"_s);
+    m_empty->setAlignment(Qt::AlignCenter);
+    m_empty->setWordWrap(true);
+    m_empty->setForegroundRole(QPalette::PlaceholderText);
+    auto* overlay = new QVBoxLayout(m_table->viewport());
+    overlay->addWidget(m_empty);
+}
+
+void RequestView::connectTable() {
+    QScrollBar& bar = *m_table->verticalScrollBar();
+    connect(&bar, &QScrollBar::valueChanged, this, [this, &bar](int value) { m_follows = value >= bar.maximum(); });
+    connect(&bar, &QScrollBar::rangeChanged, this, [this, &bar](int, int maximum) {
+        if (m_follows) bar.setValue(maximum);
+    });
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
+        if (!now.isValid() || m_refreshing) return;
+        m_follows = false;  // the second click of a double click must find the same row
+        const QString client = now.data(RequestModel::NameRole).toString();
+        if (!client.isEmpty()) m_context.run.state.selectClient(client.toStdString());
+    });
+    connect(m_table, &QTableView::activated, this, [this](const QModelIndex& row) {
+        const quint64 seq = row.data(RequestModel::SeqRole).toULongLong();
+        m_context.run.state.selectRecord(seq);
+        m_context.run.state.setCursor(Cursor{m_context.run.index.records().at(seq).at, seq});
+    });
+    connect(&m_context.run.state, &ViewState::changed, m_table->viewport(), qOverload<>(&QWidget::update));
+    connect(&m_context.run.state, &ViewState::cursorChanged, this, [this] {
+        if (m_context.run.state.cursor()) return;
+        m_table->setCurrentIndex({});
+        m_follows = true;
+        m_table->scrollToBottom();
+    });
+    connect(m_model, &QAbstractItemModel::rowsInserted, this, &RequestView::showWhyEmpty);
+}
+
+/// In a narrow list the answers need the room of the times.
+void RequestView::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    m_table->setColumnHidden(RequestModel::Time, width() < scaled(WidthWithTime));
+    m_table->setColumnHidden(RequestModel::Took, width() < scaled(WidthWithTook));
+}
+
+void RequestView::refresh() {
+    const int rows = m_model->rowCount();
+    m_refreshing = true;
+    m_model->refresh();
+    if (m_model->rowCount() < rows) m_table->setCurrentIndex({});  // the chosen row may lie in the future now
+    m_refreshing = false;
+    m_omitted->setVisible(m_context.live.isRealTime());
+    showWhyEmpty();
+}
+
+void RequestView::focusSearch() {
+    m_search->setFocus(Qt::ShortcutFocusReason);
+    m_search->selectAll();
+}
+
+void RequestView::search() {
+    m_model->setFilter(m_search->text().trimmed());
+    showWhyEmpty();
+    m_follows = true;
+    m_table->scrollToBottom();  // there stands the shown moment, in the past, too
+}
+
+void RequestView::showWhyEmpty() {
+    m_empty->setVisible(m_model->rowCount() == 0);
+    m_empty->setText(m_search->text().trimmed().isEmpty()
+                         ? tr("As soon as a program asks the ensemble something, it stands here with its answer.")
+                     : m_context.run.index.isLive() ? tr("No request has this text.")
+                                                    : tr("No request up to this moment has this text."));
+}
+
+}  // namespace qs::app
+
+#include "moc_request_view.cpp"

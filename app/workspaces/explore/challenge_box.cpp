@@ -1,0 +1,373 @@
+#include "app/workspaces/explore/challenge_box.h"
+
+#include <QComboBox>
+#include <QEvent>
+#include <QGridLayout>
+#include <QHBoxLayout>
+#include <QKeySequence>
+#include <QPushButton>
+#include <QVBoxLayout>
+#include <utility>
+
+#include "app/model/run/arrival.h"
+#include "app/model/store/text.h"
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/wrapped_label.h"
+#include "app/views/playback/proposing.h"
+#include "app/workspaces/explore/challenge_words.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int ChallengeRefreshMs = 50;
+constexpr int MoveMs = 900;  ///< time for which a move of the program can be watched
+constexpr int LookMs = 20;
+constexpr int SlowMs = 200;  ///< a search that takes longer is told to the user
+constexpr std::array RulesOffered{ProtocolVariant::None, ProtocolVariant::Notes, ProtocolVariant::Forgetful,
+                                  ProtocolVariant::Half};
+
+}  // namespace
+
+ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, int best, QWidget* parent)
+    : QFrame(parent),
+      m_context(context),
+      m_challenge(challenge),
+      m_best(best),
+      m_judge(context.run.index, challenge.kind),
+      m_title(new Label(ChallengeWords::title(challenge.kind), this)),
+      m_try(new Label(tr("Try %1").arg(challenge.number), this)),
+      m_goal(new WrappedLabel(this)),
+      m_state(new WrappedLabel(this)),
+      m_hint(new WrappedLabel(this)),
+      m_schedule(new WrappedLabel(this)),
+      m_rules(makeRules()),
+      m_back(new QPushButton(tr("Back &one move"), this)),
+      m_again(new QPushButton(tr("Start &again"), this)),
+      m_help(new QPushButton(tr("H&int"), this)),
+      m_play(new QPushButton(tr("&Watch it"), this)) {
+    setObjectName(u"challenge"_s);
+    m_goal->setWords(ChallengeWords::goal(challenge.kind));
+    m_title->setToolTip(ChallengeWords::goal(challenge.kind));
+    m_state->setObjectName(u"challengeState"_s);
+    m_hint->setObjectName(u"challengeHint"_s);
+    m_schedule->setObjectName(u"challengeSchedule"_s);
+    m_try->setForegroundRole(QPalette::PlaceholderText);
+    m_back->setObjectName(u"challengeBack"_s);
+    m_back->setToolTip(tr("Takes back what you did last (%1). At the start, it brings back the try before.")
+                           .arg(QKeySequence(QKeySequence::Undo).toString(QKeySequence::NativeText)));
+    m_again->setObjectName(u"challengeAgain"_s);
+    m_help->setObjectName(u"challengeHelp"_s);
+    m_play->setObjectName(u"challengePlay"_s);
+    m_play->setToolTip(tr("Begins again, and plays the shortest known way"));
+    m_play->hide();
+    placeAll();
+    dress();
+    m_soon.setSingleShot(true);
+    connect(&m_soon, &QTimer::timeout, this, &ChallengeBox::refresh);
+    connect(&context.run.index, &TraceIndex::updated, this, [this] {
+        if (!m_soon.isActive()) m_soon.start(ChallengeRefreshMs);
+    });
+    connect(&context.live, &LiveFacts::refreshAsked, this, &ChallengeBox::refresh);
+    connect(&context.run.index, &TraceIndex::momentChanged, this, &ChallengeBox::refresh);
+    connect(&context.run.state, &ViewState::changed, this, &ChallengeBox::followSelection);
+    connect(m_back, &QPushButton::clicked, &context.live, &LiveFacts::moveBackAsked);
+    connect(m_again, &QPushButton::clicked, this, [this] { begin({}, false); });
+    connect(m_help, &QPushButton::clicked, this, &ChallengeBox::hint);
+    connect(m_play, &QPushButton::clicked, this, [this] { begin({}, true); });
+    connect(&m_moves, &QTimer::timeout, this, &ChallengeBox::playNextMove);
+    connect(&m_look, &QTimer::timeout, this, &ChallengeBox::lookForWay);
+    if (challenge.isShown) m_moves.start(MoveMs);
+    refresh();
+}
+
+QComboBox* ChallengeBox::makeRules() {
+    auto* box = new QComboBox(this);
+    box->setObjectName(u"challengeRules"_s);
+    box->setAccessibleName(tr("Rules"));
+    box->setToolTip(tr("The rules by which the nodes play. Another choice begins the next try."));
+    for (const ProtocolVariant rules : RulesOffered)
+        box->addItem(ChallengeWords::rules(rules, m_challenge), QVariant::fromValue(static_cast<int>(rules)));
+    box->setCurrentIndex(box->findData(static_cast<int>(m_challenge.variant)));
+    box->setVisible(m_challenge.kind == Challenge::Kind::BreakIt);
+    connect(box, &QComboBox::activated, this, [this, box] {
+        const auto chosen = static_cast<ProtocolVariant>(box->currentData().toInt());
+        if (chosen != m_challenge.variant) begin(chosen, false);
+    });
+    return box;
+}
+
+void ChallengeBox::placeAll() {
+    auto* head = new QHBoxLayout;
+    head->addWidget(m_title, 1);
+    head->addWidget(m_try);
+    auto* buttons = new QGridLayout;
+    buttons->setHorizontalSpacing(8);
+    for (QPushButton* button : {m_back, m_again, m_help, m_play})
+        button->setFocusPolicy(Qt::TabFocus);
+    buttons->addWidget(m_back, 0, 0);
+    buttons->addWidget(m_again, 0, 1);
+    buttons->addWidget(m_help, 0, 2);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 8, 0, 0);
+    column->setSpacing(8);
+    column->addLayout(head);
+    for (QWidget* each : std::initializer_list<QWidget*>{m_goal, m_state, m_rules, m_hint})
+        column->addWidget(each);
+    column->addLayout(buttons);
+    column->addWidget(m_play);
+    column->addWidget(m_schedule);  // the longest text: where the panel is low, only its end is out of sight
+}
+
+void ChallengeBox::dress() {
+    m_title->setFont(typeFont(Type::Sentence, true));
+    m_state->setFont(typeFont(Type::Text, true));
+}
+
+void ChallengeBox::changeEvent(QEvent* event) {
+    QFrame::changeEvent(event);
+    if (event->type() == QEvent::FontChange) dress();
+}
+
+void ChallengeBox::refresh() {
+    if (m_judge.verdict() != Verdict::Won && m_judge.follow()) {
+        forgetWay();
+        if (m_moves.isActive()) m_moves.start(MoveMs);  // the next move can be read before it is made
+    }
+    if (m_challenge.kind == Challenge::Kind::BreakIt) {
+        refreshBreaking();
+    } else {
+        refreshStalling();
+    }
+    m_goal->setVisible(m_judge.moves() == 0);  // later, the messages need the room
+    m_back->setEnabled(canGoBack());
+    emit backChanged(canGoBack());
+    searchWay();
+    tellHint();
+    const auto show = [](WrappedLabel& label, const QString& words) {
+        label.setWords(words);
+        label.setVisible(!words.isEmpty());
+    };
+    show(*m_hint, hintWords());
+    const bool wasWon = !m_schedule->isHidden();
+    show(*m_schedule, scheduleWords());
+    if (wasWon == m_schedule->isHidden()) emit wonChanged(!wasWon);
+    // Beside a hint, "still open" says nothing, and the messages need the room.
+    const bool isOpenGame =
+        m_challenge.kind == Challenge::Kind::BreakIt && !m_challenge.isShown && verdict() == Verdict::Open;
+    m_state->setHidden(isOpenGame && !m_hint->isHidden());
+}
+
+bool ChallengeBox::canGoBack() const {
+    return m_challenge.replaced || (m_judge.moves() > 0 && !m_challenge.isShown);
+}
+
+void ChallengeBox::refreshBreaking() {
+    const trace::Tables& tables = m_context.run.index.tables();
+    m_help->setEnabled(verdict() == Verdict::Open && !m_challenge.isShown);
+    m_play->setVisible(verdict() == Verdict::Won);
+    switch (verdict()) {
+        case Verdict::Open:
+        case Verdict::Doubtful:
+            return m_state->setWords(m_challenge.isShown && !m_context.run.index.isLive()
+                                         ? tr("This is the past. The program plays on when you return.")
+                                     : m_challenge.isShown ? tr("The program plays. Watch the messages.")
+                                     : !m_challenge.before.value.empty()
+                                         ? ChallengeWords::defeatBefore(m_challenge.before, tables)
+                                     : m_judge.moves() > 0 ? tr("This try is still open.")
+                                                           : tr("Propose a value, then deliver messages."));
+        case Verdict::Lost:
+            return m_state->setWords(
+                tr("This try cannot succeed any more. %1").arg(ChallengeWords::defeat(m_judge.defeat(), tables)));
+        case Verdict::Void:
+            return m_state->setWords(
+                tr("A disk has lost votes. That breaks any protocol, so this try does not count."));
+        case Verdict::Won:
+            m_moves.stop();
+            return m_state->setWords(tr("Broken: two values are chosen."));
+    }
+}
+
+void ChallengeBox::refreshStalling() {
+    const int messages = m_judge.messages();
+    const bool isMore = m_judge.verdict() == Verdict::Lost && messages > m_best;
+    if (isMore && !m_wasHelped) {
+        m_best = messages;
+        emit bestBeaten(messages);
+    }
+    const QString best = isMore && m_wasHelped ? tr("With hints it is not your best.")
+                         : m_best > 0          ? tr("Your best: %1.").arg(m_best)
+                                               : QString();
+    m_help->setEnabled(m_judge.verdict() == Verdict::Open);
+    if (m_judge.verdict() == Verdict::Void && m_judge.hasLostMessage())
+        return m_state->setWords(tr("A message was lost, so this try does not count."));
+    if (m_judge.verdict() == Verdict::Void)
+        return m_state->setWords(tr("Two nodes were down at the same time, so this try does not count."));
+    const QString words = m_judge.verdict() == Verdict::Lost
+                              ? tr("A value is chosen. You have delivered %n message(s).", nullptr, messages)
+                              : tr("%n message(s) delivered, and nothing is chosen.", nullptr, messages);
+    m_state->setWords(words + u' ' + best);
+}
+
+void ChallengeBox::begin(std::optional<ProtocolVariant> rules, bool isShown) {
+    Challenge next = m_challenge;
+    next.variant = rules.value_or(m_challenge.variant);
+    next.number = isShown || m_challenge.isShown ? m_challenge.number : m_challenge.number + 1;
+    next.before = verdict() == Verdict::Lost ? m_judge.defeat() : Challenge::Defeat{};
+    next.isShown = isShown;
+    emit m_context.live.challengeAsked(next);
+}
+
+// --- The shortest way ----------------------------------------------------------------------------------------------
+
+ChallengeJudge::Verdict ChallengeBox::verdict() const {
+    if (m_judge.verdict() != Verdict::Doubtful) return m_judge.verdict();
+    return m_way && m_way->empty() ? Verdict::Lost : Verdict::Open;
+}
+
+/// The way led from the moment before.
+void ChallengeBox::forgetWay() {
+    m_search.cancel();
+    m_look.stop();
+    m_way.reset();
+    m_wantsHint = false;
+}
+
+/// Begins to search if the way is needed and not known.
+void ChallengeBox::searchWay() {
+    const bool isWon = m_judge.verdict() == Verdict::Won;
+    const bool isAsked = m_wantsHint && m_challenge.variant != ProtocolVariant::None;
+    const bool isNeeded = isWon || isAsked || m_judge.verdict() == Verdict::Doubtful || m_moves.isActive();
+    if (!isNeeded || m_way || m_look.isActive()) return;
+    m_search.begin(isWon ? explorer::PaxosCoach(m_context.run.index.setting().paxos) : m_judge.coach());
+    m_since.start();
+    m_look.start(LookMs);
+}
+
+void ChallengeBox::lookForWay() {
+    m_way = m_search.result();
+    if (m_way) m_look.stop();
+    if (m_wantsHint || m_moves.isActive()) selectMove();
+    refresh();
+}
+
+/// Selects the message of the next move. Another move than a delivery deselects all messages.
+void ChallengeBox::selectMove() {
+    if (m_way && !m_way->empty()) m_context.run.state.selectRecord(m_way->front().sent);
+}
+
+void ChallengeBox::followSelection() {
+    const quint64 selected = m_context.run.state.selectedRecord();
+    const bool isOther = m_way && !m_way->empty() && selected != 0 && selected != m_way->front().sent;
+    if (!isOther || !std::exchange(m_wantsHint, false)) return;
+    refresh();
+}
+
+void ChallengeBox::tellHint() {
+    const bool isShown = m_wantsHint && m_way && !m_way->empty() && verdict() != Verdict::Won;
+    m_context.live.setHintedStep(isShown ? QString::fromStdString(m_way->front().command) : QString());
+}
+
+void ChallengeBox::hint() {
+    emit m_context.live.refreshAsked();  // what has happened since ends an earlier hint, not this one
+    m_wantsHint = true;
+    ++m_hints;
+    if (m_challenge.kind == Challenge::Kind::StallIt) {
+        m_wasHelped = true;
+        if (const auto move = stallingMove()) m_way = WaySearch::Way{*move};
+    }
+    selectMove();
+    refresh();
+}
+
+/// A PREPARE that makes an acceptor promise more comes first. Answers let the proposers begin their next ballots, and
+/// an ACCEPT that comes too late is refused.
+std::optional<explorer::PaxosMove> ChallengeBox::stallingMove() const {
+    const Picture& picture = m_context.run.index.live();
+    constexpr int Unfit = 3;
+    const auto rankOf = [&picture](const FlightView& flight) {
+        const trace::SentBallot* sent = flight.message.ballot();
+        if (!sent || !picture.node(flight.message.to).alive) return Unfit;
+        const Ballot bound = picture.paxos().node(flight.message.to).bound();
+        const MessageKind kind = flight.message.kind;
+        if (kind == MessageKind::Prepare && sent->ballot > bound) return 0;
+        if (kind == MessageKind::Promise || kind == MessageKind::Reject) return 1;
+        return kind == MessageKind::Accept && sent->ballot < bound ? 2 : Unfit;
+    };
+    explorer::PaxosMove move;
+    int best = Unfit;
+    for (const auto& [sent, flight] : picture.flights()) {
+        const int rank = rankOf(flight);
+        if (rank >= best) continue;
+        best = rank;
+        move = {explorer::PaxosMove::Kind::Deliver,
+                flight.message.to,
+                {},
+                flight.from,
+                flight.message.kind,
+                flight.message.ballot()->ballot,
+                sent,
+                command::format(arrivalOf(flight.from, flight.message, sent))};
+    }
+    if (best < Unfit) return move;
+    const Proposing proposing(m_context, nullptr);
+    if (!proposing.whyNot().isEmpty()) return {};
+    move.node = proposing.nextProposer();
+    move.value = proposing.nextValue();
+    move.command = command::format(proposing.next());
+    return move;
+}
+
+/// The text above the buttons; empty: there is nothing to say.
+QString ChallengeBox::hintWords() const {
+    if (m_challenge.kind == Challenge::Kind::StallIt && m_judge.verdict() == Verdict::Lost)
+        return tr(
+            "What it means: two proposers can overtake each other for ever. Then nothing wrong is decided, but nothing "
+            "at all is. Real systems end it: they let one leader propose, or each waits for a random time.");
+    const bool isSlow = m_look.isActive() && m_since.elapsed() > SlowMs;
+    const QString thinks = isSlow ? tr("Looking for the shortest way...") : QString();
+    const bool isWanted = m_wantsHint || m_moves.isActive();
+    if (!isWanted || m_judge.verdict() == Verdict::Won) return thinks;
+    if (m_challenge.kind == Challenge::Kind::StallIt) {
+        const QString next = m_way ? ChallengeWords::move(m_way->front(), m_context.run.index.tables()) : QString();
+        const QString now = next.isEmpty() ? QString() : tr("Now: %1.").arg(next);
+        if (m_hints > 1 && !now.isEmpty()) return now;  // the plan was told with the first hint
+        return tr("Let one proposer gather its promises. Before its ACCEPT arrives, deliver PREPARE of the other: the "
+                  "acceptors then refuse the value. Then change sides.") +
+               (now.isEmpty() ? now : u'\n' + now);
+    }
+    if (m_challenge.variant == ProtocolVariant::None && m_judge.moves() == 0)
+        return tr(
+            "Try this: let A1 and A2 accept tea. Then let P2 propose coffee, and deliver its messages to A2 and A3.");
+    if (m_challenge.variant == ProtocolVariant::None)
+        return tr(
+            "It cannot be done. Any two quorums have an acceptor in common, and its promise tells the later proposer "
+            "what it has accepted. Choose other rules above: each of them has one mistake.");
+    if (!m_way) return thinks;
+    if (m_way->empty()) return tr("No way is known from here. Start again.");
+    const QString move = ChallengeWords::move(m_way->front(), m_context.run.index.tables());
+    if (m_way->size() == 1) return tr("%1. That is the last move.").arg(move);
+    return tr("%1. After that, %n more move(s).", nullptr, static_cast<int>(m_way->size()) - 1).arg(move);
+}
+
+/// All moves of the shortest way from the start; empty: the try is not won, or the way is not known yet.
+QString ChallengeBox::scheduleWords() const {
+    if (m_judge.verdict() != Verdict::Won || !m_way) return {};
+    return tr("The shortest known way takes %n move(s):", nullptr, static_cast<int>(m_way->size())) + u'\n' +
+           ChallengeWords::schedule(*m_way, m_context.run.index.tables()).join(u'\n');
+}
+
+/// Plays the next move of a shortest way, once it is known.
+void ChallengeBox::playNextMove() {
+    refresh();
+    if (!m_way || !m_context.run.index.isLive()) return;  // nothing can be done in the past
+    if (m_way->empty()) return m_moves.stop();
+    m_context.sink.submit(command::parse(m_way->front().command).value());
+}
+
+}  // namespace qs::app
+
+#include "moc_challenge_box.cpp"

@@ -1,0 +1,57 @@
+// Judges one try of a challenge by the trace of its run.
+#pragma once
+
+#include "app/common/challenge.h"
+#include "app/model/history/trace_index.h"
+#include "engine/simulation/model_check/paxos_coach.h"
+
+namespace qs::app {
+
+class ChallengeJudge {
+public:
+    enum class Verdict : std::uint8_t {
+        Open,
+        Won,       ///< BreakIt: two values are chosen
+        Lost,      ///< BreakIt: no second value can be chosen any more. StallIt: a value is chosen
+        Doubtful,  ///< BreakIt with a mistake in the rules: lost, unless the coach knows a way
+        Void,      ///< a rule of the game was broken
+    };
+
+    /// Requires: the index follows an ensemble of Paxos in which each node has one role.
+    ChallengeJudge(const TraceIndex& index, Challenge::Kind kind);
+
+    /// Takes in the new records of the run. Returns whether there were any.
+    bool follow();
+
+    Verdict verdict() const { return m_verdict; }
+    /// Why the try is lost, or seems to be.
+    const Challenge::Defeat& defeat() const { return m_defeat; }
+    /// Number of messages delivered, up to the first choice of a value.
+    int messages() const { return m_messages; }
+    /// Whether a message was lost before a value was chosen, with both ends up.
+    bool hasLostMessage() const { return m_hasLostMessage; }
+    /// Number of commands that the user has given.
+    int moves() const { return m_moves; }
+    /// The coach, at the state of the run.
+    const explorer::PaxosCoach& coach() const { return m_coach; }
+
+private:
+    void take(const trace::Record& r);
+    Verdict judge();
+    Challenge::Defeat defeatNow() const;
+
+    const TraceIndex& m_index;
+    const Challenge::Kind m_kind;
+    explorer::PaxosCoach m_coach;
+    std::uint64_t m_read = 0;
+    NodeSet m_down;  ///< nodes that have run, and are crashed or frozen
+    bool m_wasTooMuchDown = false;
+    bool m_hasLostMessage = false;
+    int m_messages = 0;
+    int m_moves = 0;
+    bool m_isChosen = false;
+    Verdict m_verdict = Verdict::Open;
+    Challenge::Defeat m_defeat;
+};
+
+}  // namespace qs::app

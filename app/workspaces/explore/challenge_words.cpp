@@ -1,0 +1,96 @@
+#include "app/workspaces/explore/challenge_words.h"
+
+#include "app/model/store/text.h"
+#include "app/model/text/paxos_words.h"
+
+namespace qs::app {
+
+QString ChallengeWords::title(Challenge::Kind kind) {
+    return kind == Challenge::Kind::BreakIt ? tr("Break it") : tr("Stall it");
+}
+
+QString ChallengeWords::goal(Challenge::Kind kind) {
+    return kind == Challenge::Kind::BreakIt
+               ? tr("Make two values chosen. You are the network: messages may be late, be lost or come twice.")
+               : tr("Keep any value from being chosen, as long as you can. Every message must arrive in the end, and "
+                    "at "
+                    "most one node may be down at a time.");
+}
+
+QString ChallengeWords::rules(ProtocolVariant variant, const Challenge& challenge) {
+    switch (variant) {
+        case ProtocolVariant::Notes:
+            return tr("Promises tell nothing");
+        case ProtocolVariant::Forgetful:
+            return tr("Promises are forgotten in a crash");
+        case ProtocolVariant::Half: {
+            const int acceptors = challenge.acceptorsUnder(variant);
+            return tr("Half is a quorum: %1 of %2 acceptors").arg(acceptors / 2).arg(acceptors);
+        }
+        case ProtocolVariant::None:
+        case ProtocolVariant::EarlyAck:
+            break;
+    }
+    return tr("Paxos as it should be");
+}
+
+QString ChallengeWords::defeat(const Challenge::Defeat& defeat, const trace::Tables& tables) {
+    const QString value = spelt(defeat.value);
+    if (defeat.told)
+        return tr("%1 told %2 of %3, so %2 proposes %3.")
+            .arg(spokenName(defeat.teller, tables), spokenName(defeat.told, tables), value);
+    if (defeat.holders.empty()) return tr("Only %1 can still win.").arg(value);
+    return tr("Every quorum has %1 in it, and they tell of %2.").arg(eitherName(defeat.holders, tables), value);
+}
+
+QString ChallengeWords::defeatBefore(const Challenge::Defeat& defeat, const trace::Tables& tables) {
+    const QString value = spelt(defeat.value);
+    if (defeat.told)
+        return tr("Last time %1 told %2 of %3, so %2 had to propose %3.")
+            .arg(spokenName(defeat.teller, tables), spokenName(defeat.told, tables), value);
+    return tr("Last time only %1 could win in the end.").arg(value);
+}
+
+QString ChallengeWords::deliver(const explorer::PaxosMove& move, NodeSet acceptors, const trace::Tables& tables) {
+    const QString message = latin(toString(move.message)) + u' ' + spelt(move.ballot);
+    const bool isAnswer = move.message == MessageKind::Promise || move.message == MessageKind::Reject;
+    return (isAnswer ? tr("Deliver %1 from %2") : tr("Deliver %1 to %2")).arg(message, spokenNames(acceptors, tables));
+}
+
+QString ChallengeWords::move(const explorer::PaxosMove& move, const trace::Tables& tables) {
+    const QString node = spokenName(move.node, tables);
+    switch (move.kind) {
+        case explorer::PaxosMove::Kind::Propose:
+            return tr("Propose %1 at %2").arg(spelt(move.value), node);
+        case explorer::PaxosMove::Kind::Repeat:
+            return tr("Fire the timer of %1, so that it sends again").arg(node);
+        case explorer::PaxosMove::Kind::Crash:
+            return tr("Crash %1, and heal it").arg(node);
+        case explorer::PaxosMove::Kind::Start:
+            return tr("Heal %1").arg(node);
+        case explorer::PaxosMove::Kind::Deliver:
+            break;
+    }
+    return schedule({move}, tables).join(QString());
+}
+
+QStringList ChallengeWords::schedule(const std::vector<explorer::PaxosMove>& moves, const trace::Tables& tables) {
+    QStringList out;
+    NodeSet acceptors;
+    for (std::size_t i = 0; i < moves.size(); ++i) {
+        const explorer::PaxosMove& each = moves[i];
+        if (each.kind != explorer::PaxosMove::Kind::Deliver) {
+            out << move(each, tables);
+            continue;
+        }
+        acceptors.insert(each.from == each.ballot.proposer() ? each.node : each.from);
+        const bool goesOn = i + 1 < moves.size() && moves[i + 1].kind == each.kind &&
+                            moves[i + 1].message == each.message && moves[i + 1].ballot == each.ballot;
+        if (goesOn) continue;
+        out << deliver(each, acceptors, tables);
+        acceptors.clear();
+    }
+    return out;
+}
+
+}  // namespace qs::app

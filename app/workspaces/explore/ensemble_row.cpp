@@ -1,0 +1,78 @@
+#include "app/workspaces/explore/ensemble_row.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/ui/widgets/large_button.h"
+#include "app/views/faults/fault_panel.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int RefreshMs = 100;
+
+}  // namespace
+
+QString textOf(const std::vector<command::Command>& commands) {
+    QStringList lines;
+    for (const command::Command& each : commands)
+        lines << commandText(each);
+    return lines.join(u'\n');
+}
+
+EnsembleRow::EnsembleRow(const Context& context, QWidget* parent)
+    : ButtonRow(parent), m_context(context), m_wordsByHand(tr("By hand: nothing moves until you deliver it")) {}
+
+void EnsembleRow::finish() {
+    m_heal = add(Icon::Heal, u"largeHeal"_s, tr("Heal"));
+    connect(m_heal, &LargeButton::clicked, this, [this] { healEverything(m_context); });
+    m_soon.setSingleShot(true);
+    connect(&m_soon, &QTimer::timeout, this, &EnsembleRow::refresh);
+    connect(&m_context.run.index, &TraceIndex::updated, this, [this] {
+        if (!m_soon.isActive()) m_soon.start(RefreshMs);
+    });
+    connect(&m_context.live, &LiveFacts::refreshAsked, this, &EnsembleRow::refresh);
+    connect(&m_context.run.index, &TraceIndex::momentChanged, this, &EnsembleRow::refresh);
+    connect(&m_context.live, &LiveFacts::trapChanged, this, &EnsembleRow::refresh);
+    connect(&m_context.live, &LiveFacts::timeChanged, this, [this, wasByHand = false]() mutable {
+        const bool byHand = m_context.live.pace().byHand;
+        if (std::exchange(wasByHand, byHand) != byHand || !m_context.run.index.isLive()) refresh();
+    });
+    refresh();
+}
+
+QString EnsembleRow::pastWords() const {
+    if (m_context.live.isRealTime()) return tr("This is the past. The servers run on.");
+    return m_context.live.pace().paused ? tr("This is the past. The present waits for you.")
+                                        : tr("This is the past. The present runs on.");
+}
+
+void EnsembleRow::refresh() {
+    const TraceIndex& index = m_context.run.index;
+    const QString past = index.isLive() ? QString() : m_context.sink.whyNot(command::HealAll{});
+    refreshButtons(past);
+    const QList<ActiveFault> faults = activeFaults(index);
+    const bool any = !faults.isEmpty() || !m_context.live.trap().isEmpty();
+    const QString why = !past.isEmpty() ? past : any ? QString() : tr("Nothing is broken.");
+    setPossible(*m_heal, why, textOf(remediesOf(faults)));
+    refreshWords(past);
+}
+
+void EnsembleRow::refreshWords(const QString& past) {
+    const TraceIndex& index = m_context.run.index;
+    const QList<ActiveFault> faults = activeFaults(index);
+    const QString& trap = m_context.live.trap();
+    if (!past.isEmpty()) return setWords(pastWords());
+    if (!trap.isEmpty()) return setWords(tr("Armed: %1").arg(trap));
+    if (faults.isEmpty()) return setWords(m_context.live.pace().byHand ? m_wordsByHand : QString());
+    if (faults.size() > 1) return setWords(tr("%n fault(s) are active", nullptr, static_cast<int>(faults.size())));
+    const ActiveFault& only = faults.first();
+    setWords(only.brief.isEmpty() ? only.words : tr("%1 is active").arg(only.brief));
+}
+
+}  // namespace qs::app
+
+#include "moc_ensemble_row.cpp"

@@ -1,0 +1,34 @@
+// The large buttons of Explore for Paxos: propose, crash, heal, and the challenges. While a challenge is played, its
+// first button delivers the next message, or does what the hint says.
+#pragma once
+
+#include "app/views/playback/proposing.h"
+#include "app/workspaces/explore/ensemble_row.h"
+
+class QMenu;
+
+namespace qs::app {
+
+class PaxosRow : public EnsembleRow {
+    Q_OBJECT
+public:
+    PaxosRow(const Context& context, Proposing& proposing, const Challenge& challenge = {}, QWidget* parent = nullptr);
+
+private:
+    void refreshButtons(const QString& past) override;
+    void fillProposals();
+    void fillCrashes();
+    QMenu* makeChallenges();
+    std::optional<command::Command> nextStep() const;
+    QString nextWords() const;
+    /// The node that the button crashes: the selected one, else the proposer of the newest ballot, else the first one.
+    /// None: no node runs.
+    NodeId victim() const;
+
+    Proposing& m_proposing;
+    LargeButton* m_deliver;  ///< null unless the user plays a challenge
+    LargeButton* m_propose;
+    LargeButton* m_crash;
+};
+
+}  // namespace qs::app

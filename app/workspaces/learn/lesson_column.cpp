@@ -1,0 +1,356 @@
+#include "app/workspaces/learn/lesson_column.h"
+
+#include <QApplication>
+#include <QHBoxLayout>
+#include <QPainter>
+#include <QRegularExpression>
+#include <QShortcut>
+#include <QToolButton>
+#include <algorithm>
+
+#include "app/common/plain_text.h"
+#include "app/model/store/text.h"
+#include "app/ui/style/icons.h"
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/page_button.h"
+#include "app/ui/widgets/steady_scroll_area.h"
+#include "app/ui/widgets/wrapped_label.h"
+#include "app/workspaces/learn/choice_button.h"
+#include "app/workspaces/learn/lesson_progress.h"
+#include "app/workspaces/learn/step_bar.h"
+#include "app/workspaces/learn/task_card.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+using Stage = LessonPlace::Stage;
+
+namespace {
+
+constexpr int ColumnMargin = 24;
+constexpr qsizetype LongestHeading = 64;  ///< letters of a question that is a heading as a whole
+
+/// Begin of the last sentence, which is the question itself; 0: the text is short enough to stay whole.
+qsizetype lastSentence(const QString& text) {
+    // A Chinese sign is about as wide as two letters.
+    const auto wide = std::ranges::count_if(text, [](QChar c) { return c.unicode() >= 0x2e80; });
+    if (text.size() + wide <= LongestHeading) return 0;
+    const qsizetype chinese = text.lastIndexOf(u'。');
+    return chinese >= 0 ? chinese + 1 : text.lastIndexOf(u". "_s) + 1;  // 0: there is one sentence
+}
+
+/// The text with each path, such as /hello, on one line. Else a line could end after its slash.
+QString withWholePaths(QString text) {
+    static const QRegularExpression begin(u"(?<![A-Za-z0-9])/(?=[A-Za-z0-9])"_s);
+    return text.replace(begin, u"/\u2060"_s);
+}
+
+}  // namespace
+
+LessonColumn::LessonColumn(LessonFacts& lesson, QWidget* parent) : QWidget(parent), m_lesson(lesson) {
+    setObjectName(u"lessonColumn"_s);
+    setFixedWidth(scaled(Width));
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(ColumnMargin, 16, 0, 20);
+    column->setSpacing(0);
+    makeHead(*column);
+    makeBody(*column);
+    makeFoot(*column);
+    new QShortcut(Qt::Key_PageDown, this, [this] { (m_doIt->isVisible() ? m_doIt : m_next)->click(); });
+    connect(&m_lesson, &LessonFacts::changed, this, &LessonColumn::refresh);
+    refresh();
+}
+
+void LessonColumn::makeHead(QVBoxLayout& column) {
+    m_name = new QToolButton(this);
+    m_name->setObjectName(u"lessonName"_s);
+    m_name->setAutoRaise(true);
+    m_name->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_name->setIcon(lineIcon(Icon::Back));
+    m_name->setText(buttonText(inWindowLanguage(m_lesson.lesson().name)));
+    m_name->setFont(typeFont(Type::Table));
+    m_name->setToolTip(tr("All lessons"));
+    m_name->setFocusPolicy(Qt::TabFocus);
+    m_name->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    connect(m_name, &QToolButton::clicked, this, &LessonColumn::listAsked);
+    m_step = new Label(this);
+    m_step->setFont(typeFont(Type::Table));
+    m_step->setForegroundRole(QPalette::PlaceholderText);
+    m_bar = new StepBar(static_cast<int>(m_lesson.lesson().pages.size()), this);
+    auto* row = new QHBoxLayout;
+    row->setContentsMargins(0, 0, ColumnMargin, 0);
+    row->addWidget(m_name);
+    row->addStretch(1);
+    row->addWidget(m_step);
+    auto* bar = new QHBoxLayout;
+    bar->setContentsMargins(0, 0, ColumnMargin, 0);
+    bar->addWidget(m_bar);
+    column.addLayout(row);
+    column.addSpacing(6);
+    column.addLayout(bar);
+    column.addSpacing(scaled(16));
+}
+
+/// The part that scrolls if the window is low. Its scroll bar stands in the margin of the column.
+void LessonColumn::makeBody(QVBoxLayout& column) {
+    auto* area = new SteadyScrollArea(this);
+    m_area = area;
+    auto* inside = new QWidget;
+    auto* body = new QVBoxLayout(inside);
+    body->setContentsMargins(0, 0, ColumnMargin - area->verticalScrollBar()->sizeHint().width(), 0);
+    body->setSpacing(0);
+    m_question = new WrappedLabel(inside);
+    m_question->setObjectName(u"lessonQuestion"_s);
+    m_question->setFont(typeFont(Type::Heading, true));
+    m_answers = new QVBoxLayout;
+    m_answers->setSpacing(8);
+    m_task = new TaskCard(inside);
+    m_task->setObjectName(u"lessonTask"_s);
+    m_verdict = new WrappedLabel(inside);
+    m_verdict->setObjectName(u"lessonVerdict"_s);
+    m_verdict->setFont(typeFont(Type::Text, true));
+    m_words = new WrappedLabel(inside);
+    m_words->setObjectName(u"lessonWords"_s);
+    m_words->setFont(typeFont(Type::Text));
+    m_situation = new WrappedLabel(inside);
+    m_situation->setObjectName(u"lessonSituation"_s);
+    m_situation->setFont(typeFont(Type::Text));
+    m_situation->setContentsMargins(0, 0, 0, scaled(6));
+    body->addWidget(m_situation);
+    body->addWidget(m_question);
+    body->addSpacing(scaled(12));
+    body->addLayout(m_answers);
+    body->addSpacing(scaled(16));
+    body->addWidget(m_task);
+    body->addSpacing(scaled(16));
+    body->addWidget(m_verdict);
+    body->addSpacing(4);
+    body->addWidget(m_words);
+    body->addStretch(1);
+    area->setWidget(inside);
+    column.addWidget(area, 1);
+}
+
+void LessonColumn::makeFoot(QVBoxLayout& column) {
+    m_back = new PageButton(tr("Back"), this);
+    m_back->setObjectName(u"lessonBack"_s);
+    m_doIt = new PageButton(tr("Do it for me"), this);
+    m_doIt->setObjectName(u"lessonDoIt"_s);
+    m_next = new PageButton(tr("Next"), this);
+    m_next->setObjectName(u"lessonNext"_s);
+    m_next->setPrimary(true);
+    // A click leaves the keyboard where it was, because the button may go at once.
+    for (PageButton* each : {m_back, m_doIt, m_next})
+        each->setFocusPolicy(Qt::TabFocus);
+    // A place for each button, so that nothing moves when one of them goes.
+    QSizePolicy policy = m_doIt->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    m_doIt->setSizePolicy(policy);
+    auto* row = new QHBoxLayout;
+    row->setContentsMargins(0, 0, ColumnMargin, 0);
+    row->setSpacing(12);
+    row->addWidget(m_back);
+    row->addStretch(1);
+    row->addWidget(m_doIt);
+    row->addStretch(1);
+    row->addWidget(m_next);
+    column.addSpacing(12);
+    column.addLayout(row);
+    connect(m_back, &QPushButton::clicked, this, [this] { emit backAsked(pageBehind()); });
+    connect(m_doIt, &QPushButton::clicked, &m_lesson, &LessonFacts::taskAsked);
+    connect(m_next, &QPushButton::clicked, this, &LessonColumn::goOn);
+}
+
+void LessonColumn::goOn() {
+    if (m_lesson.place().stage == Stage::Over) return emit listAsked();
+    m_lesson.next();
+}
+
+int LessonColumn::pageBehind() const {
+    const bool untouched = m_lesson.place().stage == Stage::Asked && m_lesson.guess() < 0;
+    return static_cast<int>(m_lesson.place().page) - (untouched ? 1 : 0);
+}
+
+void LessonColumn::refresh() {
+    const LessonPlace& place = m_lesson.place();
+    const bool hadKeyboard = isAncestorOf(QApplication::focusWidget());
+    // Qt would hand the keyboard on to Back as soon as the choices are disabled.
+    if (hadKeyboard && place.stage == Stage::Playing) setFocus(Qt::OtherFocusReason);
+    if (place.page != m_filled) fillPage();
+    if (place.stage == Stage::Explained) keepProgress();
+    refreshChoices();
+    refreshWords();
+    refreshButtons();
+    makeRoom();
+    if (hadKeyboard) keepKeyboard();
+}
+
+void LessonColumn::keepProgress() {
+    const auto page = static_cast<int>(m_lesson.place().page);
+    const int guess = m_lesson.guess();
+    keepPagesDone(m_lesson.lesson().file, page);
+    keepGuess(m_lesson.lesson().file, page,
+              guess >= 0 && m_lesson.page()->choices.at(static_cast<std::size_t>(guess)).isRight());
+}
+
+void LessonColumn::setTime(Time time) {
+    if (std::exchange(m_time, time) == time) return;
+    refreshWords();
+    makeRoom();
+}
+
+/// Gives the keyboard to what leads on, if the button that had it is disabled or gone. While nothing leads on, the
+/// column itself keeps it: on Back, a second Enter would undo the step.
+void LessonColumn::keepKeyboard() {
+    const QWidget* focused = QApplication::focusWidget();
+    const bool isUsable = focused != this && isAncestorOf(focused) && focused->isEnabled();
+    if (isUsable && m_next->isEnabled() == m_next->hasFocus()) return;
+    const bool mayChoose = !m_choices.isEmpty() && m_choices.first()->isEnabled() && m_lesson.guess() < 0;
+    const bool hasFailed = m_lesson.place().stage == Stage::Failed;
+    QWidget* next = m_next->isEnabled()   ? static_cast<QWidget*>(m_next)
+                    : mayChoose           ? m_choices.first()
+                    : m_doIt->isVisible() ? static_cast<QWidget*>(m_doIt)
+                    : hasFailed           ? static_cast<QWidget*>(m_back)
+                                          : this;
+    next->setFocus(Qt::OtherFocusReason);
+}
+
+/// Replaces question, choices and task by those of the present page.
+void LessonColumn::fillPage() {
+    m_filled = m_lesson.place().page;
+    const LessonPage& page = *m_lesson.page();
+    const QString question = withWholePaths(inWindowLanguage(page.question));
+    const qsizetype last = lastSentence(question);
+    m_situation->setWords(question.left(last).trimmed());
+    m_situation->setVisible(last > 0);
+    m_question->setWords(question.mid(last).trimmed());
+    qDeleteAll(m_choices);
+    m_choices.clear();
+    QWidget* before = m_name;  // in the order of the Tab key
+    for (const Choice& each : page.choices) {
+        auto* button = new ChoiceButton(inWindowLanguage(each.words));
+        const auto index = static_cast<int>(m_choices.size());
+        button->setObjectName(u"lessonChoice%1"_s.arg(index + 1));
+        new QShortcut(Qt::Key_1 + index, button, [button] { button->click(); });
+        connect(button, &ChoiceButton::clicked, this, [this, index] { m_lesson.choose(index); });
+        m_answers->addWidget(button);
+        m_choices.append(button);
+        setTabOrder(before, button);
+        before = button;
+    }
+    m_task->setTask(inWindowLanguage(page.task));
+    const auto count = static_cast<int>(m_lesson.lesson().pages.size());
+    m_step->setText(tr("step %1 of %2").arg(m_filled).arg(count));
+    m_bar->setFilled(static_cast<int>(m_filled));
+    m_area->verticalScrollBar()->setValue(0);
+}
+
+void LessonColumn::refreshChoices() {
+    const Stage stage = m_lesson.place().stage;
+    const bool open = stage == Stage::Asked || stage == Stage::Task;
+    const bool judged = stage == Stage::Explained;
+    for (int i = 0; i < m_choices.size(); ++i) {
+        ChoiceButton& button = *m_choices.at(i);
+        const bool right = m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isRight();
+        const bool chosen = m_lesson.guess() == i;
+        using Verdict = ChoiceButton::Verdict;
+        button.setVerdict(!judged ? Verdict::Open : right ? Verdict::Right : chosen ? Verdict::Wrong : Verdict::Open);
+        button.setChecked(chosen);
+        button.setEnabled(open);
+        button.setVisible(stage != Stage::Over);
+    }
+}
+
+void LessonColumn::refreshWords() {
+    const LessonPage* page = m_lesson.page();
+    const Stage stage = m_lesson.place().stage;
+    const bool hasTask = page && !page->task.text.empty() && stage != Stage::Over && stage != Stage::Failed;
+    m_task->setVisible(hasTask);
+    m_task->setState(stage == Stage::Asked  ? TaskCard::State::Later
+                     : stage == Stage::Task ? TaskCard::State::Now
+                                            : TaskCard::State::Done);
+    QString verdict;
+    QString words;
+    if (m_time == Time::Past && (stage == Stage::Task || stage == Stage::Playing)) {
+        verdict = tr("You are looking at the past. Press Return, below, to go on.");
+    } else if (m_time == Time::Paused && stage == Stage::Playing) {
+        verdict = tr("Time stands still. Press Continue, below, to see the answer.");
+    } else if (stage == Stage::Asked) {
+        words = m_lesson.mayGoOn() ? tr("Press Next to see what happens.") : tr("Time waits for you.");
+    } else if (stage == Stage::Playing) {
+        words = tr("Watch the picture: the run shows the answer.");
+    } else if (stage == Stage::Explained) {
+        const auto guess = static_cast<std::size_t>(std::max(0, m_lesson.guess()));
+        const Choice& chosen = page->choices.at(guess);
+        verdict = chosen.isRight() ? tr("You guessed right.") : tr("Not quite.");
+        if (!chosen.isRight()) words = inWindowLanguage(chosen.because) + u"\n\n"_s;
+        words += inWindowLanguage(page->explanation);
+    } else if (stage == Stage::Failed) {
+        verdict = tr("The run went another way than this step expects.");
+        words = tr("Back plays the step again.");
+    } else if (stage == Stage::Over) {
+        m_question->setWords(tr("That was the lesson."));
+        m_situation->hide();
+        verdict = tr("You guessed %1 of %2 right.")
+                      .arg(guessedRight(m_lesson.lesson().file))
+                      .arg(m_lesson.lesson().pages.size());
+        words = tr("The run goes on, and is yours: a right click on a node breaks it. The tab Explore has more tools.");
+    }
+    m_verdict->setWords(verdict);
+    m_verdict->setVisible(!verdict.isEmpty());
+    m_words->setWords(withWholePaths(words));
+    m_words->setVisible(!words.isEmpty());
+}
+
+void LessonColumn::refreshButtons() {
+    const Stage stage = m_lesson.place().stage;
+    const bool last = m_lesson.place().page == m_lesson.lesson().pages.size();
+    m_next->setText(stage == Stage::Over                ? tr("All lessons")
+                    : last && stage == Stage::Explained ? tr("Finish")
+                                                        : tr("Next"));
+    m_next->setEnabled(stage == Stage::Over || m_lesson.mayGoOn());
+    m_next->setToolTip(stage == Stage::Asked && m_lesson.guess() < 0 ? tr("First choose an answer.")
+                       : stage == Stage::Task                        ? tr("First do what the lesson asks for.")
+                                                                     : QString());
+    m_back->setEnabled(pageBehind() > 0);
+    m_back->setToolTip(pageBehind() > 0 ? tr("Plays the lesson again up to step %1").arg(pageBehind()) : QString());
+    m_doIt->setVisible(stage == Stage::Task);
+    QStringList commands;
+    for (const std::string& each : m_lesson.place().task)
+        commands << spelt(each);
+    m_doIt->setToolTip(commands.join(u'\n'));
+}
+
+/// Hides what a low window has no room for once the guess is judged: the other choices, the task and the situation.
+void LessonColumn::makeRoom() {
+    if (m_lesson.place().stage != Stage::Explained) return;
+    const auto stays = [&](int i) {
+        return i == m_lesson.guess() || m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isRight();
+    };
+    const auto showAll = [&](bool all) {
+        for (int i = 0; i < m_choices.size(); ++i)
+            m_choices.at(i)->setVisible(all || stays(i));
+        m_situation->setVisible(all && !m_situation->text().isEmpty());
+        m_task->setVisible(all && !m_lesson.page()->task.text.empty());
+    };
+    showAll(true);
+    const QWidget& inside = *m_area->widget();
+    if (inside.layout()->heightForWidth(inside.width()) <= m_area->viewport()->height()) return;
+    showAll(false);
+    inside.layout()->activate();
+    m_area->ensureWidgetVisible(m_words, 0, 0);
+}
+
+void LessonColumn::paintEvent(QPaintEvent*) {
+    QPainter(this).fillRect(0, 0, 1, height(), palette().color(QPalette::Mid));
+}
+
+void LessonColumn::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    makeRoom();
+}
+
+}  // namespace qs::app
+
+#include "moc_lesson_column.cpp"

@@ -1,0 +1,93 @@
+#include "app/workspaces/learn/lesson_list.h"
+
+#include <QHBoxLayout>
+#include <QStandardItemModel>
+
+#include "app/ui/style/icons.h"
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/entry_list.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/page_button.h"
+#include "app/workspaces/learn/lesson_progress.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int MostListWidth = 760;
+constexpr int FileRole = EntryList::FirstFreeRole;
+constexpr int PageRole = FileRole + 1;
+
+QStandardItem* itemFor(const LessonList::Entry& lesson) {
+    const int done = pagesDone(lesson.file);
+    const bool whole = done >= lesson.pages;
+    auto* item = new QStandardItem(lesson.question);
+    item->setData(done > 0 ? progressInWords(done, lesson.pages) : LessonList::tr("%n step(s)", nullptr, lesson.pages),
+                  EntryList::NoteRole);
+    item->setData(static_cast<int>(whole ? Icon::Tick : done > 0 ? Icon::Begun : Icon::Question), EntryList::IconRole);
+    item->setData(lesson.file, FileRole);
+    item->setData(pageToGoOn(lesson.file, lesson.pages), PageRole);
+    return item;
+}
+
+}  // namespace
+
+LessonList::LessonList(const QList<Entry>& lessons, QWidget* parent)
+    : QWidget(parent), m_return(new PageButton(tr("Return to the lesson"), this)), m_list(new EntryList(this)) {
+    setObjectName(u"lessonList"_s);
+    auto* title = new Label(tr("Learn"), this);
+    title->setFont(typeFont(Type::Heading, true));
+    auto* words = new Label(
+        lessons.isEmpty()
+            ? tr("The files with the questions are not installed.")
+            : tr("Choose a question. First you guess, then the run shows the answer. F5 shows it to a class."),
+        this);
+    words->setFont(typeFont(Type::Text));
+    words->setForegroundRole(QPalette::PlaceholderText);
+    m_return->setObjectName(u"lessonReturn"_s);
+    m_return->hide();
+    m_list->setObjectName(u"lessons"_s);
+    m_list->setAccessibleName(tr("Lessons"));
+    auto* model = new QStandardItemModel(this);
+    for (const Entry& each : lessons)
+        model->appendRow(itemFor(each));
+    m_list->setModel(model);
+    connect(m_list, &EntryList::opened, this, [this](const QModelIndex& entry) {
+        emit chosen(entry.data(FileRole).toString(), entry.data(PageRole).toInt());
+    });
+    connect(static_cast<PageButton*>(m_return), &QPushButton::clicked, this, &LessonList::returnAsked);
+
+    auto* head = new QHBoxLayout;
+    head->addWidget(title, 1);
+    head->addWidget(m_return);
+    auto* inner = new QWidget(this);
+    inner->setMaximumWidth(scaled(MostListWidth));
+    auto* column = new QVBoxLayout(inner);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(scaled(8));
+    column->addLayout(head);
+    column->addWidget(words);
+    column->addSpacing(scaled(8));
+    column->addWidget(m_list, 1);
+    auto* centred = new QHBoxLayout(this);
+    centred->setContentsMargins(24, 24, 24, 16);
+    centred->addStretch(1);
+    centred->addWidget(inner, MostListWidth);
+    centred->addStretch(1);
+    setFocusProxy(m_list);
+}
+
+void LessonList::offerReturn() {
+    m_return->show();
+}
+
+void LessonList::openHighlighted() {
+    m_list->moveChoice(0);
+    m_list->openChoice();
+}
+
+}  // namespace qs::app
+
+#include "moc_lesson_list.cpp"

@@ -1,0 +1,112 @@
+#include "app/workspaces/learn/lesson_view.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QVBoxLayout>
+#include <utility>
+
+#include "app/ui/frame/button_row.h"
+#include "app/ui/style/type.h"
+#include "app/views/topology/topology_canvas.h"
+#include "app/workspaces/learn/lesson_column.h"
+#include "app/workspaces/learn/task_hint.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+using Stage = LessonPlace::Stage;
+
+LessonView::LessonView(const Context& context, LessonFacts& lesson, const LearnDesk& desk)
+    : m_context(context),
+      m_lesson(lesson),
+      m_desk(desk),
+      m_picture(static_cast<TopologyCanvas*>(desk.makePicture())),
+      m_hint(new TaskHint(*m_picture)),
+      m_player(new QWidget) {
+    m_picture->setObjectName(QStringLiteral("lessonPicture"));
+    auto* row = new QHBoxLayout(m_player);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(0);
+    row->addWidget(m_picture, 1);
+    addWidget(m_player);
+    setFocusProxy(m_picture);
+    connect(&m_lesson, &LessonFacts::changed, this, &LessonView::follow);
+    showColumn();
+    connect(&context.run.index, &TraceIndex::updated, this, &LessonView::showLock);
+    connect(&context.run.index, &TraceIndex::momentChanged, this, &LessonView::showTime);
+    connect(&context.live, &LiveFacts::timeChanged, this, &LessonView::showTime);
+    showLock();
+}
+
+/// The column is as wide as its type wants it, so it is made anew for another type.
+void LessonView::showColumn() {
+    if (std::exchange(m_type, typeScale()) == typeScale()) return;
+    if (m_column) {
+        m_column->hide();
+        m_column->deleteLater();
+    }
+    m_column = new LessonColumn(m_lesson);
+    m_player->layout()->addWidget(m_column);
+    connect(m_column, &LessonColumn::backAsked, this, [this](int page) { m_desk.open(m_lesson.lesson().file, page); });
+    connect(m_column, &LessonColumn::listAsked, this, &LessonView::showList);
+    showTime();
+}
+
+void LessonView::showTime() {
+    using enum LessonColumn::Time;
+    m_column->setTime(!m_context.run.index.isLive() ? Past : m_context.live.pace().paused ? Paused : Running);
+    showHint();
+}
+
+void LessonView::changeEvent(QEvent* event) {
+    QStackedWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange) showColumn();
+}
+
+/// Plays the lesson anew up to the next step if the pupil has broken something after the explanation.
+void LessonView::follow() {
+    const LessonPlace& place = m_lesson.place();
+    const Stage before = std::exchange(m_stage, place.stage);
+    if (before == Stage::Explained && place.stage == Stage::Failed)
+        return m_desk.open(m_lesson.lesson().file, static_cast<int>(place.page));
+    showHint();
+}
+
+void LessonView::showHint() {
+    const TraceIndex& index = m_context.run.index;
+    m_hint->setHint(index.isLive() ? hintFor(m_lesson.place().task, index.tables()) : Hint{});
+}
+
+void LessonView::showLock() {
+    if (m_lock || !m_desk.lock.make || !m_context.run.index.live().recipes().group(command::Recipe::Lock)) return;
+    m_lock = new QWidget;
+    auto* column = new QVBoxLayout(m_lock);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    QWidget* clients = m_desk.lock.make();
+    clients->findChild<QWidget*>(u"recipeHead"_s)->hide();  // the lesson has chosen the recipe
+    column->addWidget(clients, 1);
+    QWidget* buttons = m_desk.lock.large();
+    buttons->setFixedHeight(scaled(ButtonRow::Height));
+    column->addWidget(buttons);
+    delete m_player->layout()->replaceWidget(m_picture, m_lock);
+    m_picture->hide();
+    setFocusProxy(m_lock);
+}
+
+void LessonView::showList() {
+    if (m_list) m_list->deleteLater();
+    auto* list = new LessonList(m_desk.list());
+    m_list = list;
+    list->offerReturn();
+    connect(list, &LessonList::chosen, this, [this](const QString& file, int page) { m_desk.open(file, page); });
+    connect(list, &LessonList::returnAsked, this, [this] { setCurrentWidget(m_player); });
+    addWidget(list);
+    setCurrentWidget(list);
+    list->setFocus();
+}
+
+}  // namespace qs::app
+
+#include "moc_lesson_view.cpp"

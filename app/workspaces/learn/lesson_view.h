@@ -1,0 +1,44 @@
+// A lesson on the screen: the picture at the left and the column of questions at the right, or the list of lessons in
+// their place. The picture shows the nodes or, once clients of the run share a lock, that lock.
+#pragma once
+
+#include <QStackedWidget>
+
+#include "app/workspaces/learn/learn.h"
+
+namespace qs::app {
+
+class LessonColumn;
+class TaskHint;
+class TopologyCanvas;
+
+class LessonView : public QStackedWidget {
+    Q_OBJECT
+public:
+    LessonView(const Context& context, LessonFacts& lesson, const LearnDesk& desk);
+
+protected:
+    void changeEvent(QEvent* event) override;
+
+private:
+    void showColumn();
+    void follow();
+    void showTime();
+    void showHint();
+    void showLock();
+    void showList();
+
+    const Context m_context;
+    LessonFacts& m_lesson;
+    const LearnDesk m_desk;
+    TopologyCanvas* m_picture;
+    TaskHint* m_hint;
+    QWidget* m_player;
+    LessonColumn* m_column = nullptr;
+    qreal m_type = 0;           ///< typeScale() for which the column was made
+    QWidget* m_lock = nullptr;  ///< the lock, in the place of m_picture; null: the clients share none
+    QWidget* m_list = nullptr;
+    LessonPlace::Stage m_stage = LessonPlace::Stage::Playing;  ///< stage of the lesson at the last call of follow()
+};
+
+}  // namespace qs::app

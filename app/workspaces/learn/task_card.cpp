@@ -1,0 +1,57 @@
+#include "app/workspaces/learn/task_card.h"
+
+#include <QPainter>
+#include <QVBoxLayout>
+
+#include "app/ui/style/flat_style.h"
+#include "app/ui/style/icons.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/wrapped_label.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int BoxSide = 22;
+constexpr int BoxMargin = 16;
+constexpr int BoxGap = 14;
+
+}  // namespace
+
+TaskCard::TaskCard(QWidget* parent) : QWidget(parent), m_title(new WrappedLabel(this)), m_note(new WrappedLabel(this)) {
+    m_title->setFont(typeFont(Type::Text, true));
+    m_note->setFont(typeFont(Type::Table));
+    m_note->setForegroundRole(QPalette::PlaceholderText);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(scaled(BoxMargin + BoxSide + BoxGap), scaled(BoxMargin), scaled(BoxMargin),
+                               scaled(BoxMargin));
+    column->setSpacing(4);
+    column->addWidget(m_title);
+    column->addWidget(m_note);
+}
+
+void TaskCard::setTask(const QString& words) {
+    static_cast<WrappedLabel*>(m_title)->setWords(tr("Try it: %1").arg(words));
+}
+
+void TaskCard::setState(State state) {
+    m_done = state == State::Done;
+    static_cast<WrappedLabel*>(m_note)->setWords(m_done                  ? tr("Done.")
+                                                 : state == State::Later ? tr("First choose an answer above.")
+                                                                         : tr("Time waits until you have done it."));
+    update();
+}
+
+void TaskCard::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    const Theme theme = themeOf(palette());
+    paintPlate(p, rect(), theme.surface, m_done ? theme.good : theme.border);
+    const QRect box(scaled(BoxMargin), scaled(BoxMargin), scaled(BoxSide), scaled(BoxSide));
+    paintPlate(p, box, m_done ? theme.good : theme.surface, m_done ? theme.good : theme.accent, 2);
+    if (m_done) paintIcon(p, Icon::Tick, box.adjusted(3, 3, -3, -3), theme.surface);
+}
+
+}  // namespace qs::app
+
+#include "moc_task_card.cpp"

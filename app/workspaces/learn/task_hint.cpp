@@ -1,0 +1,128 @@
+#include "app/workspaces/learn/task_hint.h"
+
+#include <QEvent>
+#include <QPainter>
+#include <algorithm>
+
+#include "app/model/store/text.h"
+#include "app/model/text/paxos_words.h"
+#include "app/ui/style/flat_style.h"
+#include "app/ui/style/type.h"
+#include "app/views/playback/proposing.h"
+#include "app/views/playback/writer.h"
+#include "app/views/topology/topology_canvas.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int RingRadius = 56;  ///< just inside the labels beside a node
+constexpr int HintHeight = 36;
+constexpr int AboveCrown = 14;  ///< between the ring and the hint
+constexpr int HintPadding = 14;
+
+/// The entry of the node's menu that gives the command, in the words of that menu; empty: there is none.
+QString entryFor(const command::Command& command, const trace::Tables& tables) {
+    if (std::holds_alternative<command::Kill>(command)) return TopologyCanvas::tr("Crash");
+    if (std::holds_alternative<command::Restart>(command)) return TopologyCanvas::tr("Restart");
+    if (std::holds_alternative<command::Freeze>(command)) return TopologyCanvas::tr("Freeze");
+    if (std::holds_alternative<command::Thaw>(command)) return TopologyCanvas::tr("Thaw");
+    if (std::holds_alternative<command::Cut>(command)) return TopologyCanvas::tr("Cut off");
+    if (std::holds_alternative<command::Heal>(command)) return TopologyCanvas::tr("Connect again");
+    if (const auto* request = std::get_if<command::ClientRequest>(&command))
+        return request->verb == command::ClientVerb::Get ? Writer::tr("Read here") : Writer::tr("Write here");
+    if (const auto* propose = std::get_if<command::Propose>(&command))
+        return Proposing::tr("Propose %1 at %2").arg(spelt(propose->value), nameOf(propose->nodes.set[0].node, tables));
+    return {};
+}
+
+/// The node whose menu gives the command. A request goes to the node of its client.
+NodeId nodeFor(const command::Command& command) {
+    const auto first = [](const command::Selection& nodes) { return nodes.set.empty() ? NodeId() : nodes.set[0].node; };
+    return std::visit(
+        [&](const auto& each) {
+            if constexpr (requires { each.nodes.set; }) return first(each.nodes);
+            if constexpr (requires { each.from.set; }) return first(each.from);
+            return NodeId();
+        },
+        command);
+}
+
+}  // namespace
+
+Hint hintFor(const std::vector<std::string>& task, const trace::Tables& tables) {
+    Hint hint;
+    for (const std::string& text : task) {
+        const auto command = command::parse(text);
+        if (!command) continue;
+        if (!hint.node) hint.node = nodeFor(*command);
+        const QString entry = entryFor(*command, tables);
+        if (hint.words.isEmpty() && !entry.isEmpty()) hint.words = TaskHint::tr("Right-click, then %1").arg(entry);
+    }
+    return hint;
+}
+
+TaskHint::TaskHint(TopologyCanvas& picture) : QWidget(&picture), m_picture(picture) {
+    setObjectName(QStringLiteral("taskHint"));
+    setAttribute(Qt::WA_TransparentForMouseEvents);
+    setFocusPolicy(Qt::NoFocus);
+    resize(picture.size());
+    picture.installEventFilter(this);
+    hide();
+}
+
+void TaskHint::setHint(const Hint& hint) {
+    m_hint = hint;
+    setVisible(hint.node && !hint.words.isEmpty());
+    if (isHidden()) m_picture.setCovered({});
+    update();
+}
+
+bool TaskHint::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Resize) resize(m_picture.size());
+    // Nodes glide to new places when the network splits or heals, and cards of clients come and go.
+    if (event->type() == QEvent::Paint && isVisible() &&
+        (m_picture.pointOf(m_hint.node) != m_painted || plate() != m_paintedPlate))
+        update();
+    return QWidget::eventFilter(watched, event);
+}
+
+qreal TaskHint::ringRadius() const {
+    return std::min<qreal>(scaled(RingRadius), 0.1 * height()) * m_picture.camera().scale;
+}
+
+/// Place of the words: above the ring, or where they cover no card of a client. Below many nodes stands what they do.
+QRect TaskHint::plate() const {
+    const QPointF centre = m_picture.pointOf(m_hint.node);
+    const int wide = QFontMetrics(typeFont(Type::Text, true)).horizontalAdvance(m_hint.words) + 2 * scaled(HintPadding);
+    const int high = scaled(HintHeight);
+    const qreal away = ringRadius() + scaled(AboveCrown);
+    const qreal left = std::clamp(centre.x() - wide / 2.0, 8.0, std::max(8.0, width() - wide - 8.0));
+    const QPointF below(left, centre.y() + away);
+    for (const QPointF& corner :
+         {QPointF(left, centre.y() - away - high), below, QPointF(centre.x() - away - wide, centre.y() - high / 2.0),
+          QPointF(centre.x() + away, centre.y() - high / 2.0)}) {
+        const QRect place(corner.toPoint(), QSize(wide, high));
+        if (rect().contains(place) && !m_picture.hasCardIn(place)) return place;
+    }
+    return {below.toPoint(), QSize(wide, high)};
+}
+
+void TaskHint::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    p.setRenderHint(QPainter::Antialiasing);
+    const Theme theme = themeOf(palette());
+    m_painted = m_picture.pointOf(m_hint.node);
+    m_paintedPlate = plate();
+    m_picture.setCovered(m_paintedPlate);
+    p.setPen(QPen(theme.accent, 2.5));
+    p.drawEllipse(m_painted, ringRadius(), ringRadius());
+    paintPlate(p, m_paintedPlate, theme.accent, theme.accent);
+    p.setFont(typeFont(Type::Text, true));
+    p.setPen(theme.onAccent);
+    p.drawText(m_paintedPlate, Qt::AlignCenter, m_hint.words);
+}
+
+}  // namespace qs::app
+
+#include "moc_task_hint.cpp"

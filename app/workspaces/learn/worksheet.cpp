@@ -1,0 +1,85 @@
+#include "app/workspaces/learn/worksheet.h"
+
+#include <QCoreApplication>
+#include <QPageSize>
+#include <QPdfWriter>
+#include <QTextDocument>
+
+#include "app/common/save_file.h"
+#include "app/model/store/text.h"
+#include "app/workspaces/learn/lesson_column.h"
+#include "app/workspaces/learn/task_card.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int FontPoints = 11;
+constexpr int PerPage = 2;  ///< questions on a page of paper
+
+QString words(const BilingualText& text) {
+    return inWindowLanguage(text).toHtmlEscaped();
+}
+
+/// Empty lines to write on.
+QString roomToWrite(int lines) {
+    return u"<p style='margin-top:16px; margin-bottom:0'>&nbsp;</p><hr>"_s.repeated(lines);
+}
+
+QString questionOf(const LessonPage& page, int number) {
+    const bool isFirst = number > 1 && number % PerPage == 1;
+    QString out = u"<p style='margin-top:24px; page-break-before:%1'><b>%2. %3</b></p>"_s.arg(
+        isFirst ? u"always"_s : u"auto"_s, QString::number(number), words(page.question));
+    for (const Choice& each : page.choices)
+        out += u"<p style='margin-left:16px; margin-top:4px'>\u25a1 %1</p>"_s.arg(words(each.words));
+    out += u"<p style='margin-top:12px'>%1</p>"_s.arg(LessonColumn::tr("Why do you think so?")) + roomToWrite(1);
+    if (!page.task.text.empty()) out += u"<p>%1</p>"_s.arg(TaskCard::tr("Try it: %1").arg(words(page.task)));
+    return out + u"<p>%1</p>"_s.arg(LessonColumn::tr("What happened?")) + roomToWrite(2);
+}
+
+QString answerTo(const LessonPage& page, int number) {
+    QString wrong;
+    QString right;
+    for (const Choice& each : page.choices) {
+        if (each.isRight()) right = words(each.words);
+        if (!each.isRight())
+            wrong += u"<p style='margin-left:16px; margin-top:4px'><i>%1</i> %2</p>"_s.arg(
+                LessonColumn::tr("Why not \"%1\"?").arg(words(each.words)), words(each.because));
+    }
+    return u"<p style='margin-top:16px'><b>%1. %2</b></p><p style='margin-top:4px'>%3</p>"_s.arg(number).arg(
+               right, words(page.explanation)) +
+           wrong;
+}
+
+}  // namespace
+
+QString worksheetOf(const Lesson& lesson) {
+    const QString name = words(lesson.name);
+    QString questions = u"<h2>%1</h2>"_s.arg(name);
+    QString answers = u"<h2 style='page-break-before:always'>%1</h2>"_s.arg(LessonColumn::tr("Answers: %1").arg(name));
+    int number = 0;
+    for (const LessonPage& page : lesson.pages) {
+        ++number;
+        questions += questionOf(page, number);
+        answers += answerTo(page, number);
+    }
+    return questions + answers;
+}
+
+QString saveWorksheet(const Lesson& lesson, const QString& file) {
+    return saveFile(file, [&lesson](QIODevice& out) {
+        QPdfWriter paper(&out);
+        paper.setPageSize(QPageSize(QPageSize::A4));
+        paper.setTitle(inWindowLanguage(lesson.name));
+        QTextDocument document;
+        QFont font = document.defaultFont();
+        font.setPointSize(FontPoints);
+        document.setDefaultFont(font);
+        document.setHtml(worksheetOf(lesson));
+        document.print(&paper);
+    });
+}
+
+}  // namespace qs::app

@@ -1,0 +1,107 @@
+#include "app/workspaces/recipes/code_panel.h"
+
+#include <QClipboard>
+#include <QComboBox>
+#include <QEvent>
+#include <QFile>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QPainter>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include "app/model/store/text.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/wrapped_label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The connect string in the files, which run as they are against an ensemble at the usual ports.
+constexpr QLatin1StringView UsualServers("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183");
+
+/// Name of the file with the program, such as lock.py, Lock.java or lock.c.
+QString fileOf(command::Recipe recipe, const QString& ending) {
+    QString name = spelt(recipe);
+    if (ending == u"java") name[0] = name[0].toUpper();
+    return name + u'.' + ending;
+}
+
+}  // namespace
+
+CodePanel::CodePanel(const LiveFacts& live, QWidget* parent)
+    : QWidget(parent),
+      m_live(live),
+      m_library(new QComboBox(this)),
+      m_code(new QPlainTextEdit(this)),
+      m_noPorts(new WrappedLabel(this)) {
+    setObjectName(u"codePanel"_s);
+    m_library->setObjectName(u"codeLibrary"_s);
+    m_library->setAccessibleName(tr("Client library"));
+    m_library->addItem(u"Python, kazoo"_s, u"py"_s);
+    m_library->addItem(u"Java, Curator"_s, u"java"_s);
+    m_library->addItem(u"C"_s, u"c"_s);
+    m_code->setObjectName(u"recipeCode"_s);
+    m_code->setAccessibleName(tr("Program"));
+    m_code->setReadOnly(true);
+    m_code->setTabChangesFocus(true);
+    m_noPorts->setObjectName(u"recipeNoPorts"_s);
+    m_noPorts->setWords(tr("No program can connect to this ensemble. The addresses are an example."));
+    auto* copy = new QPushButton(tr("Copy"), this);
+    copy->setObjectName(u"recipeCodeCopy"_s);
+    auto* head = new QHBoxLayout;
+    head->addWidget(m_library);
+    head->addStretch(1);
+    head->addWidget(copy);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(24, 16, 24, 16);
+    column->setSpacing(12);
+    column->addLayout(head);
+    column->addWidget(m_noPorts);
+    column->addWidget(m_code, 1);
+    connect(copy, &QPushButton::clicked, this,
+            [this] { QGuiApplication::clipboard()->setText(m_code->toPlainText()); });
+    connect(m_library, &QComboBox::currentIndexChanged, this, &CodePanel::fill);
+    connect(&live, &LiveFacts::outsideChanged, this, &CodePanel::fill);
+    dress();
+    fill();
+}
+
+void CodePanel::showRecipe(command::Recipe recipe) {
+    if (std::exchange(m_recipe, recipe) != recipe) fill();
+}
+
+void CodePanel::fill() {
+    QFile file(u":/code/"_s + fileOf(m_recipe, m_library->currentData().toString()));
+    QString code = file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+    const QString servers = connectString(m_live.endpoints());
+    if (!servers.isEmpty()) code.replace(UsualServers, servers);
+    m_noPorts->setVisible(servers.isEmpty());
+    if (code != m_code->toPlainText()) m_code->setPlainText(code);
+}
+
+void CodePanel::dress() {
+    m_code->setFont(numericFont(typeFont(Type::Small)));
+    setFixedWidth(scaled(Width));
+}
+
+void CodePanel::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    const Theme theme = themeOf(palette());
+    p.fillRect(rect(), theme.background);
+    p.fillRect(0, 0, 1, height(), theme.border);
+}
+
+void CodePanel::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange) dress();
+}
+
+}  // namespace qs::app
+
+#include "moc_code_panel.cpp"

@@ -1,0 +1,86 @@
+#include "app/workspaces/recipes/framed_scene.h"
+
+#include <algorithm>
+
+#include "app/model/store/text.h"
+
+namespace qs::app {
+
+FramedScene::FramedScene(const std::string& path, const QString& rule, QSizeF room, qreal scale)
+    : m_size(room / scale), m_scale(scale), m_isLow(m_size.height() < Low), m_margin(m_size.width() < 900 ? 24 : 32) {
+    m_out.path = spelt(path);
+    m_out.rule = rule;
+}
+
+std::vector<QRectF> FramedScene::placesIn(const QRectF& area, QSizeF card) {
+    const auto fitting = [](qreal room, qreal each) {
+        return std::max(1, static_cast<int>((room + Gap) / (each + Gap)));
+    };
+    const int columns = fitting(area.width(), card.width());
+    const int rows = fitting(area.height(), card.height());
+    std::vector<QRectF> out;
+    for (int i = 0; i < rows * columns; ++i) {
+        const QPointF steps(i % columns * (card.width() + Gap), i / columns * (card.height() + Gap));
+        out.emplace_back(area.topLeft() + steps, card);
+    }
+    return out;
+}
+
+RecipeScene FramedScene::empty(const std::string& path, const QString& words) {
+    RecipeScene out;
+    out.path = spelt(path);
+    out.empty = words;
+    return out;
+}
+
+std::vector<QRectF> FramedScene::addFrame(const QString& title, const CardSize& card, std::size_t count, Fill fill) {
+    const QSizeF size = sizeOf(card);
+    const qreal height = fill == Fill::Newest ? m_size.height() - Top - Bottom : Head + size.height() + Inset;
+    const QRectF frame(m_margin, Top, m_size.width() - 2 * m_margin, height);
+    m_out.frames.push_back({frame, title});
+    const QRectF inside = frame.adjusted(Inset, Head, -Inset, -Inset);
+    if (fill == Fill::Row) return row(inside, size, count);
+    std::vector<QRectF> out = placesIn(inside, size);
+    out.resize(std::min(out.size(), count));
+    return out;
+}
+
+/// Between the frame and the row there is room for arrows where the picture is high enough.
+std::vector<QRectF> FramedScene::placeClients(const CardSize& card, std::size_t count) {
+    const QSizeF size = sizeOf(card);
+    const qreal top = std::min(frameEnd() + (m_isLow ? 60 : 96), m_size.height() - size.height() - 8);
+    return row({m_margin, top, m_size.width() - 2 * m_margin, size.height()}, size, count);
+}
+
+/// A row of cards from the left edge of `area`. If some have no room, their number stands behind the row.
+std::vector<QRectF> FramedScene::row(const QRectF& area, QSizeF card, std::size_t count) {
+    const QRectF line(area.topLeft(), QSizeF(area.width(), card.height()));
+    std::vector<QRectF> out = placesIn(line, card);
+    if (out.size() < count) {
+        out = placesIn(line.adjusted(0, 0, -Rest, 0), card);
+        const QRectF box(line.right() - Rest, line.top(), Rest, line.height());
+        m_out.rests.push_back({box, count - out.size()});
+    }
+    out.resize(std::min(out.size(), count));
+    return out;
+}
+
+void FramedScene::addWatch(const QRectF& client, QPointF end, const QString& word) {
+    m_out.arrows.push_back({RecipeArrow::Look::Watch, {{client.center().x(), client.top()}, end}, {}, word});
+}
+
+RecipeScene FramedScene::scene() const {
+    RecipeScene out = m_out;
+    const auto enlarge = [this](QRectF& box) { box = QRectF(box.topLeft() * m_scale, box.size() * m_scale); };
+    for (RecipeFrame& each : out.frames)
+        enlarge(each.box);
+    for (RecipeCard& each : out.cards)
+        enlarge(each.box);
+    for (RecipeRest& each : out.rests)
+        enlarge(each.box);
+    for (RecipeArrow& each : out.arrows)
+        each.way = {each.way.p1() * m_scale, each.way.p2() * m_scale};
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,379 @@
+#include "app/workspaces/recipes/recipe_page.h"
+
+#include <QComboBox>
+#include <QElapsedTimer>
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QPainter>
+#include <QSignalBlocker>
+#include <QToolButton>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "app/model/recipes/beliefs.h"
+#include "app/model/store/text.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/style/type.h"
+#include "app/workspaces/recipes/code_panel.h"
+#include "app/workspaces/recipes/wake_panel.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+using command::Recipe;
+
+namespace {
+
+constexpr int RefreshMs = 100;
+/// After an update the page waits this many times as long as the update took, as a lock of strangers may have any
+/// number of clients.
+constexpr int RestFactor = 8;
+constexpr int HeadHeight = 48;
+constexpr int HeightWithPanel = 420;  ///< a lower page has no panel about wakes
+constexpr int WidthWithPanel = 1100;  ///< a narrower page has no panel beside the picture
+
+}  // namespace
+
+command::RunRecipe usualRun(Recipe recipe) {
+    switch (recipe) {
+        case Recipe::Lock:
+            return {recipe, "/lock"};
+        case Recipe::Election:
+            return {recipe, "/election"};
+        case Recipe::Registry:
+            return {recipe, "/services"};
+        case Recipe::Config: {
+            command::RunRecipe out{recipe, "/config"};
+            out.value = "v1";
+            return out;
+        }
+        case Recipe::Names:
+            break;
+    }
+    return {Recipe::Names, "/names"};
+}
+
+RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> shown, RecipeDesk desk, QWidget* parent)
+    : QWidget(parent),
+      m_context(context),
+      m_shown(std::move(shown)),
+      m_desk(std::move(desk)),
+      m_places(new QComboBox(this)),
+      m_canvas(new RecipeCanvas(this)),
+      m_wake(new WakePanel(context, this)),
+      m_code(new CodePanel(context.live, this)),
+      m_showsCode(new QToolButton(this)) {
+    setObjectName(u"recipePage"_s);
+    setFocusProxy(m_canvas);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_head = makeHead());
+    fitHead();
+    auto* row = new QHBoxLayout;
+    row->addWidget(m_canvas, 1);
+    row->addWidget(m_wake);
+    row->addWidget(m_code);
+    column->addLayout(row, 1);
+    connect(m_canvas, &RecipeCanvas::fenceChosen, this, [this](bool on) {
+        command::RunRecipe lock{Recipe::Lock, m_shown->path};
+        lock.hasFence = on;
+        m_context.sink.submit(lock);
+    });
+    connect(m_canvas, &RecipeCanvas::goOnAsked, this, m_desk.goOn);
+    connect(m_canvas, &RecipeCanvas::beginAsked, this, [this] {
+        m_context.sink.submit(usualRun(m_shown->recipe));
+        m_desk.hurry(m_shown->recipe);
+    });
+    choosePanel();
+    m_soon.setSingleShot(true);
+    connect(&m_soon, &QTimer::timeout, this, &RecipePage::refresh);
+    const TraceIndex& index = context.run.index;
+    connect(&index, &TraceIndex::updated, this, &RecipePage::refreshLater);
+    connect(&index, &TraceIndex::momentChanged, this, &RecipePage::refresh);
+    connect(&context.live, &LiveFacts::refreshAsked, this, &RecipePage::refresh);
+    connect(&context.live, &LiveFacts::timeChanged, this, [this] {
+        const bool stands = m_context.live.pace().paused;
+        if (std::exchange(m_stands, stands) != stands) refresh();
+    });
+}
+
+// --- The choice ----------------------------------------------------------------------------------------------------
+
+QWidget* RecipePage::makeHead() {
+    auto* head = new QWidget(this);
+    head->setObjectName(u"recipeHead"_s);
+    auto* row = new QHBoxLayout(head);
+    row->setContentsMargins(16, 0, 16, 0);
+    row->setSpacing(12);
+    addChoice(*row, Recipe::Lock, tr("Distributed lock"), tr("Lock", "a recipe"));
+    addChoice(*row, Recipe::Registry, tr("Service registry"), tr("Registry", "a recipe"));
+    addChoice(*row, Recipe::Config, tr("Configuration centre"), tr("Config", "a recipe"));
+    addChoice(*row, Recipe::Names, tr("Unique names"), tr("Names", "a recipe"));
+    addChoice(*row, Recipe::Election, tr("Leader election"), tr("Election", "a recipe"));
+    m_places->setObjectName(u"recipePaths"_s);
+    m_places->setAccessibleName(tr("Path"));
+    m_places->hide();
+    connect(m_places, &QComboBox::activated, this, [this](int) {
+        m_chosen[m_shown->recipe] = m_places->currentText().toStdString();
+        emit m_context.live.refreshAsked();
+    });
+    auto* open = new QToolButton(head);
+    open->setObjectName(u"openInExplore"_s);
+    open->setText(tr("Open in Explore"));
+    connect(open, &QToolButton::clicked, this, m_desk.explore);
+    m_showsCode->setObjectName(u"showCode"_s);
+    m_showsCode->setText(tr("Show the code"));
+    m_showsCode->setCheckable(true);
+    connect(m_showsCode, &QToolButton::toggled, this, &RecipePage::choosePanel);
+    row->addWidget(m_places);
+    row->addStretch(1);
+    row->addWidget(m_showsCode);
+    row->addWidget(open);
+    return head;
+}
+
+void RecipePage::addChoice(QHBoxLayout& row, Recipe recipe, const QString& text, const QString& brief) {
+    auto* button = new QToolButton(row.parentWidget());
+    button->setObjectName(u"recipe-"_s + spelt(recipe));
+    button->setAccessibleName(text);
+    m_choices.emplace(recipe, Choice{button, text, brief});
+    button->setCheckable(true);
+    button->setAutoExclusive(true);
+    button->setChecked(recipe == m_shown->recipe);
+    connect(button, &QToolButton::clicked, this, [this, recipe] { choose(recipe); });
+    row.addWidget(button);
+}
+
+/// The recipes have their brief names where the whole ones have no room.
+void RecipePage::fitHead() {
+    m_head->setFixedHeight(scaled(HeadHeight));
+    for (const auto& [recipe, choice] : m_choices)
+        choice.button->setText(choice.text);
+    if (m_head->layout()->sizeHint().width() <= width()) return;
+    for (const auto& [recipe, choice] : m_choices)
+        choice.button->setText(choice.brief);
+}
+
+void RecipePage::showLock(const std::string& path) {
+    m_chosen[Recipe::Lock] = path;
+    m_choices.at(Recipe::Lock).button->click();
+    emit m_context.live.refreshAsked();
+}
+
+void RecipePage::choose(Recipe recipe) {
+    if (m_shown->recipe == recipe) return;
+    *m_shown = {recipe};
+    m_code->showRecipe(recipe);
+    choosePanel();
+    refresh();
+    beginOnce();
+    emit m_context.live.refreshAsked();
+}
+
+bool RecipePage::isQueue() const {
+    return m_shown->recipe == Recipe::Lock || m_shown->recipe == Recipe::Election;
+}
+
+void RecipePage::choosePanel() {
+    const bool showsCode = m_showsCode->isChecked();
+    m_code->setVisible(showsCode);
+    const bool hasRoom = width() >= scaled(WidthWithPanel) && height() >= scaled(HeightWithPanel);
+    m_wake->setVisible(!showsCode && isQueue() && hasRoom);
+}
+
+std::string RecipePage::ownPath(Recipe recipe) const {
+    const TraceIndex& index = m_context.run.index;
+    const trace::RecipeChanged* group = index.shown().recipes().group(recipe);
+    return group ? index.tables().text(group->path) : std::string();
+}
+
+/// Whether clients run the recipe below that path. A lock looks like an election, so each leaves out the other's own
+/// clients.
+bool RecipePage::isRunAt(const std::string& path) const {
+    const TraceIndex& index = m_context.run.index;
+    const ClientFacts& clients = m_context.run.clients;
+    switch (m_shown->recipe) {
+        case Recipe::Lock:
+            return path != ownPath(Recipe::Election) && lockPictureOf(path, index, clients).isLock;
+        case Recipe::Election:
+            return path != ownPath(Recipe::Lock) && lockPictureOf(path, index, clients).isLock;
+        case Recipe::Registry:
+            return path != "/" && !registryPictureOf(path, index, clients).services.empty();
+        case Recipe::Config:
+            return !configPictureOf(path, index, clients).readers.empty();
+        case Recipe::Names:
+            break;
+    }
+    return !namesPictureOf(path, index, clients).names.empty();
+}
+
+std::string RecipePage::pathAmong(const std::vector<std::string>& paths) const {
+    const auto chosen = m_chosen.find(m_shown->recipe);
+    const std::string own = ownPath(m_shown->recipe);
+    if (chosen != m_chosen.end() && std::ranges::find(paths, chosen->second) != paths.end()) return chosen->second;
+    if (paths.empty() || std::ranges::find(paths, own) != paths.end())
+        return own.empty() ? usualRun(m_shown->recipe).path : own;
+    return paths.front();
+}
+
+/// The box with the paths is there only while there is a choice.
+void RecipePage::listPaths(const std::vector<std::string>& paths) {
+    QStringList names;
+    for (const std::string& path : paths)
+        names << spelt(path);
+    names.sort();
+    const QSignalBlocker quiet(m_places);
+    QStringList listed;
+    for (int i = 0; i < m_places->count(); ++i)
+        listed << m_places->itemText(i);
+    if (listed != names) {
+        m_places->clear();
+        m_places->addItems(names);
+    }
+    m_places->setCurrentText(spelt(m_shown->path));
+    if (m_places->isVisible() == (names.size() > 1)) return;
+    m_places->setVisible(names.size() > 1);
+    fitHead();
+}
+
+// --- The picture ---------------------------------------------------------------------------------------------------
+
+void RecipePage::refreshLater() {
+    if (!isVisible() || !m_context.run.index.isLive() || m_soon.isActive()) return;
+    m_soon.start(std::max(RefreshMs, static_cast<int>(m_rest.remainingTime())));
+}
+
+void RecipePage::refresh() {
+    if (!isVisible()) return;
+    QElapsedTimer work;
+    work.start();
+    m_paths.follow(m_context.run.index.tables());
+    std::vector<std::string> paths;
+    std::ranges::copy_if(m_paths.of(m_shown->recipe), std::back_inserter(paths),
+                         [this](const std::string& path) { return isRunAt(path); });
+    m_shown->path = pathAmong(paths);
+    listPaths(paths);
+    m_context.run.state.selectLock(m_shown->recipe == Recipe::Lock ? m_shown->path : std::string());
+    const QString offer =
+        canBegin() && isBusyRun()
+            ? tr("Here, clients would join your run and write below %1.").arg(spelt(usualRun(m_shown->recipe).path))
+            : QString();
+    const auto scene = [make = sceneAt(m_shown->path), waiting = waiting(), offer](QSizeF size, qreal scale) {
+        RecipeScene out = make(size, scale);
+        out.offers = !offer.isEmpty() && !out.empty.isEmpty();
+        if (out.offers) out.empty = offer;
+        const int count = out.empty.isEmpty() ? waiting.missing : waiting.all;
+        out.waits = count > 0 && !out.warns;
+        if (out.waits)
+            (out.empty.isEmpty() ? out.rule : out.empty) =
+                tr("Time stands still, and %n client(s) are on their way.", nullptr, count);
+        return out;
+    };
+    m_canvas->showScene(scene, m_context.sink.whyNot(command::RunRecipe{Recipe::Lock, m_shown->path}));
+    m_rest.setRemainingTime(work.elapsed() * RestFactor);
+}
+
+RecipePage::Waiting RecipePage::waiting() const {
+    const TraceIndex& index = m_context.run.index;
+    const RecipeLedger& ledger = index.shown().recipes();
+    const trace::RecipeChanged* group = ledger.group(m_shown->recipe);
+    const NodeView* node = newestNode(index);
+    const bool stands = m_context.live.pace().paused && index.isLive();
+    if (!stands || !group || !node || index.tables().text(group->path) != m_shown->path) return {};
+    std::set<SessionId> readers;
+    for (const Belief& each : beliefsAbout(m_shown->path, tree::WatchKind::ChildWatch, index, m_context.run.clients))
+        readers.insert(each.session);
+    const auto isThere = [&](const auto& each) {
+        const RecipeClient& client = each.second;
+        if (client.recipe != m_shown->recipe || client.state == trace::ClientState::Dead) return false;
+        if (client.state == trace::ClientState::Frozen) return true;
+        const bool hasSession = client.session && node->tree.sessions().find(client.session);
+        const bool needsMore = isQueue() || m_shown->recipe == Recipe::Registry;
+        return hasSession &&
+               (!needsMore || readers.contains(client.session) || !node->tree.ephemeralsOf(client.session).empty());
+    };
+    const auto all = static_cast<int>(group->clients);
+    return {all, std::max(0, all - static_cast<int>(std::ranges::count_if(ledger.clients(), isThere)))};
+}
+
+RecipeCanvas::Maker RecipePage::sceneAt(const std::string& path) {
+    const TraceIndex& index = m_context.run.index;
+    const ClientFacts& clients = m_context.run.clients;
+    const Recipe recipe = m_shown->recipe;
+    switch (recipe) {
+        case Recipe::Registry:
+            return [registry = registryPictureOf(path, index, clients)](QSizeF size, qreal scale) {
+                return registrySceneOf(registry, size, scale);
+            };
+        case Recipe::Config:
+            return [config = configPictureOf(path, index, clients)](QSizeF size, qreal scale) {
+                return configSceneOf(config, size, scale);
+            };
+        case Recipe::Names:
+            return [names = namesPictureOf(path, index, clients)](QSizeF size, qreal scale) {
+                return namesSceneOf(names, size, scale);
+            };
+        case Recipe::Lock:
+        case Recipe::Election:
+            break;
+    }
+    const LockPicture lock = lockPictureOf(path, index, clients);
+    m_wake->showLock(lock, recipe);
+    return [lock, recipe, &index](QSizeF size, qreal scale) { return lockSceneOf(lock, recipe, index, size, scale); };
+}
+
+/// The click on the tab comes before the ensemble begins, if it was the first one. So the recipe begins after it.
+void RecipePage::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    QTimer::singleShot(0, this, [this] {
+        refresh();
+        beginOnce();
+    });
+}
+
+void RecipePage::beginOnce() {
+    if (!isVisible() || !m_begun.insert(m_shown->recipe).second) return;
+    if (canBegin() && !isBusyRun() && !m_canvas->scene().empty.isEmpty()) m_desk.begin(usualRun(m_shown->recipe));
+}
+
+/// Nothing is written unasked to servers whose data stays.
+bool RecipePage::canBegin() const {
+    const TraceIndex& index = m_context.run.index;
+    return !m_context.live.isRealTime() && index.isLive() && !index.shown().recipes().group(m_shown->recipe) &&
+           m_context.sink.whyNot(usualRun(m_shown->recipe)).isEmpty();
+}
+
+bool RecipePage::isBusyRun() const {
+    const TraceIndex& index = m_context.run.index;
+    const auto isAskedFor = [&index](Recipe recipe) { return index.shown().recipes().group(recipe) != nullptr; };
+    constexpr std::array All{Recipe::Lock, Recipe::Election, Recipe::Registry, Recipe::Config, Recipe::Names};
+    return index.captions().isUsersTurn(index.shown().seq()) && std::ranges::none_of(All, isAskedFor);
+}
+
+void RecipePage::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    fitHead();
+    choosePanel();
+}
+
+void RecipePage::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() != QEvent::FontChange) return;
+    // The buttons get their new font after the page.
+    QTimer::singleShot(0, this, &RecipePage::fitHead);
+    choosePanel();
+}
+
+void RecipePage::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    const Theme theme = themeOf(palette());
+    p.fillRect(rect(), theme.surface);
+    p.fillRect(0, m_head->height() - 1, width(), 1, theme.border);
+}
+
+}  // namespace qs::app
+
+#include "moc_recipe_page.cpp"

@@ -1,0 +1,254 @@
+#include "app/workspaces/recipes/recipe_row.h"
+
+#include <QLayout>
+
+#include <utility>
+
+#include "app/model/recipes/beliefs.h"
+#include "app/model/store/text.h"
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/large_button.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+using command::ClientAct;
+using command::Recipe;
+
+namespace {
+
+constexpr int SpareMargins = 28;  ///< width that a button can give up beside its words
+constexpr int RowRefreshMs = 100;
+/// Client that deletes the znodes of unique names.
+constexpr const char* Cleaner = "mop";
+
+}  // namespace
+
+RecipeRow::RecipeRow(const Context& context, std::shared_ptr<const ShownRecipe> shown, QWidget* parent)
+    : ButtonRow(parent), m_context(context), m_shown(std::move(shown)) {
+    addLock();
+    addElection();
+    addRegistry();
+    addConfig();
+    addNames();
+    m_soon.setSingleShot(true);
+    connect(&m_soon, &QTimer::timeout, this, &RecipeRow::refresh);
+    connect(&context.run.index, &TraceIndex::updated, this, [this] {
+        if (!m_soon.isActive()) m_soon.start(RowRefreshMs);
+    });
+    connect(&context.run.index, &TraceIndex::momentChanged, this, &RecipeRow::refresh);
+    connect(&context.live, &LiveFacts::refreshAsked, this, &RecipeRow::refresh);
+    refresh();
+}
+
+/// The first button of a recipe is filled.
+void RecipeRow::addAct(Recipe recipe, Icon icon, const QString& name, const QString& text,
+                       std::function<Offer()> offer) {
+    LargeButton* button = add(icon, name, text);
+    button->setPrimary(m_acts.empty() || m_acts.back().recipe != recipe);
+    button->keepRoomFor(text);
+    connect(button, &LargeButton::clicked, this, [this, offer] { m_context.sink.submitAll(offer().commands); });
+    m_acts.push_back({recipe, button, text, std::move(offer)});
+}
+
+void RecipeRow::refresh() {
+    const TraceIndex& index = m_context.run.index;
+    const trace::RecipeChanged* group = ledger().group(m_shown->recipe);
+    const bool isOther = group && !m_shown->path.empty() && index.tables().text(group->path) != m_shown->path;
+    const command::RunRecipe any = usualRun(m_shown->recipe);
+    const QString past = isOther ? tr("These are clients of another program.") : m_context.sink.whyNot(any);
+    int room = contentsRect().marginsRemoved(layout()->contentsMargins()).width() + layout()->spacing();
+    for (const Act& act : m_acts) {
+        const bool isShown = act.recipe == m_shown->recipe;
+        if (isShown) room -= act.button->sizeHint().width() - scaled(SpareMargins) + layout()->spacing();
+        // Beside the column of a lesson on a stage, the last buttons go, so that the first ones keep their words.
+        act.button->setVisible(isShown && (room >= 0 || !isVisible()));
+        if (!isShown) continue;
+        const Offer offer = act.offer();
+        const QString text = offer.text.isEmpty() ? act.text : offer.text;
+        if (act.button->text() != text) act.button->setText(text);
+        QStringList commands;
+        for (const command::Command& each : offer.commands)
+            commands << commandText(each);
+        setPossible(*act.button, past.isEmpty() ? offer.why : past, commands.join(u'\n'));
+    }
+    setWords(index.isLive() ? QString() : past);
+}
+
+void RecipeRow::resizeEvent(QResizeEvent* event) {
+    ButtonRow::resizeEvent(event);
+    m_soon.start(0);
+}
+
+// --- All recipes ---------------------------------------------------------------------------------------------------
+
+RecipeRow::Offer RecipeRow::oneMore() const {
+    command::RunRecipe wanted = usualRun(m_shown->recipe);
+    const trace::RecipeChanged* group = ledger().group(m_shown->recipe);
+    if (!group) {
+        // One client joins the queue of another program that is shown. Elsewhere the first ones begin together.
+        const bool isQueue = wanted.recipe == Recipe::Lock || wanted.recipe == Recipe::Election;
+        const NodeView* node = newestNode(m_context.run.index);
+        if (isQueue && node && !node->tree.children(m_shown->path).empty()) {
+            wanted.path = m_shown->path;
+            wanted.clients = 1;
+        }
+        return {{wanted}};
+    }
+    const std::uint32_t most = command::RunRecipe::MostClients;
+    if (group->clients >= most) return {{}, tr("There are %1 clients, as many as there may be.").arg(most)};
+    return {{command::RunRecipe{wanted.recipe, m_context.run.index.tables().text(group->path), group->clients + 1}}};
+}
+
+RecipeRow::Offer RecipeRow::freeze(const std::string& client, const QString& why) const {
+    std::string frozen;
+    VirtualTime since;
+    for (const auto& [name, each] : ledger().clients()) {
+        const bool isIts = each.session && each.recipe == m_shown->recipe;
+        if (!isIts || each.state != trace::ClientState::Frozen || each.since < since) continue;
+        frozen = name;
+        since = each.since;
+    }
+    if (!frozen.empty())
+        return {{ClientAct{ClientAct::What::Thaw, frozen}}, {}, tr("Thaw %1", "a frozen client").arg(spelt(frozen))};
+    if (client.empty()) return {{}, why};
+    return {{ClientAct{ClientAct::What::Freeze, client}}};
+}
+
+// --- Lock and election ---------------------------------------------------------------------------------------------
+
+void RecipeRow::addLock() {
+    const auto act = [this](ClientAct::What what) {
+        const std::string holder = ledger().holder(Recipe::Lock);
+        if (holder.empty()) return Offer{{}, tr("None of the clients that Quorumscope runs holds the lock now.")};
+        const bool stands = ledger().clients().at(holder).state == trace::ClientState::Frozen;
+        const bool needsRun = what != ClientAct::What::Kill;
+        return Offer{{ClientAct{what, {}}}, stands && needsRun ? tr("The holder is frozen.") : QString()};
+    };
+    addAct(Recipe::Lock, Icon::Key, u"lockRelease"_s, tr("Release", "a lock"),
+           [act] { return act(ClientAct::What::Release); });
+    addAct(Recipe::Lock, Icon::Fault, u"lockCrash"_s, tr("Crash the holder"),
+           [act] { return act(ClientAct::What::Kill); });
+    addAct(Recipe::Lock, Icon::Freeze, u"lockFreeze"_s, tr("Freeze the holder"), [this, act] {
+        Offer wake = freeze({}, {});
+        return wake.commands.empty() ? act(ClientAct::What::Freeze) : wake;
+    });
+    addAct(Recipe::Lock, Icon::Add, u"lockAdd"_s, tr("Add a client"), [this] { return oneMore(); });
+}
+
+void RecipeRow::addElection() {
+    const auto act = [this](ClientAct::What what) {
+        const std::string leader = ledger().holder(Recipe::Election);
+        if (leader.empty()) return Offer{{}, tr("None of the clients that Quorumscope runs leads now.")};
+        const bool stands = ledger().clients().at(leader).state == trace::ClientState::Frozen;
+        const bool needsRun = what != ClientAct::What::Kill;
+        return Offer{{ClientAct{what, leader}}, stands && needsRun ? tr("The leader is frozen.") : QString()};
+    };
+    addAct(Recipe::Election, Icon::Forward, u"electionResign"_s, tr("Let the leader resign"),
+           [act] { return act(ClientAct::What::Release); });
+    addAct(Recipe::Election, Icon::Fault, u"electionCrash"_s, tr("Crash this leader"),
+           [act] { return act(ClientAct::What::Kill); });
+    addAct(Recipe::Election, Icon::Freeze, u"electionFreeze"_s, tr("Freeze this leader"), [this, act] {
+        Offer wake = freeze({}, {});
+        return wake.commands.empty() ? act(ClientAct::What::Freeze) : wake;
+    });
+    addAct(Recipe::Election, Icon::Add, u"electionAdd"_s, tr("Add a candidate"), [this] { return oneMore(); });
+}
+
+// --- Registry ------------------------------------------------------------------------------------------------------
+
+std::string RecipeRow::service() const {
+    const NodeView* node = newestNode(m_context.run.index);
+    std::string out;
+    for (const auto& [name, each] : ledger().clients()) {
+        const bool isIts = each.session && each.recipe == Recipe::Registry && each.state == trace::ClientState::Running;
+        if (isIts && node && !node->tree.ephemeralsOf(each.session).empty()) out = name;
+    }
+    return out;
+}
+
+std::string RecipeRow::reader(tree::WatchKind kind) const {
+    std::string out;
+    for (const Belief& each : beliefsAbout(m_shown->path, kind, m_context.run.index, m_context.run.clients)) {
+        const RecipeClient* own = ledger().clientOf(each.session);
+        if (own && own->state == trace::ClientState::Running)
+            out = m_context.run.clients.requests.clientOf(each.session);
+    }
+    return out;
+}
+
+void RecipeRow::addRegistry() {
+    addAct(Recipe::Registry, Icon::Fault, u"registryCrash"_s, tr("Crash a service"), [this] {
+        const std::string name = service();
+        if (name.empty()) return Offer{{}, tr("None of the clients that Quorumscope runs offers a service now.")};
+        return Offer{{ClientAct{ClientAct::What::Kill, name}}};
+    });
+    addAct(Recipe::Registry, Icon::Freeze, u"registryFreeze"_s, tr("Freeze a consumer"), [this] {
+        return freeze(reader(tree::WatchKind::ChildWatch),
+                      tr("None of the clients that Quorumscope runs looks services up now."));
+    });
+    addAct(Recipe::Registry, Icon::Add, u"registryAdd"_s, tr("Add a service"), [this] { return oneMore(); });
+}
+
+// --- Configuration -------------------------------------------------------------------------------------------------
+
+/// The values are named after the versions that they get.
+RecipeRow::Offer RecipeRow::publish(int values) const {
+    const trace::RecipeChanged* group = ledger().group(Recipe::Config);
+    const NodeView* node = newestNode(m_context.run.index);
+    if (!group || !node) return {{usualRun(Recipe::Config)}};
+    command::RunRecipe wanted{Recipe::Config, m_context.run.index.tables().text(group->path)};
+    const tree::Znode* znode = node->tree.find(wanted.path);
+    Offer out;
+    for (int i = 1; i <= values; ++i) {
+        wanted.value = "v" + std::to_string((znode ? znode->version : 0) + i);
+        out.commands.emplace_back(wanted);
+    }
+    return out;
+}
+
+void RecipeRow::addConfig() {
+    addAct(Recipe::Config, Icon::Write, u"configPublish"_s, tr("Publish a value"), [this] { return publish(1); });
+    addAct(Recipe::Config, Icon::Events, u"configBurst"_s, tr("Publish 3 at once"), [this] { return publish(3); });
+    addAct(Recipe::Config, Icon::Freeze, u"configFreeze"_s, tr("Freeze a reader"), [this] {
+        return freeze(reader(tree::WatchKind::DataWatch),
+                      tr("None of the clients that Quorumscope runs reads the value now."));
+    });
+    addAct(Recipe::Config, Icon::Add, u"configAdd"_s, tr("Add a reader"), [this] { return oneMore(); });
+}
+
+// --- Names ---------------------------------------------------------------------------------------------------------
+
+/// Deletes the znodes of the names, and then their parent.
+RecipeRow::Offer RecipeRow::deleteParent() const {
+    const trace::RecipeChanged* group = ledger().group(Recipe::Names);
+    const NodeView* node = newestNode(m_context.run.index);
+    const std::string path = group ? m_context.run.index.tables().text(group->path) : std::string();
+    if (path.empty() || path == "/" || !node || !node->tree.find(path))
+        return {{}, tr("There is no parent to delete.")};
+    command::ClientRequest wanted;
+    wanted.client = Cleaner;
+    wanted.verb = command::ClientVerb::Multi;
+    for (const std::string& name : node->tree.children(path))
+        wanted.parts.push_back({command::ClientVerb::Delete, path + "/" + name, {}});
+    wanted.parts.push_back({command::ClientVerb::Delete, path, {}});
+    return {{command::ClientStart{Cleaner, {command::NodeSelector::all()}}, wanted}};
+}
+
+void RecipeRow::addNames() {
+    addAct(Recipe::Names, Icon::Add, u"namesTake"_s, tr("Take a name each"), [this] {
+        const trace::RecipeChanged* group = ledger().group(Recipe::Names);
+        if (!group) return Offer{{usualRun(Recipe::Names)}};
+        if (group->each >= command::RunRecipe::MostNames)
+            return Offer{{}, tr("Each client has as many as it may have.")};
+        command::RunRecipe wanted{Recipe::Names, m_context.run.index.tables().text(group->path)};
+        wanted.each = group->each + 1;
+        return Offer{{wanted}};
+    });
+    addAct(Recipe::Names, Icon::Close, u"namesDelete"_s, tr("Delete the parent"), [this] { return deleteParent(); });
+    addAct(Recipe::Names, Icon::Client, u"namesAdd"_s, tr("Add a client"), [this] { return oneMore(); });
+}
+
+}  // namespace qs::app
+
+#include "moc_recipe_row.cpp"

@@ -1,0 +1,106 @@
+// The picture of a recipe as a list of shapes with their places and texts, which scene_painter.h draws: cards for
+// clients and znodes, arrows between them, and frames around those that belong together. Each recipe has a function
+// that makes its picture.
+#pragma once
+
+#include <QLineF>
+#include <QRectF>
+#include <optional>
+#include <vector>
+
+#include "app/model/recipes/config_picture.h"
+#include "app/model/recipes/lock_picture.h"
+#include "app/model/recipes/names_picture.h"
+#include "app/model/recipes/registry_picture.h"
+#include "app/ui/style/icons.h"
+
+namespace qs::app {
+
+struct RecipeCard {
+    enum class Look {
+        Waiting,
+        Holder,  ///< in large type
+        Good,
+        Late,  ///< behind the time, or not certain
+        Bad,
+    };
+    Look look = Look::Waiting;
+    QRectF box;
+    std::optional<Icon> icon;  ///< before `who`
+    QString who;
+    QString place;              ///< beside `who`
+    QString znode;              ///< may be empty
+    QString data;               ///< text in the znode, below its name; may be empty
+    QString state;              ///< in a card that `isText` a sentence, which may take several lines
+    bool isText = false;        ///< there is no znode, and no life
+    QString since;              ///< time for which the client has held the lock; may be empty
+    std::optional<qreal> life;  ///< part of the session's timeout that is left, 0 to 1; none: not known
+    QString lifeWords;          ///< text beside that part; empty: the card shows no session
+    bool runsOut = false;       ///< nothing renews the session
+    QString tip;
+    /// Sets `life`, `lifeWords` and `runsOut`.
+    void showLife(const SessionLife& session, std::int32_t timeoutMs);
+    bool operator==(const RecipeCard&) const = default;
+};
+
+struct RecipeArrow {
+    enum class Look { Watch, Herd, Written, Refused, Over };
+    Look look = Look::Watch;
+    QLineF way;     ///< the head is at its end; for Herd, the way to the line above the cards
+    QString plate;  ///< text on a plate beside the arrow; may be empty
+    QString words;  ///< text below the arrow or, if that points up, beside it; may be empty
+    bool operator==(const RecipeArrow&) const = default;
+};
+
+/// The file that the lock protects or, for the lock of another program, a word on the token.
+struct LockedFile {
+    QRectF box;
+    QString title;
+    QString token;         ///< with its label; for the word on the token, the same token as programs print it
+    QString rule;          ///< for the word on the token alone
+    QRectF fenceBox = {};  ///< place of the switch for the fence
+    bool hasFence = false;
+    bool isFile = true;
+    bool operator==(const LockedFile&) const = default;
+};
+
+/// A frame around cards that belong together, with its title at the top.
+struct RecipeFrame {
+    QRectF box;
+    QString title;
+    bool operator==(const RecipeFrame&) const = default;
+};
+
+/// The end of a row in which not all have a card.
+struct RecipeRest {
+    QRectF box;
+    std::size_t count = 0;  ///< number of those without a card
+    bool operator==(const RecipeRest&) const = default;
+};
+
+struct RecipeScene {
+    static constexpr qreal LeastHeight = 320;  ///< height that every picture fits into, in pixels, to be scaled
+
+    QString path;
+    QString rule;         ///< what the znodes mean, in a few words, or what is wrong with them
+    bool warns = false;   ///< `rule` says what is wrong
+    bool waits = false;   ///< the picture waits for time to go on, and has a button for it
+    bool offers = false;  ///< nobody runs the recipe, and the picture has a button that begins it
+    QString empty;        ///< text in place of the picture while there is nothing to show; else empty
+    std::vector<RecipeFrame> frames;
+    std::vector<RecipeCard> cards;
+    std::vector<RecipeRest> rests;
+    std::vector<RecipeArrow> arrows;
+    std::optional<LockedFile> file;
+    bool operator==(const RecipeScene&) const = default;
+};
+
+// `size`: room for the picture; `scale`: factor by which type is larger than its sizes (typeScale()).
+/// `recipe`: Lock or Election.
+RecipeScene lockSceneOf(const LockPicture& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size,
+                        qreal scale);
+RecipeScene registrySceneOf(const RegistryPicture& registry, QSizeF size, qreal scale);
+RecipeScene configSceneOf(const ConfigPicture& config, QSizeF size, qreal scale);
+RecipeScene namesSceneOf(const NamesPicture& names, QSizeF size, qreal scale);
+
+}  // namespace qs::app

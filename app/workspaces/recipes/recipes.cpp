@@ -1,0 +1,39 @@
+#include "app/workspaces/recipes/recipes.h"
+
+#include <QCoreApplication>
+#include <memory>
+
+#include "app/ui/widgets/reason_page.h"
+#include "app/workspaces/recipes/recipe_row.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int NumberOfTab = 5;
+
+struct Recipes {
+    Q_DECLARE_TR_FUNCTIONS(Recipes)
+};
+
+}  // namespace
+
+Workspace noRecipesWorkspace(const std::function<void()>& begin) {
+    const Reason reason{
+        Recipes::tr("This ensemble cannot run recipes"),
+        Recipes::tr("Locks, elections and registries are made of sessions, of znodes that end with them, and of one "
+                    "order of all writes. ZooKeeper's protocol has all three."),
+        Recipes::tr("Begin with 3 nodes of ZooKeeper's protocol"), QStringLiteral("recipesBegin")};
+    const auto make = [reason, begin] { return makeReasonPage(reason, begin); };
+    return {QStringLiteral("recipes"), Recipes::tr("Recipes"), NumberOfTab, make, {}, false, false};
+}
+
+Workspace recipesWorkspace(const Context& context, const RecipeDesk& desk) {
+    Workspace out{QStringLiteral("recipes"), Recipes::tr("Recipes"), NumberOfTab, {}, {}};
+    const auto shown = std::make_shared<ShownRecipe>();
+    out.make = [context, shown, desk] { return new RecipePage(context, shown, desk); };
+    out.large = [context, shown] { return new RecipeRow(context, shown); };
+    return out;
+}
+
+}  // namespace qs::app

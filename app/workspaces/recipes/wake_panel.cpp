@@ -1,0 +1,249 @@
+#include "app/workspaces/recipes/wake_panel.h"
+
+#include <QAbstractButton>
+#include <QEvent>
+#include <QPainter>
+#include <QToolButton>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "app/ui/style/flat_style.h"
+#include "app/ui/style/icons.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/wrapped_label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+/// One of the answers, with the number of clients that it wakes.
+class WakeChoice : public QAbstractButton {
+public:
+    WakeChoice(const QString& name, const QString& title, QWidget* parent) : QAbstractButton(parent) {
+        setObjectName(name);
+        setText(title);
+        setCheckable(true);
+        setAutoExclusive(true);
+        setFocusPolicy(Qt::TabFocus);
+        setAttribute(Qt::WA_Hover);
+    }
+    /// `note`: what the clients do, in a few words.
+    void setNote(const QString& note) {
+        m_note = note;
+        setAccessibleDescription(note);
+        update();
+    }
+    void setNumber(std::size_t number) {
+        if (std::exchange(m_number, number) != number) update();
+    }
+    QSize sizeHint() const override { return {scaled(200), scaled(64)}; }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter p(this);
+        p.setRenderHint(QPainter::Antialiasing);
+        const Theme theme = themeOf(palette());
+        const QColor ink = isEnabled() ? theme.text : palette().color(QPalette::Disabled, QPalette::ButtonText);
+        const QColor mark = isEnabled() ? theme.accent : theme.edge;
+        const bool marked = isChecked() || hasFocus();
+        paintPlate(p, rect(), isChecked() ? theme.soft : theme.surface, marked ? mark : theme.edge, marked ? 2 : 1);
+        const QRectF inside = QRectF(rect()).adjusted(scaled(14), scaled(9), -scaled(14), -scaled(9));
+        const qreal side = scaled(14);
+        const QRectF ring(inside.left(), inside.top() + scaled(3), side, side);
+        p.setPen(QPen(isChecked() ? mark : theme.muted, 1.5));
+        p.setBrush(Qt::NoBrush);
+        p.drawEllipse(ring);
+        p.setPen(Qt::NoPen);
+        p.setBrush(mark);
+        if (isChecked()) p.drawEllipse(ring.adjusted(3.5, 3.5, -3.5, -3.5));
+        p.setPen(ink);
+        p.setFont(typeFont(Type::Heading, true));
+        p.drawText(inside, Qt::AlignRight | Qt::AlignTop, QString::number(m_number));
+        const QRectF words = inside.adjusted(side + scaled(10), 0, 0, 0);
+        p.setFont(typeFont(Type::Text, true));
+        p.drawText(words, Qt::AlignLeft | Qt::AlignTop, text());
+        p.setFont(typeFont(Type::Table));
+        p.setPen(theme.muted);
+        const QString note = p.fontMetrics().elidedText(m_note, Qt::ElideRight, static_cast<int>(words.width()));
+        p.drawText(words, Qt::AlignLeft | Qt::AlignBottom, note);
+    }
+
+private:
+    QString m_note;
+    std::size_t m_number = 0;
+};
+
+namespace {
+
+/// Two bars that compare how many notifications a release has sent.
+class WakeBars : public QWidget {
+public:
+    /// `untried`: text in place of a number that is not counted yet.
+    WakeBars(const QString& next, const QString& all, const QString& untried, QWidget* parent)
+        : QWidget(parent), m_words{next, all}, m_untried(untried) {
+        setMinimumHeight(2 * scaled(Row));
+    }
+
+    /// `row`: 0 or 1. `number`: how many were counted.
+    void setNumber(std::size_t row, int number) {
+        if (std::exchange(m_numbers[row], number) != number) update();
+    }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter p(this);
+        const Theme theme = themeOf(palette());
+        const int most = std::max({m_numbers[0], m_numbers[1], 1});
+        p.setFont(typeFont(Type::Text));
+        const int label =
+            std::max(p.fontMetrics().horizontalAdvance(m_words[0]), p.fontMetrics().horizontalAdvance(m_words[1])) +
+            scaled(14);
+        for (int row = 0; row < 2; ++row) {
+            const int number = m_numbers[row];
+            const QRect line(0, row * scaled(Row), width(), scaled(Row));
+            p.setPen(theme.muted);
+            p.drawText(line, Qt::AlignLeft | Qt::AlignVCenter, m_words[row]);
+            p.setPen(number == 0 ? theme.muted : theme.text);
+            p.drawText(line, Qt::AlignRight | Qt::AlignVCenter, number == 0 ? m_untried : QString::number(number));
+            if (number == 0) continue;
+            const int room = width() - label - scaled(34);
+            const QRect bar(label, line.center().y() - scaled(6), std::max(4, room * number / most), scaled(13));
+            p.fillRect(bar, row == 0 ? theme.good : theme.leading);
+        }
+    }
+
+private:
+    static constexpr int Row = 28;
+    const QString m_words[2];
+    const QString m_untried;
+    int m_numbers[2] = {0, 0};  ///< 0: not counted yet
+};
+
+}  // namespace
+
+WakePanel::WakePanel(const Context& context, QWidget* parent)
+    : QWidget(parent),
+      m_context(context),
+      m_question(new WrappedLabel(this)),
+      m_next(new WakeChoice(u"wakeNext"_s, tr("Only the next in line"), this)),
+      m_all(new WakeChoice(u"wakeAll"_s, tr("Everybody"), this)),
+      m_compared(new WrappedLabel(this)),
+      m_bars(new WakeBars(tr("next in line"), tr("everybody"), tr("not tried yet"), this)),
+      m_herd(new WrappedLabel(this)),
+      m_many(new QToolButton(this)) {
+    setObjectName(u"wakePanel"_s);
+    m_question->setObjectName(u"wakeQuestion"_s);
+    m_herd->setForegroundRole(QPalette::PlaceholderText);
+    m_many->setObjectName(u"wakeMany"_s);
+    m_many->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_many->setIcon(lineIcon(Icon::Continue));
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(24, 16, 24, 16);
+    column->setSpacing(10);
+    column->addWidget(m_question);
+    column->addWidget(m_next);
+    column->addWidget(m_all);
+    column->addSpacing(14);
+    column->addWidget(m_compared);
+    column->addWidget(m_bars);
+    column->addWidget(m_herd);
+    column->addStretch(1);
+    column->addWidget(m_many, 0, Qt::AlignLeft);
+    connect(m_next, &QAbstractButton::clicked, this, [this] { choose(false); });
+    connect(m_all, &QAbstractButton::clicked, this, [this] { choose(true); });
+    connect(m_many, &QToolButton::clicked, this, &WakePanel::runMany);
+    speak();
+    dress();
+}
+
+/// Sets the words that a lock and an election do not share.
+void WakePanel::speak() {
+    const bool elects = m_recipe == command::Recipe::Election;
+    m_next->setNote(tr("each watches the one before"));
+    m_all->setNote(elects ? tr("all watch the leader, and ask again") : tr("all watch the holder, and ask again"));
+    m_question->setWords(elects ? tr("Who is told of a resignation?") : tr("Who is woken by a release?"));
+    m_compared->setWords(elects ? tr("Notifications of a resignation") : tr("Notifications that a release has sent"));
+    m_herd->setWords(
+        elects ? tr("Let the leader resign with either answer, and compare. Waking all is the \"herd effect\".")
+               : tr("Release the lock with either answer, and compare. Waking all is the \"herd effect\"."));
+}
+
+/// A command that changes nothing yet. Requires: group() is not null.
+command::RunRecipe WakePanel::change() const {
+    return {m_recipe, m_context.run.index.tables().text(group()->path)};
+}
+
+void WakePanel::choose(bool wakesAll) {
+    if (!group() || group()->wakesAll == wakesAll) return;
+    command::RunRecipe wanted = change();
+    wanted.wakesAll = wakesAll;
+    m_context.sink.submit(wanted);
+}
+
+void WakePanel::runMany() {
+    if (!group()) return;
+    command::RunRecipe wanted = change();
+    wanted.clients = group()->clients < Many ? Many : Few;
+    m_context.sink.submit(wanted);
+}
+
+void WakePanel::showLock(const LockPicture& lock, command::Recipe recipe) {
+    if (std::exchange(m_recipe, recipe) != recipe) {
+        static_cast<WakeBars*>(m_bars)->setNumber(0, 0);
+        static_cast<WakeBars*>(m_bars)->setNumber(1, 0);
+        m_before = lock.told;
+        speak();
+    }
+    const bool isOwn = group() && m_context.run.index.tables().text(group()->path) == lock.path;
+    const QString past = m_context.sink.whyNot(command::RunRecipe{recipe, lock.path});
+    const bool elects = recipe == command::Recipe::Election;
+    const QString foreign =
+        elects ? tr("This election belongs to another program.") : tr("This lock belongs to another program.");
+    const QString other = lock.queue.empty() ? tr("Nobody stands in line yet.") : foreign;
+    const QString why = !past.isEmpty() ? past : isOwn ? QString() : other;
+    const std::size_t waiting = std::max<std::size_t>(lock.length, 1) - 1;
+    const bool herd = isOwn ? group()->wakesAll : lock.isHerd;
+    m_next->setNumber(std::min<std::size_t>(waiting, 1));
+    m_all->setNumber(waiting);
+    (herd ? m_all : m_next)->setChecked(true);
+    count(lock, herd);
+    for (QAbstractButton* each : std::initializer_list<QAbstractButton*>{m_next, m_all, m_many}) {
+        each->setEnabled(why.isEmpty());
+        each->setToolTip(why);
+    }
+    const bool isMany = isOwn && group()->clients >= Many;
+    const QString text = elects ? (isMany ? tr("Back to %1 candidates") : tr("Run it with %1 candidates"))
+                                : (isMany ? tr("Back to %1 clients") : tr("Run it with %1 clients"));
+    m_many->setText(text.arg(isMany ? Few : Many));
+}
+
+/// Notes how many clients the last release woke. What was counted before the answer changed does not belong to the new
+/// one.
+void WakePanel::count(const LockPicture& lock, bool herd) {
+    if (std::exchange(m_isHerd, herd) != herd) m_before = lock.told;
+    if (lock.told != m_before) m_before = 0;
+    if (lock.told > 0 && m_before == 0) static_cast<WakeBars*>(m_bars)->setNumber(herd ? 1 : 0, lock.told);
+}
+
+void WakePanel::dress() {
+    m_question->setFont(typeFont(Type::Sentence, true));
+    m_compared->setFont(typeFont(Type::Text, true));
+    setFixedWidth(scaled(Width));
+}
+
+void WakePanel::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    const Theme theme = themeOf(palette());
+    p.fillRect(rect(), theme.background);
+    p.fillRect(0, 0, 1, height(), theme.border);
+}
+
+void WakePanel::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange) dress();
+}
+
+}  // namespace qs::app
+
+#include "moc_wake_panel.cpp"

@@ -1,0 +1,276 @@
+#include "app/workspaces/remote/attach_window.h"
+
+#include <QAction>
+#include <QApplication>
+#include <QCloseEvent>
+#include <QHeaderView>
+#include <QMessageBox>
+#include <QPainter>
+#include <QPushButton>
+#include <QTabWidget>
+#include <QTableView>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include "app/common/plain_text.h"
+#include "app/ui/widgets/elided_label.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/screen_room.h"
+#include "app/ui/widgets/second_click.h"
+#include "app/views/znodes/actions/acl_dialog.h"
+#include "app/workspaces/remote/connect_dialog.h"
+#include "app/workspaces/remote/remote_znodes.h"
+#include "app/workspaces/remote/server_charts.h"
+#include "app/workspaces/remote/server_table.h"
+#include "app/workspaces/remote/session_page.h"
+#include "app/workspaces/remote/sign_in_dialog.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr QSize UsualSize(1100, 720);
+constexpr int ServersShown = 5;  ///< number of servers for which the table has room; it scrolls to the others
+constexpr int FrameWidth = 5;    ///< width of the coloured frame, in pixels
+constexpr int SaidMs = 20'000;   ///< time for which an answer stays
+
+QStringList namesOf(const client::ConnectString& ensemble) {
+    QStringList out;
+    for (const client::ServerAddress& server : ensemble.servers)
+        out << nameOf(server);
+    return out;
+}
+
+/// The dialogs of the window that are on the screen, each before the one that it belongs to.
+QList<QPointer<QDialog>> openDialogsOf(const QWidget& window) {
+    QList<QPointer<QDialog>> out;
+    for (QDialog* each : window.findChildren<QDialog*>())
+        if (each->isVisible()) out.prepend(each);
+    return out;
+}
+
+}  // namespace
+
+AttachWindow::AttachWindow(const Connection& connection, const std::optional<Tls>& tls)
+    : m_connection(connection),
+      m_ensemble(client::parseConnectString(connection.address.toStdString()).value()),
+      m_client(m_ensemble, tls),
+      m_servers(new ServerTable(m_ensemble.servers, tls, this)),
+      m_state(new ElidedLabel(this)),
+      m_said(new ElidedLabel(this)),
+      m_lock(new Label(this)),
+      m_allow(new QAction(tr("&Allow changes"), this)),
+      m_who(new QAction(this)),
+      m_znodes(new RemoteZnodes(m_client, m_ensemble.chroot, this)),
+      m_sessions(new SessionPage(m_client, m_ensemble.servers, tls, this)) {
+    setAttribute(Qt::WA_DeleteOnClose);
+    setObjectName(u"attachWindow"_s);
+    setWindowTitle(tr("%1 - Quorumscope").arg(abbreviated(connection.title())));
+    makeActions();
+    auto* tools = new QHBoxLayout;
+    m_state->setObjectName(u"attachState"_s);
+    tools->addWidget(m_state, 1);
+    m_lock->setObjectName(u"attachLock"_s);
+    if (!connection.shade().isValid()) tools->addWidget(m_lock);
+    for (QAction* action : {m_allow, m_who}) {
+        auto* button = new QToolButton(this);
+        button->setDefaultAction(action);
+        tools->addWidget(button);
+    }
+    m_said->setObjectName(u"attachSaid"_s);
+    auto* inner = new QWidget(this);
+    inner->setAutoFillBackground(true);
+    auto* column = new QVBoxLayout(inner);
+    column->addLayout(tools);
+    column->addWidget(makeServers());
+    column->addWidget(makePages(), 1);
+    column->addWidget(m_said);
+    auto* whole = new QVBoxLayout(this);
+    const int frame = connection.shade().isValid() ? FrameWidth : 0;
+    whole->setContentsMargins(frame, 0, frame, frame);
+    whole->setSpacing(0);
+    if (connection.shade().isValid()) whole->addWidget(makeBand());
+    whole->addWidget(inner, 1);
+    m_passing.setSingleShot(true);
+    connect(&m_passing, &QTimer::timeout, m_said, &QLabel::clear);
+    connect(&m_client, &RemoteClient::stateChanged, this, &AttachWindow::showState);
+    showState();
+    setAllowed(false);
+    resize(UsualSize.boundedTo(roomOnScreen(*this)));
+    m_znodes->setFocus();
+}
+
+void AttachWindow::makeActions() {
+    m_allow->setObjectName(u"attachAllow"_s);
+    m_allow->setCheckable(true);
+    m_allow->setToolTip(tr("Until this is on, nothing in this window changes the ensemble."));
+    m_who->setObjectName(u"attachWho"_s);
+    m_who->setToolTip(tr("Adds a user and a password to the session, for znodes with an ACL."));
+    connect(m_allow, &QAction::toggled, this, &AttachWindow::setAllowed);
+    connect(m_allow, &QAction::triggered, this, &ignoreSecondClick);
+    connect(m_who, &QAction::triggered, this, &AttachWindow::askWho);
+}
+
+/// The upper side of the frame, with the name of the ensemble.
+QWidget* AttachWindow::makeBand() {
+    auto* band = new QWidget(this);
+    band->setObjectName(u"attachBand"_s);
+    auto* name = new ElidedLabel(band);
+    name->setText(m_connection.title());
+    QFont bold = name->font();
+    bold.setBold(true);
+    name->setFont(bold);
+    auto* row = new QHBoxLayout(band);
+    row->setContentsMargins(8, 4, 8, 4);
+    row->addWidget(name, 1);
+    row->addWidget(m_lock);
+    for (QLabel* label : {static_cast<QLabel*>(name), m_lock}) {
+        QPalette white = label->palette();
+        white.setColor(QPalette::WindowText, Qt::white);
+        label->setPalette(white);
+    }
+    return band;
+}
+
+QWidget* AttachWindow::makeServers() {
+    auto* view = new QTableView(this);
+    view->setObjectName(u"attachServers"_s);
+    view->setAccessibleName(tr("Servers"));
+    view->setModel(m_servers);
+    view->setSelectionMode(QAbstractItemView::NoSelection);
+    view->setFocusPolicy(Qt::TabFocus);
+    view->setShowGrid(false);
+    view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    view->verticalHeader()->hide();
+    view->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    view->horizontalHeader()->setStretchLastSection(true);
+    const int rows = std::min(ServersShown, static_cast<int>(m_ensemble.servers.size()));
+    view->setFixedHeight(view->horizontalHeader()->sizeHint().height() +
+                         rows * view->verticalHeader()->defaultSectionSize() + 2 * view->frameWidth());
+    return view;
+}
+
+QTabWidget* AttachWindow::makePages() {
+    m_pages = new QTabWidget(this);
+    m_pages->setObjectName(u"attachPages"_s);
+    m_pages->setDocumentMode(true);
+    auto* charts = new ServerCharts(namesOf(m_ensemble), this);
+    m_pages->addTab(m_znodes, tr("&Znodes"));
+    m_pages->addTab(charts, tr("Cha&rts"));
+    m_pages->addTab(m_sessions, tr("S&essions"));
+    connect(m_servers, &ServerTable::reported, charts,
+            qOverload<int, const std::optional<ServerReport>&>(&ServerCharts::add));
+    connect(m_znodes, &RemoteZnodes::said, this, &AttachWindow::say);
+    connect(m_znodes, &RemoteZnodes::sessionAsked, this, [this](SessionId session) {
+        m_pages->setCurrentWidget(m_sessions);
+        m_sessions->choose(session);
+    });
+    connect(m_sessions, &SessionPage::znodeAsked, this, [this](const QString& path) {
+        m_pages->setCurrentWidget(m_znodes);
+        m_znodes->goToServerPath(path);
+    });
+    return m_pages;
+}
+
+void AttachWindow::setAllowed(bool allowed) {
+    m_lock->setText(allowed ? tr("\u26a0 changes allowed") : tr("read-only"));
+    m_znodes->setAllowed(allowed);
+}
+
+void AttachWindow::showState() {
+    m_state->setText(m_client.state());
+    const QStringList users = usersOf(m_client.identities());
+    m_who->setText(users.isEmpty() ? tr("&Sign in...") : tr("&Signed in: %1").arg(buttonText(users.join(u", "_s))));
+}
+
+/// The password goes to the server with the next request, and is kept nowhere else but in the session.
+void AttachWindow::askWho() {
+    auto* dialog = new SignInDialog(usersOf(m_client.identities()), this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &SignInDialog::signOutAsked, this, [this] { m_client.signOut(); });
+    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        m_client.signIn(dialog->user(), dialog->password(), this, [this](const QString& problem) {
+            say(problem);
+            m_znodes->readAgain();
+        });
+    });
+    dialog->open();
+}
+
+void AttachWindow::say(const QString& sentence) {
+    m_said->setText(sentence);
+    m_passing.start(SaidMs);
+}
+
+void AttachWindow::paintEvent(QPaintEvent* event) {
+    QWidget::paintEvent(event);
+    if (m_connection.shade().isValid()) QPainter(this).fillRect(rect(), m_connection.shade());
+}
+
+/// Waits for the answer about the editor's text, because a refused event would also call off the end of the program. A
+/// dialog with typed text asks by itself, and the window stays.
+void AttachWindow::closeEvent(QCloseEvent* event) {
+    for (const QPointer<QDialog>& dialog : openDialogsOf(*this))
+        if (dialog && !dialog->close()) return event->ignore();
+    const QString unsaved = m_znodes->unsavedInWords();
+    if (unsaved.isEmpty()) return QWidget::closeEvent(event);
+    QMessageBox box(
+        QMessageBox::Question, tr("Not saved"),
+        tr("Close the window for %1? This is not saved yet, and will be lost: %2").arg(m_connection.title(), unsaved),
+        QMessageBox::Cancel, this);
+    const QPushButton* discard = box.addButton(tr("Discard"), QMessageBox::DestructiveRole);
+    box.setDefaultButton(QMessageBox::Cancel);
+    box.exec();
+    event->setAccepted(box.clickedButton() == discard);
+}
+
+// --- Ways into the window ------------------------------------------------------------------------------------------
+
+namespace {
+
+ConnectDialog* makeDialog(QWidget* parent) {
+    auto* dialog = new ConnectDialog(parent);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    QObject::connect(dialog, &QDialog::accepted, dialog, [dialog, below = QPointer(parent)] {
+        auto* window = new AttachWindow(dialog->connection(), dialog->tls());
+        window->show();
+        // The first click of a double click closes the dialog, and the second one raises the window below it.
+        QTimer::singleShot(QApplication::doubleClickInterval(), window, [window, below] {
+            if (!below || !below->isActiveWindow()) return;
+            window->raise();
+            window->activateWindow();
+        });
+    });
+    return dialog;
+}
+
+}  // namespace
+
+void askWhereToLook(QWidget* parent) {
+    makeDialog(parent)->open();
+}
+
+bool closeAttachWindows() {
+    QList<QPointer<AttachWindow>> open;  // windows can be deleted while one of them asks
+    for (QWidget* each : QApplication::topLevelWidgets())
+        open << qobject_cast<AttachWindow*>(each);
+    return std::ranges::all_of(open, [](AttachWindow* window) { return !window || window->close(); });
+}
+
+void lookInto(const QString& address) {
+    const Connection connection = connectionTo(address);
+    if (!connection.tls.isOn) return (new AttachWindow(connection))->show();
+    const LoadedTls loaded = loadTls(connection.tls, {});
+    if (loaded.problem.isEmpty()) return (new AttachWindow(connection, loaded.tls))->show();
+    ConnectDialog* dialog = makeDialog(nullptr);
+    dialog->fill(connection);
+    QObject::connect(dialog, &QDialog::rejected, qApp, &QCoreApplication::quit);
+    dialog->open();
+    dialog->accept();  // says what is wrong
+}
+
+}  // namespace qs::app
+
+#include "moc_attach_window.cpp"

@@ -1,0 +1,243 @@
+#include "app/workspaces/remote/connect_dialog.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QPainter>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include "app/model/store/text.h"
+#include "app/ui/widgets/file_dialog.h"
+#include "app/ui/widgets/wrapped_label.h"
+#include "engine/client/session/connect_string.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int Columns = 44;
+
+/// A small square of the colour; an empty one for none.
+QIcon swatch(const QColor& shade) {
+    QPixmap out(16, 16);
+    out.fill(Qt::transparent);
+    QPainter(&out).fillRect(QRect(2, 2, 12, 12), shade.isValid() ? shade : QColor(Qt::transparent));
+    return out;
+}
+
+QString nameOf(Connection::Colour colour) {
+    switch (colour) {
+        case Connection::Colour::None:
+            return ConnectDialog::tr("none");
+        case Connection::Colour::Red:
+            return ConnectDialog::tr("red");
+        case Connection::Colour::Orange:
+            return ConnectDialog::tr("orange");
+        case Connection::Colour::Green:
+            return ConnectDialog::tr("green");
+        case Connection::Colour::Blue:
+            return ConnectDialog::tr("blue");
+        case Connection::Colour::Violet:
+            break;
+    }
+    return ConnectDialog::tr("violet");
+}
+
+}  // namespace
+
+ConnectDialog::ConnectDialog(QWidget* parent)
+    : QDialog(parent),
+      m_saved(new QListWidget(this)),
+      m_address(new QLineEdit(this)),
+      m_name(new QLineEdit(this)),
+      m_colour(new QComboBox(this)),
+      m_encrypted(new QCheckBox(tr("The servers speak &TLS"), this)),
+      m_problem(new WrappedLabel(this)) {
+    setWindowTitle(tr("Look into a running ZooKeeper"));
+    auto* words = new WrappedLabel(this);
+    words->setWords(
+        tr("Its address, as a client has it: host:port,host:port/path. Nothing is changed there unless you "
+           "allow it."));
+    m_address->setObjectName(u"attachAddress"_s);
+    m_address->setPlaceholderText(u"127.0.0.1:2181"_s);
+    m_address->setMinimumWidth(Columns * fontMetrics().averageCharWidth());
+    m_name->setObjectName(u"attachName"_s);
+    m_name->setPlaceholderText(tr("such as Production; may stay empty"));
+    m_colour->setObjectName(u"attachColour"_s);
+    for (const Connection::Colour colour : Connection::Colours)
+        m_colour->addItem(swatch(Connection{{}, {}, colour}.shade()), nameOf(colour));
+    m_encrypted->setObjectName(u"attachEncrypted"_s);
+    m_encrypted->setToolTip(tr("The address then names their secureClientPort."));
+    m_problem->setObjectName(u"attachProblem"_s);
+    auto* form = new QFormLayout;
+    form->addRow(tr("&Address"), m_address);
+    form->addRow(tr("&Name"), m_name);
+    form->addRow(tr("C&olour"), m_colour);
+    form->addRow({}, m_encrypted);
+    QWidget* files = makeTls();  // before the buttons, as the Tab key goes in this order
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    m_connect = buttons->addButton(tr("&Connect"), QDialogButtonBox::AcceptRole);
+    m_connect->setObjectName(u"attachConnect"_s);
+    m_connect->setDefault(true);
+    auto* right = new QVBoxLayout;
+    right->addWidget(words);
+    right->addLayout(form);
+    right->addWidget(files);
+    right->addWidget(m_problem);
+    right->addStretch(1);
+    auto* both = new QHBoxLayout;
+    both->addWidget(makeSaved());
+    both->addLayout(right, 1);
+    auto* column = new QVBoxLayout(this);
+    column->addLayout(both, 1);
+    column->addWidget(buttons);
+    for (const QLineEdit* field : findChildren<QLineEdit*>())
+        connect(field, &QLineEdit::textChanged, this, &ConnectDialog::validate);
+    connect(m_encrypted, &QCheckBox::toggled, files, &QWidget::setVisible);
+    connect(buttons, &QDialogButtonBox::accepted, this, &ConnectDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    files->hide();
+    fillSaved();
+    if (const QList<Connection> saved = savedConnections(); !saved.isEmpty()) fill(saved.first());
+    m_address->setFocus();
+    m_address->selectAll();
+    validate();
+}
+
+QWidget* ConnectDialog::makeSaved() {
+    auto* whole = new QWidget(this);
+    whole->setObjectName(u"attachSavedPart"_s);
+    auto* column = new QVBoxLayout(whole);
+    column->setContentsMargins(0, 0, 8, 0);
+    m_saved->setObjectName(u"attachSaved"_s);
+    m_saved->setAccessibleName(tr("Ensembles of the last times"));
+    m_saved->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_saved->setMinimumWidth(Columns / 2 * fontMetrics().averageCharWidth());
+    m_forget = new QPushButton(tr("&Remove from the list"), whole);
+    m_forget->setObjectName(u"attachForget"_s);
+    m_forget->setAutoDefault(false);
+    column->addWidget(m_saved, 1);
+    column->addWidget(m_forget);
+    connect(m_forget, &QPushButton::clicked, this, &ConnectDialog::forget);
+    connect(m_saved, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem* item) {
+        if (item) fill(connectionTo(item->data(Qt::UserRole).toString()));
+    });
+    connect(m_saved, &QListWidget::itemActivated, this, &ConnectDialog::accept);
+    return whole;
+}
+
+QWidget* ConnectDialog::makeTls() {
+    auto* whole = new QWidget(this);
+    auto* form = new QFormLayout(whole);
+    form->setContentsMargins(0, 0, 0, 0);
+    m_authorities = addFile(*form, tr("&Trusted certificates"), u"attachAuthorities"_s, tr("PEM; empty: the system's"));
+    m_certificate =
+        addFile(*form, tr("O&wn certificate"), u"attachCertificate"_s, tr("PEM or PKCS #12; may stay empty"));
+    m_key = addFile(*form, tr("Its &key"), u"attachKey"_s, tr("PEM; empty: in the same file"));
+    m_passphrase = new QLineEdit(whole);
+    m_passphrase->setObjectName(u"attachPassphrase"_s);
+    m_passphrase->setEchoMode(QLineEdit::Password);
+    m_passphrase->setPlaceholderText(tr("is saved nowhere"));
+    form->addRow(tr("&Passphrase"), m_passphrase);
+    m_names = new QCheckBox(tr("Each server's certificate must have its &host name"), whole);
+    m_names->setObjectName(u"attachNames"_s);
+    m_names->setChecked(true);
+    form->addRow({}, m_names);
+    return whole;
+}
+
+QLineEdit* ConnectDialog::addFile(QFormLayout& form, const QString& label, const QString& name, const QString& hint) {
+    auto* field = new QLineEdit(this);
+    field->setObjectName(name);
+    field->setPlaceholderText(hint);
+    auto* browse = new QPushButton(tr("Browse..."), this);
+    browse->setAutoDefault(false);
+    auto* row = new QHBoxLayout;
+    row->addWidget(field, 1);
+    row->addWidget(browse);
+    form.addRow(label, row);
+    qobject_cast<QLabel*>(form.labelForField(row))->setBuddy(field);
+    connect(browse, &QPushButton::clicked, this, [this, field, label] {
+        auto* dialog = new FileDialog(this, QString(label).remove(u'&'), tr("All files (*)"));
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        connect(dialog, &QFileDialog::fileSelected, field, &QLineEdit::setText);
+        dialog->open();
+    });
+    return field;
+}
+
+void ConnectDialog::fillSaved() {
+    const QSignalBlocker quiet(m_saved);
+    m_saved->clear();
+    const QList<Connection> saved = savedConnections();
+    for (const Connection& each : saved) {
+        auto* item = new QListWidgetItem(swatch(each.shade()), each.title(), m_saved);
+        item->setToolTip(each.address);
+        item->setData(Qt::UserRole, each.address);
+    }
+    findChild<QWidget*>(u"attachSavedPart"_s)->setVisible(!saved.isEmpty());
+}
+
+void ConnectDialog::forget() {
+    forgetConnection(m_address->text().trimmed());
+    fillSaved();
+    validate();
+}
+
+void ConnectDialog::fill(const Connection& connection) {
+    m_address->setText(connection.address);
+    m_name->setText(connection.name);
+    m_colour->setCurrentIndex(static_cast<int>(connection.colour));
+    m_encrypted->setChecked(connection.tls.isOn);
+    m_authorities->setText(connection.tls.authorities);
+    m_certificate->setText(connection.tls.certificate);
+    m_key->setText(connection.tls.key);
+    m_names->setChecked(connection.tls.checksNames);
+    m_passphrase->clear();
+}
+
+Connection ConnectDialog::connection() const {
+    return {m_address->text().trimmed(),
+            m_name->text().trimmed(),
+            static_cast<Connection::Colour>(m_colour->currentIndex()),
+            {m_encrypted->isChecked(), m_authorities->text().trimmed(), m_certificate->text().trimmed(),
+             m_key->text().trimmed(), m_names->isChecked()}};
+}
+
+void ConnectDialog::validate() {
+    const QString address = m_address->text().trimmed();
+    const auto parsed = client::parseConnectString(address.toStdString());
+    m_connect->setEnabled(parsed.ok());
+    m_problem->setWords(parsed.ok() || address.isEmpty() ? QString() : inWindowLanguage(parsed.error()));
+    int row = -1;
+    for (int i = 0; i < m_saved->count(); ++i)
+        if (m_saved->item(i)->data(Qt::UserRole).toString() == address) row = i;
+    const QSignalBlocker quiet(m_saved);
+    m_saved->setCurrentRow(row);
+    m_forget->setEnabled(row >= 0);
+}
+
+void ConnectDialog::accept() {
+    if (!m_connect->isEnabled()) return;
+    const Connection chosen = connection();
+    m_tls.reset();
+    if (chosen.tls.isOn) {
+        const LoadedTls loaded = loadTls(chosen.tls, m_passphrase->text());
+        m_problem->setWords(loaded.problem);
+        if (!loaded.problem.isEmpty()) return;
+        m_tls = loaded.tls;
+    }
+    saveConnection(chosen);
+    QDialog::accept();
+}
+
+}  // namespace qs::app
+
+#include "moc_connect_dialog.cpp"

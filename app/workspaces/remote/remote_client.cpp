@@ -1,0 +1,138 @@
+#include "app/workspaces/remote/remote_client.h"
+
+#include <memory>
+#include <utility>
+
+#include "app/backend/remote/connection.h"
+#include "app/backend/remote/remote_line.h"
+#include "app/views/znodes/actions/acl_dialog.h"
+#include "app/views/znodes/actions/write_run.h"
+#include "engine/base/overload.h"
+
+namespace qs::app {
+
+QString problemOf(const client::Answer& answer, const command::ClientRequest& request) {
+    if (answer.withdrawn) return RemoteClient::tr("it was not sent, because no server answers");
+    if (answer.connectionLoss) return RemoteClient::tr("the connection was lost");
+    constexpr std::size_t MaxDataMiB = 16;
+    if (answer.data.size() > MaxDataMiB << 20U)
+        return RemoteClient::tr("it exceeds the limit of %1 MiB").arg(MaxDataMiB);
+    return answer.error == tree::ErrorCode::Ok ? QString() : refusalInWords(request, answer.error);
+}
+
+QString problemOf(const client::Answer& answer) {
+    command::ClientRequest reading;
+    reading.verb = command::ClientVerb::Get;
+    return problemOf(answer, reading);
+}
+
+RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::optional<Tls>& tls, QObject* parent)
+    : QObject(parent), m_ensemble(ensemble), m_tls(tls), m_line(new RemoteLine(ensemble, tls)) {
+    connect(m_line, &RemoteLine::stepped, this, [this](int opening, const std::shared_ptr<RemoteLine::Step>& step) {
+        if (opening != m_openings) return;
+        m_session = step->session;
+        m_isConnected = step->isConnected;
+        for (client::Effect& effect : step->effects)
+            hear(effect);
+    });
+    connect(m_line, &RemoteLine::lost, this,
+            [this](int opening, NodeId server, QAbstractSocket::SocketError error, const QString& why) {
+                if (opening == m_openings) onLost(server, error, why);
+            });
+    open();
+}
+
+RemoteClient::~RemoteClient() {
+    m_line->leave();
+}
+
+void RemoteClient::open() {
+    m_session = {};
+    m_isConnected = false;
+    m_line->open(++m_openings);
+}
+
+void RemoteClient::onLost(NodeId server, QAbstractSocket::SocketError error, const QString& why) {
+    const bool wasUp = static_cast<bool>(std::exchange(m_server, {}));
+    m_problem = tr("%1: %2").arg(nameAt(server), why);
+    if (!wasUp && error == QAbstractSocket::RemoteHostClosedError) {
+        const QString hint = m_tls ? tr("Perhaps it does not speak TLS at this port.")
+                                   : tr("It may be starting, or speak TLS at this port.");
+        m_problem = tr("%1. %2").arg(m_problem, hint);
+    }
+    emit stateChanged();
+}
+
+void RemoteClient::ask(const client::Request& request, QObject* context, Done done) {
+    m_waiting[++m_asked] = {context, std::move(done)};
+    m_line->submit(request);
+}
+
+// --- Users ---------------------------------------------------------------------------------------------------------
+
+void RemoteClient::signIn(const QString& user, const QString& password, QObject* context,
+                          std::function<void(const QString&)> done) {
+    client::Request request;
+    request.verb = client::Verb::Auth;
+    request.data = (user + u':' + password).toStdString();
+    ask(request, context, [this, who = request.data, done = std::move(done)](const client::Answer& answer) {
+        // The client proves what it has once sent at each new connection.
+        const QString problem = answer.connectionLoss ? QString() : problemOf(answer);
+        if (problem.isEmpty()) addIdentity(m_identities, who);
+        emit stateChanged();
+        done(problem);
+    });
+}
+
+void RemoteClient::signOut() {
+    m_server = {};
+    m_asked = 0;
+    open();
+    client::Answer unknown;
+    unknown.error = client::ConnectionLoss;
+    unknown.connectionLoss = true;
+    for (const auto& [number, waiting] : std::exchange(m_waiting, {}))
+        if (waiting.context) waiting.done(unknown);
+    m_identities.clear();
+    emit stateChanged();
+}
+
+void RemoteClient::hear(client::Effect& effect) {
+    std::visit(overload{
+                   // A client that gives a connection up by itself says so by dialling again.
+                   [this](const client::Dial&) {
+                       if (std::exchange(m_server, {})) emit stateChanged();
+                   },
+                   [this](client::Answer& answer) {
+                       m_hasMissed = m_hasMissed || answer.withdrawn || answer.connectionLoss;
+                       const auto waiting = m_waiting.extract(answer.request);
+                       if (waiting && waiting.mapped().context) waiting.mapped().done(answer);
+                   },
+                   [this](const client::WatchEvent& event) { emit changed(event.path, event.type); },
+                   [this](const client::SessionEstablished& session) {
+                       m_server = session.server;
+                       m_isReadOnly = session.readOnly;
+                       m_problem.clear();
+                       emit stateChanged();
+                       const bool isNew = std::exchange(m_hadSession, true) && !session.resumed;
+                       if (std::exchange(m_hasMissed, false) || isNew) emit renewed();
+                   },
+                   [](const client::SessionExpired&) {}, [](const auto&) {},  // ClientSocket carries out the others
+               },
+               effect);
+}
+
+QString RemoteClient::nameAt(NodeId server) const {
+    return nameOf(m_ensemble.servers[server.value - 1U]);
+}
+
+QString RemoteClient::state() const {
+    if (m_server && m_isReadOnly)
+        return tr("Connected to %1, which has no quorum and only reads.").arg(nameAt(m_server));
+    if (m_server) return tr("Connected to %1.").arg(nameAt(m_server));
+    return m_problem.isEmpty() ? tr("Connecting...") : tr("Not connected, trying again. %1").arg(m_problem);
+}
+
+}  // namespace qs::app
+
+#include "moc_remote_client.cpp"

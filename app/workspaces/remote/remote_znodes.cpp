@@ -1,0 +1,532 @@
+#include "app/workspaces/remote/remote_znodes.h"
+
+#include <QAction>
+#include <QHeaderView>
+#include <QLineEdit>
+#include <QProgressDialog>
+#include <QSplitter>
+#include <QStackedWidget>
+#include <QTabWidget>
+#include <QTimer>
+#include <QToolButton>
+#include <QTreeView>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <utility>
+
+#include "app/common/plain_text.h"
+#include "app/model/clients/window_client.h"
+#include "app/ui/style/icons.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/steady_scroll_area.h"
+#include "app/ui/widgets/wrapped_label.h"
+#include "app/views/znodes/actions/acl_dialog.h"
+#include "app/views/znodes/actions/create_znode_dialog.h"
+#include "app/views/znodes/actions/delete_dialog.h"
+#include "app/views/znodes/actions/run_strip.h"
+#include "app/views/znodes/browser/stat_view.h"
+#include "app/views/znodes/browser/steady_rows.h"
+#include "app/views/znodes/browser/unsaved_line.h"
+#include "app/views/znodes/editor/znode_editor.h"
+#include "app/workspaces/remote/remote_finder.h"
+#include "app/workspaces/remote/remote_tree.h"
+#include "app/workspaces/remote/subtree_reader.h"
+#include "engine/client/session/commanded.h"
+#include "engine/zookeeper/tree/acl_text.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Stat and ACL from the answer to a getACL; none: it was refused.
+std::optional<tree::Znode> znodeWithAcl(const client::Answer& answer) {
+    auto entries = tree::parseAcl(answer.data);
+    if (!problemOf(answer).isEmpty() || !entries) return std::nullopt;
+    tree::Znode out = znodeOf(answer.stat);
+    out.acl = tree::makeAcl(std::move(*entries));
+    return out;
+}
+
+}  // namespace
+
+RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWidget* parent)
+    : QWidget(parent),
+      m_client(client),
+      m_chroot(chroot),
+      m_tree(new RemoteTree(client, this)),
+      m_run([this](const command::ClientRequest& request) { step(request); }),
+      m_typed(new QLineEdit(this)),
+      m_view(new QTreeView(this)),
+      m_finder(new RemoteFinder(client, chroot, m_view, this)),
+      m_unsaved(new UnsavedLine(this)),
+      m_data(new QStackedWidget(this)),
+      m_unread(new Label(tr("Choose a znode."), this)),
+      m_editor(new ZnodeEditor(this)),
+      m_stat(new StatView(this)),
+      m_acl(new WrappedLabel(this)),
+      m_search(new QAction(lineIcon(Icon::Search), tr("Search"), this)),
+      m_create(new QAction(tr("&New child..."), this)),
+      m_delete(new QAction(tr("&Delete..."), this)),
+      m_changeAcl(new QAction(tr("C&hange..."), this)) {
+    auto* parts = new QSplitter(this);
+    parts->setChildrenCollapsible(false);
+    parts->addWidget(makeTree());
+    parts->addWidget(makeDetails());
+    parts->setStretchFactor(0, 2);
+    parts->setStretchFactor(1, 3);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 8, 0, 0);
+    column->addWidget(makeTools());
+    column->addWidget(parts, 1);
+    column->addWidget(m_unsaved);
+    column->addWidget(new RunStrip(m_run, this));
+    connect(m_unsaved, &UnsavedLine::chosen, this, [this](const std::string& path) {
+        if (!m_dialogs.reopen(path)) goTo(path);
+    });
+    connect(&m_dialogs, &KeptDialogs::asked, this, &RemoteZnodes::change);
+    connect(&m_dialogs, &KeptDialogs::changed, this, &RemoteZnodes::showUnsaved);
+    connect(m_editor, &ZnodeEditor::stateChanged, this, &RemoteZnodes::showUnsaved);
+    connect(&m_client, &RemoteClient::stateChanged, m_editor, [this] { m_editor->setWait(whyNotSent()); });
+    connect(&m_client, &RemoteClient::renewed, this, &RemoteZnodes::readShown);
+    connect(&m_client, &RemoteClient::changed, this, [this](const std::string& path, tree::WatchEventType type) {
+        if (path == m_path && type != tree::WatchEventType::NodeChildrenChanged) readShown();
+    });
+    connect(&m_run, &WriteRun::changed, this, &RemoteZnodes::refresh);
+    connect(&m_run, &WriteRun::finished, this, [this](bool, const QString& sentence) { emit said(sentence); });
+    m_view->expand(m_tree->index(0, 0));
+    setFocusProxy(m_view);
+    makeKeys();
+    refresh();
+}
+
+void RemoteZnodes::makeKeys() {
+    const auto toPath = [this] {
+        m_typed->selectAll();
+        m_typed->setFocus(Qt::ShortcutFocusReason);
+    };
+    addAction(QString(), QKeySequence::Save, this, [this] {
+        if (!m_isAllowed) return emit said(tr("Press Allow changes to edit."));
+        if (m_editor->path() == m_path) m_editor->save();
+    });
+    addAction(QString(), QKeySequence(Qt::CTRL | Qt::Key_L), this, toPath);
+    addAction(m_search);
+}
+
+QWidget* RemoteZnodes::makeTools() {
+    auto* bar = new QWidget(this);
+    auto* row = new QHBoxLayout(bar);
+    row->setContentsMargins(0, 0, 0, 0);
+    m_typed->setObjectName(u"attachPath"_s);
+    m_typed->setPlaceholderText(tr("Path of a znode"));
+    m_typed->setAccessibleName(tr("Path of a znode"));
+    row->addWidget(m_typed, 1);
+    m_search->setObjectName(u"attachSearch"_s);
+    m_search->setToolTip(tr("Search names or data, from the chosen znode down (Ctrl+Shift+F)"));
+    m_search->setShortcuts({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_F), QKeySequence(Qt::CTRL | Qt::Key_F)});
+    m_create->setObjectName(u"attachCreate"_s);
+    m_delete->setObjectName(u"attachDelete"_s);
+    for (QAction* action : {m_search, m_create, m_delete}) {
+        auto* button = new QToolButton(bar);
+        button->setDefaultAction(action);
+        row->addWidget(button);
+    }
+    connect(m_search, &QAction::triggered, m_finder, &RemoteFinder::open);
+    connect(m_create, &QAction::triggered, this, &RemoteZnodes::askToCreate);
+    connect(m_delete, &QAction::triggered, this, qOverload<>(&RemoteZnodes::askToDelete));
+    connect(m_typed, &QLineEdit::returnPressed, this, [this] { goTo(m_typed->text().trimmed().toStdString()); });
+    return bar;
+}
+
+QWidget* RemoteZnodes::makeTree() {
+    m_view->setObjectName(u"attachTree"_s);
+    m_view->setAccessibleName(tr("Znodes"));
+    connect(m_tree, &QAbstractItemModel::rowsAboutToBeRemoved, this, &RemoteZnodes::stay);  // before the view hears it
+    setModelWithSteadyRows(*m_view, *m_tree);
+    m_view->setUniformRowHeights(true);
+    m_view->header()->setStretchLastSection(false);
+    m_view->header()->setSectionResizeMode(RemoteTree::Name, QHeaderView::Stretch);
+    m_view->header()->setSectionResizeMode(RemoteTree::Below, QHeaderView::Fixed);
+    m_view->header()->resizeSection(RemoteTree::Below, fontMetrics().averageCharWidth() * 14);
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& now) {
+        if (!now.isValid()) return;
+        choose(m_tree->pathOf(now));
+        m_typed->setText(QString::fromStdString(m_path));
+        m_finder->setTop(m_path);
+        m_finder->showTree();
+    });
+    connect(m_finder, &RemoteFinder::hitChosen, this, [this](const std::string& path, const QStringList& sought) {
+        m_editor->setSought(sought);
+        chooseWithoutRow(path);
+    });
+    connect(m_finder, &RemoteFinder::closed, this, [this] {
+        if (!m_path.empty() && !m_view->currentIndex().isValid()) goTo(m_path);
+    });
+    connect(m_tree, &RemoteTree::read, this, &RemoteZnodes::goOn);
+    return m_finder;
+}
+
+QTabWidget* RemoteZnodes::makeDetails() {
+    m_details = new QTabWidget(this);
+    m_details->setDocumentMode(true);
+    m_unread->setObjectName(u"attachUnread"_s);
+    m_unread->setAlignment(Qt::AlignCenter);
+    m_unread->setWordWrap(true);
+    m_data->addWidget(m_unread);
+    m_data->addWidget(m_editor);
+    m_details->addTab(m_data, tr("&Data"));
+    m_details->addTab(m_stat, tr("St&at"));
+    m_details->addTab(makeAccess(), tr("A&CL"));
+    connect(m_editor, &ZnodeEditor::saveRequested, this, &RemoteZnodes::save);
+    connect(m_editor, &ZnodeEditor::said, this, &RemoteZnodes::said);
+    connect(m_editor, &ZnodeEditor::createRequested, this,
+            [this](const std::string& path, const std::string& bytes, const std::string& acl) {
+                write(createRequest(path, bytes, CreateMode::Persistent, 0, acl));
+            });
+    connect(m_stat, &StatView::sessionClicked, this, &RemoteZnodes::sessionAsked);
+    connect(m_stat, &StatView::zxidClicked, this,
+            [this] { emit said(tr("This ensemble's past is not recorded, so there is no moment to go to.")); });
+    return m_details;
+}
+
+QWidget* RemoteZnodes::makeAccess() {
+    auto* whole = new QWidget(this);
+    auto* scrolled = new SteadyScrollArea(whole);
+    m_acl->setObjectName(u"attachAcl"_s);
+    m_acl->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    m_acl->setAlignment(Qt::AlignTop);
+    m_acl->setMargin(8);
+    scrolled->setWidget(m_acl);
+    m_changeAcl->setObjectName(u"attachChangeAcl"_s);
+    auto* button = new QToolButton(whole);
+    button->setDefaultAction(m_changeAcl);
+    connect(m_changeAcl, &QAction::triggered, this, &RemoteZnodes::askForAcl);
+    auto* column = new QVBoxLayout(whole);
+    column->addWidget(scrolled, 1);
+    column->addWidget(button);
+    return whole;
+}
+
+// --- The chosen znode ----------------------------------------------------------------------------------------------
+
+void RemoteZnodes::choose(const std::string& path) {
+    m_path = path;
+    m_znode.reset();
+    m_withAcl.reset();
+    emit said({});
+    if (hasText(path)) {
+        m_editor->showUnsavedText(path);
+        m_data->setCurrentWidget(m_editor);
+    } else if (!m_client.connected()) {
+        m_unread->setText(tr("Not connected: %1 is read as soon as a server answers.").arg(spelt(path)));
+        m_data->setCurrentWidget(m_unread);
+    }
+    refresh();
+    showUnsaved();
+    readShown();
+}
+
+/// Leaves the user at a znode that is deleted, so that typed text stays in sight.
+void RemoteZnodes::stay(const QModelIndex& parent, int first, int last) {
+    QModelIndex row = m_view->currentIndex();
+    while (row.isValid() && row.parent() != parent)
+        row = row.parent();
+    if (!row.isValid() || row.row() < first || row.row() > last) return;
+    m_view->setCurrentIndex({});
+    emit said(tr("%1 was deleted.").arg(abbreviated(spelt(m_path))));
+}
+
+/// The path as the servers have it.
+QString RemoteZnodes::spelt(const std::string& path) const {
+    return QString::fromStdString(client::withChroot(m_chroot, path));
+}
+
+void RemoteZnodes::readAgain() {
+    m_tree->readAgain(m_path);
+    readShown();
+}
+
+void RemoteZnodes::readShown() {
+    if (m_path.empty()) return;
+    client::Request request;
+    request.verb = client::Verb::Get;
+    request.path = m_path;
+    request.watch = true;
+    m_client.ask(request, this, [this, path = m_path](const client::Answer& answer) {
+        if (path == m_path) takeData(answer);
+    });
+    request.verb = client::Verb::GetAcl;
+    request.watch = false;
+    m_client.ask(request, this, [this, path = m_path](const client::Answer& answer) {
+        if (path == m_path) takeAcl(answer);
+    });
+}
+
+void RemoteZnodes::takeData(const client::Answer& answer) {
+    const QString problem = problemOf(answer);
+    const bool isGone = answer.error == tree::ErrorCode::NoNode;
+    m_znode.reset();
+    if (problem.isEmpty()) {
+        m_znode = znodeOf(answer.stat);
+        m_znode->data = tree::Data(answer.data);
+    }
+    const tree::Znode* znode = m_znode ? &*m_znode : nullptr;
+    // A search of one leaf would be of no use. A chosen hit leaves the top of its search as it is.
+    if (znode && znode->childCount == 0 && m_path != "/" && m_view->currentIndex().isValid())
+        m_finder->setTop(std::string(tree::parentPath(m_path)));
+    const QString hint = answer.error == tree::ErrorCode::NoAuth ? tr("Sign in as a user whom it names.") : QString();
+    m_unread->setText(tr("%1 cannot be read: %2. %3").arg(spelt(m_path), problem, hint).trimmed());
+    // Text that is not saved stays when its znode is deleted.
+    const bool isEdited = isGone ? hasText(m_path) : m_editor->path() == m_path;
+    if (znode || (isGone && isEdited)) m_editor->setZnode(m_path, znode);
+    m_data->setCurrentWidget(znode || isEdited ? static_cast<QWidget*>(m_editor) : m_unread);
+    refresh();
+}
+
+void RemoteZnodes::takeAcl(const client::Answer& answer) {
+    const QString problem = problemOf(answer);
+    m_withAcl = znodeWithAcl(answer);
+    if (m_withAcl) m_editor->noteAcl(m_path, m_withAcl->acl);
+    // The response to getData came first, but it contains no ACL.
+    std::optional<tree::Znode> shown = m_znode;
+    if (shown) shown->acl = m_withAcl ? m_withAcl->acl : tree::AclList();
+    m_stat->setZnode(m_path, shown ? &*shown : nullptr);
+    m_acl->setWords(problem.isEmpty() ? QString::fromStdString(answer.data).replace(u',', u'\n') : problem);
+    refresh();
+}
+
+void RemoteZnodes::goToServerPath(const QString& path) {
+    goTo(client::withoutChroot(m_chroot, path.toStdString()));
+}
+
+/// Chooses the znode. The names on the way to it are read first, one level after the other.
+void RemoteZnodes::goTo(const std::string& path) {
+    if (const char* problem = tree::shapeProblem(path))
+        return emit said(tr("%1 is no path: %2.").arg(QString::fromStdString(path), QString::fromUtf8(problem)));
+    constexpr int MaxDepth = 1000;  // The path can come from a server, and each level costs a pass over all of it.
+    if (std::ranges::count(path, '/') > MaxDepth)
+        return emit said(tr("The path exceeds the limit of %1 levels.").arg(MaxDepth));
+    m_wanted = path;
+    m_input.begin();
+    goOn();
+}
+
+void RemoteZnodes::goToNew(const std::string& path) {
+    m_wanted = path;
+    const std::string above(tree::parentPath(path));
+    const QModelIndex at = m_tree->indexOf(above);
+    if (!at.isValid() || m_tree->canFetchMore(at)) return goOn();
+    m_tree->readAgain(above);
+}
+
+/// If there is no such znode, the user stays where he is, with the path that he has typed.
+void RemoteZnodes::goOn() {
+    if (m_wanted.empty()) return;
+    if (!m_input.isQuiet()) {
+        if (!m_typed->hasFocus()) m_typed->setText(QString::fromStdString(m_path));
+        return m_wanted.clear();
+    }
+    std::string near = m_wanted;
+    while (!m_tree->indexOf(near).isValid())
+        near = tree::parentPath(near);
+    const QModelIndex at = m_tree->indexOf(near);
+    if (near != m_wanted && m_tree->canFetchMore(at)) return m_tree->fetchMore(at);
+    if (near != m_wanted && m_tree->isDue(at)) return;
+    const std::string wanted = std::exchange(m_wanted, {});
+    if (near != wanted) {
+        const QString problem = m_tree->problemAt(at);
+        if (problem.isEmpty() && hasText(wanted)) return chooseWithoutRow(wanted);
+        return emit said(problem.isEmpty()
+                             ? tr("There is no znode %1. The way to it ends at %2.").arg(spelt(wanted), spelt(near))
+                             : tr("%1 cannot be looked into: %2.").arg(spelt(near), problem));
+    }
+    m_finder->showTree();  // the row may be the current one already
+    m_view->setCurrentIndex(at);
+    m_view->scrollTo(at);
+}
+
+// --- Changes -------------------------------------------------------------------------------------------------------
+
+void RemoteZnodes::setAllowed(bool allowed) {
+    m_isAllowed = allowed;
+    m_editor->setReadOnly(allowed ? QString() : tr("Press Allow changes to edit."));
+    if (!allowed) m_run.cancel();
+    refresh();
+}
+
+void RemoteZnodes::refresh() {
+    const bool isFree = m_isAllowed && !m_run.running();
+    m_create->setEnabled(isFree);
+    m_delete->setEnabled(isFree && !m_path.empty() && m_path != "/");
+    m_changeAcl->setEnabled(isFree && m_withAcl);
+}
+
+QString RemoteZnodes::unsavedInWords() const {
+    return m_run.withRest(pathsInWords(joined(m_editor->unsavedNow(), m_dialogs.paths())));
+}
+
+/// Whether text of that znode is not saved.
+bool RemoteZnodes::hasText(const std::string& path) const {
+    const std::vector<std::string> unsaved = m_editor->unsaved();
+    return std::ranges::find(unsaved, path) != unsaved.end();
+}
+
+/// Chooses a hit of the search, or a znode that is deleted by now and still has typed text.
+void RemoteZnodes::chooseWithoutRow(const std::string& path) {
+    m_view->setCurrentIndex({});
+    choose(path);
+    m_typed->setText(QString::fromStdString(path));
+}
+
+void RemoteZnodes::showUnsaved() {
+    std::vector<std::string> elsewhere = m_editor->unsaved();
+    if (m_editor->path() == m_path) std::erase(elsewhere, m_path);
+    m_unsaved->setPaths(joined(std::move(elsewhere), m_dialogs.paths()));
+}
+
+QString RemoteZnodes::whyNotSent() const {
+    return m_client.connected() ? QString()
+                                : tr("Waits for a server. If none answers for ten seconds, your text stays unsaved.");
+}
+
+/// Looks first whether the znode was deleted and created again: the servers compare the version alone, and a new znode
+/// can have the same.
+void RemoteZnodes::save(const std::string& path, const std::string& bytes, std::int32_t version, Zxid created) {
+    client::Request look;
+    look.verb = client::Verb::Exists;
+    look.path = path;
+    m_client.ask(look, this, [this, path, bytes, version, created](const client::Answer& answer) {
+        QString problem = problemOf(answer);
+        if (problem.isEmpty() && answer.stat.czxid != created)
+            problem = tr("the znode was deleted and created again meanwhile");
+        if (!problem.isEmpty()) return finishSave(path, bytes, problem, true);
+        write(setRequest(path, bytes, version));
+    });
+}
+
+/// Writes the text of the editor, which learns what becomes of it.
+void RemoteZnodes::write(const command::ClientRequest& request) {
+    if (!m_isAllowed) return finishSave(request.path, request.data, tr("changes are not allowed any more"), true);
+    m_client.ask(client::requestOf(request), this, [this, request](const client::Answer& answer) {
+        finishSave(request.path, request.data, problemOf(answer, request), !answer.connectionLoss);
+    });
+}
+
+void RemoteZnodes::finishSave(const std::string& path, const std::string& bytes, const QString& problem, bool isKnown) {
+    m_editor->answered(path, bytes, problem, isKnown);
+    showUnsaved();
+    if (path == m_path) return readShown();
+    if (problem.isEmpty()) return;
+    emit said((isKnown ? tr("%1 is not saved: %2.") : tr("%1 is perhaps not saved: %2.")).arg(spelt(path), problem));
+}
+
+void RemoteZnodes::askToCreate() {
+    auto* dialog = new CreateZnodeDialog(m_path.empty() ? "/" : m_path, this);
+    m_dialogs.keep(dialog);
+    dialog->open();
+}
+
+/// Counts first what would go.
+void RemoteZnodes::askToDelete() {
+    auto* reader = new SubtreeReader(m_client, m_path, this);
+    auto* progress = new QProgressDialog(tr("Counting the znodes..."), tr("Cancel"), 0, 0, this);
+    QTimer::singleShot(500, progress, &QWidget::show);  // without a maximum it never shows itself
+    connect(reader, &QObject::destroyed, progress, &QObject::deleteLater);
+    connect(progress, &QProgressDialog::canceled, reader, &QObject::deleteLater);
+    connect(reader, &SubtreeReader::visited, progress,
+            [reader, progress] { progress->setLabelText(tr("Counting the znodes: %1").arg(reader->count())); });
+    connect(reader, &SubtreeReader::finished, this, [this, reader, path = m_path](const QString& problem) {
+        reader->deleteLater();
+        if (!problem.isEmpty()) return emit said(problem);
+        askToDelete(path, *reader);
+    });
+}
+
+void RemoteZnodes::askToDelete(const std::string& path, SubtreeReader& reader) {
+    const bool isLong = static_cast<std::size_t>(reader.count()) > ManyZnodes;
+    m_deletion.make(isLong, [path, read = std::make_shared<tree::Tree::Builder>(reader.take())] {
+        return std::pair(path, deletePlan(std::move(*read).build(Zxid{}).value(), {path}));
+    });
+}
+
+void RemoteZnodes::showDeletion() {
+    std::pair<std::string, WritePlan> made = m_deletion.take();
+    const std::string& path = made.first;
+    WritePlan& plan = made.second;
+    if (!m_isAllowed) return;
+    if (plan.deletes == 0) return emit said(tr("%1 cannot be deleted.").arg(spelt(path)));
+    auto* dialog = new DeleteDialog({spelt(path)}, plan, this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this, [this, path, requests = std::move(plan.requests)]() mutable {
+        m_run.start(tr("Deleting %1").arg(spelt(path)), std::move(requests));
+    });
+    dialog->open();
+}
+
+/// Sends one request of m_run.
+void RemoteZnodes::step(const command::ClientRequest& request) {
+    m_client.ask(client::requestOf(request), this, [this, request](const client::Answer& answer) {
+        RequestAnswer out;
+        out.client = WindowClient::ClientName;
+        out.request = request;
+        out.known = !answer.connectionLoss && !answer.withdrawn;
+        out.error = answer.error;
+        m_run.answered(out);
+    });
+}
+
+void RemoteZnodes::askForAcl() {
+    auto* dialog = new AclDialog(m_path, *m_withAcl, m_client.identities(), this);
+    connect(dialog, &AclDialog::identityGiven, this, [this](const std::string& who) {
+        const QString both = QString::fromStdString(who);
+        m_client.signIn(both.section(u':', 0, 0), both.section(u':', 1), this, [this](const QString& problem) {
+            if (!problem.isEmpty()) emit said(problem);
+        });
+    });
+    connect(dialog, &AclDialog::signOutAsked, this, [this] { m_client.signOut(); });
+    m_dialogs.keep(dialog);
+    dialog->open();
+}
+
+void RemoteZnodes::change(const RequestDialog& dialog) {
+    const command::ClientRequest request = dialog.request();
+    emit said({});
+    m_input.begin();
+    const QPointer access = qobject_cast<const AclDialog*>(&dialog);
+    if (!access) return send(request, std::nullopt);
+    client::Request look;
+    look.verb = client::Verb::GetAcl;
+    look.path = request.path;
+    m_client.ask(look, this, [this, request, access](const client::Answer& answer) {
+        if (!access) return;  // the user has discarded it meanwhile
+        const std::optional<tree::Znode> present = znodeWithAcl(answer);
+        const QString problem = present ? access->whyNotFor(&*present) : problemOf(answer);
+        problem.isEmpty() ? send(request, present) : refuse(request, problem, true, present);
+    });
+}
+
+void RemoteZnodes::send(const command::ClientRequest& request, const std::optional<tree::Znode>& present) {
+    if (!m_isAllowed) return refuse(request, tr("changes are not allowed any more"), true, present);
+    m_client.ask(client::requestOf(request), this, [this, request, present](const client::Answer& answer) {
+        if (request.path == m_path) readShown();
+        const QString problem = problemOf(answer, request);
+        if (!problem.isEmpty()) return refuse(request, problem, !answer.connectionLoss, present);
+        m_dialogs.answered(request, {});
+        if (request.verb != command::ClientVerb::Create)
+            return emit said(tr("The ACL of %1 is saved.").arg(spelt(request.path)));
+        emit said(tr("Created: %1").arg(spelt(answer.path)));
+        if (m_wanted.empty()) goToNew(answer.path);
+    });
+}
+
+void RemoteZnodes::refuse(const command::ClientRequest& request, const QString& problem, bool isKnown,
+                          const std::optional<tree::Znode>& present) {
+    m_dialogs.answered(request, problem, isKnown, present ? &*present : nullptr);
+    const QString words = isKnown ? tr("%1: %2.") : tr("%1: %2, so whether it happened is unknown.");
+    emit said(words.arg(spelt(request.path), problem));
+}
+
+}  // namespace qs::app
+
+#include "moc_remote_znodes.cpp"

@@ -1,0 +1,120 @@
+// The znodes of an ensemble that others run: the tree, and the data, stat and ACL of the chosen one. Changes nothing
+// until the user allows it.
+#pragma once
+
+#include <QWidget>
+#include <optional>
+
+#include "app/views/znodes/actions/kept_dialogs.h"
+#include "app/views/znodes/actions/subtree.h"
+#include "app/views/znodes/actions/write_run.h"
+#include "app/views/znodes/editor/latest_aside.h"
+#include "app/workspaces/remote/remote_client.h"
+#include "engine/trace/command/command.h"
+#include "engine/zookeeper/tree/tree.h"
+
+class QAction;
+class QLabel;
+class QLineEdit;
+class QStackedWidget;
+class QTabWidget;
+class QToolButton;
+class QTreeView;
+
+namespace qs::app {
+
+class RemoteFinder;
+class RemoteTree;
+class StatView;
+class SubtreeReader;
+class UnsavedLine;
+class WrappedLabel;
+class ZnodeEditor;
+
+class RemoteZnodes : public QWidget {
+    Q_OBJECT
+public:
+    /// `chroot`: that of the client; the user sees whole paths.
+    RemoteZnodes(RemoteClient& client, const std::string& chroot, QWidget* parent = nullptr);
+
+    void setAllowed(bool allowed);
+    /// Chooses the znode. `path`: as the servers have it.
+    void goToServerPath(const QString& path);
+    /// Reads the shown znode and the names below it again, as somebody who signs in may see more.
+    void readAgain();
+    /// The znodes whose text is not known to be saved, and a deletion that is under way: "/a, /b". Empty: there are
+    /// none.
+    QString unsavedInWords() const;
+
+signals:
+    /// The outcome of the last deed as a sentence; empty: there is nothing to say.
+    void said(const QString& sentence);
+    void sessionAsked(qs::SessionId session);
+
+private:
+    void makeKeys();
+    QWidget* makeTools();
+    QWidget* makeTree();
+    QTabWidget* makeDetails();
+    QWidget* makeAccess();
+
+    void choose(const std::string& path);
+    void readShown();
+    void takeData(const client::Answer& answer);
+    void takeAcl(const client::Answer& answer);
+    void goTo(const std::string& path);
+    void goOn();
+    void goToNew(const std::string& path);
+    void stay(const QModelIndex& parent, int first, int last);
+    void refresh();
+
+    void save(const std::string& path, const std::string& bytes, std::int32_t version, Zxid created);
+    void write(const command::ClientRequest& request);
+    void finishSave(const std::string& path, const std::string& bytes, const QString& problem, bool isKnown);
+    bool hasText(const std::string& path) const;
+    void chooseWithoutRow(const std::string& path);
+    void showUnsaved();
+    QString whyNotSent() const;
+    void askToCreate();
+    void askToDelete();
+    void askToDelete(const std::string& path, SubtreeReader& reader);
+    void showDeletion();
+    void askForAcl();
+    /// Sends the request of a dialog, and says what became of it. The present ACL is read before a new one is sent.
+    void change(const RequestDialog& dialog);
+    /// `present`: the znode with that ACL; none: the request is for a new znode.
+    void send(const command::ClientRequest& request, const std::optional<tree::Znode>& present);
+    void refuse(const command::ClientRequest& request, const QString& problem, bool isKnown,
+                const std::optional<tree::Znode>& present);
+    void step(const command::ClientRequest& request);
+    QString spelt(const std::string& path) const;
+
+    RemoteClient& m_client;
+    const std::string m_chroot;
+    RemoteTree* m_tree;
+    WriteRun m_run;  ///< the deletion of a subtree
+    QLineEdit* m_typed;
+    QTreeView* m_view;
+    RemoteFinder* m_finder;
+    UnsavedLine* m_unsaved;  ///< names what is not saved and not in sight
+    LatestAside<std::pair<std::string, WritePlan>> m_deletion{[this] { showDeletion(); }};  ///< a path, and its plan
+    KeptDialogs m_dialogs{*this};
+    InputWatch m_input{*this};  ///< since m_wanted was set, or the request for a new znode was made
+    QTabWidget* m_details = nullptr;
+    QStackedWidget* m_data;  ///< the editor, or the reason that there is nothing to edit
+    QLabel* m_unread;
+    ZnodeEditor* m_editor;
+    StatView* m_stat;
+    WrappedLabel* m_acl;
+    QAction* m_search;
+    QAction* m_create;
+    QAction* m_delete;
+    QAction* m_changeAcl;
+    bool m_isAllowed = false;
+    std::string m_path;                    ///< the chosen znode; empty: none is
+    std::optional<tree::Znode> m_znode;    ///< its state as read last
+    std::optional<tree::Znode> m_withAcl;  ///< its stat and ACL as read last; none: it may not be read
+    std::string m_wanted;                  ///< znode to choose as soon as the names on the way to it are read
+};
+
+}  // namespace qs::app

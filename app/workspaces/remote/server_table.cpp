@@ -1,0 +1,127 @@
+#include "app/workspaces/remote/server_table.h"
+
+#include <QLocale>
+
+#include "app/backend/remote/connection.h"
+#include "app/backend/remote/server_word.h"
+#include "app/model/store/znode_text.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int EveryMs = 5000;
+
+}  // namespace
+
+ServerTable::ServerTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
+                         QObject* parent)
+    : QAbstractTableModel(parent), m_tls(tls) {
+    for (const client::ServerAddress& server : servers)
+        m_rows.push_back({server});
+    connect(&m_timer, &QTimer::timeout, this, &ServerTable::askAll);
+    m_timer.start(EveryMs);
+    askAll();
+}
+
+void ServerTable::askAll() {
+    for (std::size_t row = 0; row < m_rows.size(); ++row)
+        if (!m_rows[row].isAsked) ask(row);
+}
+
+void ServerTable::ask(std::size_t row) {
+    Row& its = m_rows[row];
+    its.isAsked = true;
+    askWord({QString::fromStdString(its.address.host), its.address.port}, m_tls, "srvr", MaxStatusBytes, this,
+            [this, row](const QByteArray& answer, const QString& problem) {
+                m_rows[row].isAsked = false;
+                take(row, answer, problem);
+            });
+}
+
+void ServerTable::take(std::size_t row, const QByteArray& answer, const QString& why) {
+    Row& its = m_rows[row];
+    its.report = parseReport(answer);
+    its.problem.clear();
+    its.details = answer.isEmpty() ? why : QString::fromUtf8(answer).trimmed();
+    if (its.report) {
+        its.details.clear();
+    } else if (answer.isEmpty()) {
+        its.problem = tr("not reached");
+    } else if (isForbidden(answer)) {
+        its.problem = tr("does not tell");
+        its.details = tr("Its zoo.cfg would need: 4lw.commands.whitelist=srvr");
+    } else {
+        its.problem = tr("does not serve");
+    }
+    emit dataChanged(index(static_cast<int>(row), 0), index(static_cast<int>(row), ColumnCount - 1));
+    emit reported(static_cast<int>(row), its.report);
+}
+
+int ServerTable::rowCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
+}
+
+int ServerTable::columnCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : ColumnCount;
+}
+
+QVariant ServerTable::data(const QModelIndex& index, int role) const {
+    const Row& row = m_rows[static_cast<std::size_t>(index.row())];
+    const bool isNumber = index.column() >= Zxid && index.column() <= Znodes;
+    if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+    if (role == Qt::ToolTipRole && !row.details.isEmpty()) return row.details;
+    if (role != Qt::DisplayRole) return {};
+    if (index.column() == Address) return nameOf(row.address);
+    if (row.report) return words(*row.report, index.column());
+    return index.column() == Role ? (row.problem.isEmpty() ? tr("asked...") : row.problem) : QString();
+}
+
+QString ServerTable::words(const ServerReport& report, int column) const {
+    const QLocale locale;
+    switch (column) {
+        case Role:
+            return report.mode;
+        case Zxid:
+            return toText(report.zxid);
+        case Latency:
+            return tr("%1 ms, at most %2")
+                .arg(locale.toString(report.latencyMs, 'f', 1), locale.toString(report.mostLatencyMs));
+        case Connections:
+            return locale.toString(report.connections);
+        case Waiting:
+            return locale.toString(report.outstanding);
+        case Znodes:
+            return locale.toString(report.znodes);
+        default:
+            return report.version;
+    }
+}
+
+QVariant ServerTable::headerData(int section, Qt::Orientation orientation, int role) const {
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
+    switch (section) {
+        case Address:
+            return tr("Server");
+        case Role:
+            return tr("Role");
+        case Zxid:
+            return tr("Last zxid");
+        case Latency:
+            return tr("Latency");
+        case Connections:
+            return tr("Connections");
+        case Waiting:
+            return tr("Requests waiting");
+        case Znodes:
+            return tr("Znodes");
+        default:
+            return tr("Version");
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_server_table.cpp"

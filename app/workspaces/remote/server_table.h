@@ -1,0 +1,50 @@
+// Item model of the servers of an ensemble that others run. Asks each of them for its state every five seconds.
+#pragma once
+
+#include <QAbstractTableModel>
+#include <QTimer>
+#include <vector>
+
+#include "app/backend/net/server_socket.h"
+#include "app/backend/remote/server_report.h"
+#include "engine/client/session/connect_string.h"
+
+namespace qs::app {
+
+class ServerTable : public QAbstractTableModel {
+    Q_OBJECT
+public:
+    enum Column { Address, Role, Zxid, Latency, Connections, Waiting, Znodes, Version, ColumnCount };
+
+    ServerTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
+                QObject* parent = nullptr);
+
+    int rowCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& parent = {}) const override;
+    QVariant data(const QModelIndex& index, int role) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+
+signals:
+    /// A server has answered; nullopt: it has not, or does not serve. `server`: its row.
+    void reported(int server, const std::optional<qs::app::ServerReport>& report);
+
+private:
+    struct Row {
+        client::ServerAddress address;
+        std::optional<ServerReport> report = {};
+        QString problem = {};  ///< why there is no report, in a few words; empty: nobody has answered yet
+        QString details = {};  ///< the same in a sentence
+        bool isAsked = false;  ///< a question is under way
+    };
+
+    void askAll();
+    void ask(std::size_t row);
+    void take(std::size_t row, const QByteArray& answer, const QString& why);
+    QString words(const ServerReport& report, int column) const;
+
+    std::vector<Row> m_rows;
+    const std::optional<Tls> m_tls;
+    QTimer m_timer;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,134 @@
+#include "app/workspaces/remote/session_page.h"
+
+#include <QHeaderView>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QSortFilterProxyModel>
+#include <QSplitter>
+#include <QTableView>
+#include <QVBoxLayout>
+
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/wrapped_label.h"
+#include "app/workspaces/remote/remote_client.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int AskEveryMs = 10'000;
+
+}  // namespace
+
+SessionPage::SessionPage(const RemoteClient& client, const std::vector<client::ServerAddress>& servers,
+                         const std::optional<Tls>& tls, QWidget* parent)
+    : QWidget(parent),
+      m_client(client),
+      m_table(new SessionTable(servers, tls, this)),
+      m_found(new QSortFilterProxyModel(this)),
+      m_view(new QTableView(this)),
+      m_filter(new QLineEdit(this)),
+      m_owned(new QListWidget(this)),
+      m_silent(new WrappedLabel(this)) {
+    m_filter->setObjectName(u"sessionFilter"_s);
+    m_filter->setPlaceholderText(tr("Address, session or server"));
+    m_filter->setAccessibleName(m_filter->placeholderText());
+    m_filter->setClearButtonEnabled(true);
+    m_found->setSourceModel(m_table);
+    m_found->setFilterKeyColumn(-1);
+    m_found->setFilterCaseSensitivity(Qt::CaseInsensitive);
+    m_view->setObjectName(u"attachSessions"_s);
+    m_view->setAccessibleName(tr("Sessions"));
+    m_view->setModel(m_found);
+    m_view->setSelectionBehavior(QAbstractItemView::SelectRows);
+    m_view->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_view->setTabKeyNavigation(false);
+    m_view->setShowGrid(false);
+    m_view->verticalHeader()->hide();
+    m_view->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_view->horizontalHeader()->setStretchLastSection(true);
+    m_silent->setObjectName(u"sessionSilent"_s);
+    m_silent->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_owned->setObjectName(u"sessionOwned"_s);
+    auto* right = new QWidget(this);
+    auto* owned = new Label(tr("&Its ephemeral znodes"), right);
+    owned->setBuddy(m_owned);
+    auto* beside = new QVBoxLayout(right);
+    beside->setContentsMargins(0, 0, 0, 0);
+    beside->addWidget(owned);
+    beside->addWidget(m_owned, 1);
+    auto* parts = new QSplitter(this);
+    parts->setChildrenCollapsible(false);
+    parts->addWidget(m_view);
+    parts->addWidget(right);
+    parts->setStretchFactor(0, 3);
+    parts->setStretchFactor(1, 1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 8, 0, 0);
+    column->addWidget(m_filter);
+    column->addWidget(parts, 1);
+    column->addWidget(m_silent);
+    connect(&m_timer, &QTimer::timeout, this, &SessionPage::ask);
+    connect(m_filter, &QLineEdit::textChanged, m_found, &QSortFilterProxyModel::setFilterFixedString);
+    connect(m_table, &SessionTable::told, this, &SessionPage::take);
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
+        if (!now.isValid()) return;
+        m_chosen = m_table->sessionAt(m_found->mapToSource(now).row());
+        showOwned();
+    });
+    connect(m_owned, &QListWidget::itemActivated, this,
+            [this](const QListWidgetItem* item) { emit znodeAsked(item->text()); });
+}
+
+void SessionPage::choose(SessionId session) {
+    m_filter->clear();
+    m_chosen = session;
+    take();
+}
+
+void SessionPage::ask() {
+    m_table->setOwn(m_client.session());
+    m_table->ask();
+}
+
+/// Shows what the servers have told, with the same session chosen as before.
+void SessionPage::take() {
+    const QStringList silent = m_table->silentServers();
+    m_silent->setVisible(!silent.isEmpty() || !m_table->limitError().isEmpty());
+    m_silent->setWords(
+        silent.isEmpty() ? m_table->limitError()
+                         : tr("%1: clients are not shown, because the four-letter word cons is not allowed there. This "
+                              "line in zoo.cfg would change that: 4lw.commands.whitelist=srvr,cons,dump")
+                               .arg(silent.join(u", "_s)));
+    const int row = m_table->rowOf(m_chosen);
+    const QModelIndex at = row < 0 ? QModelIndex() : m_found->mapFromSource(m_table->index(row, 0));
+    if (at.isValid()) m_view->setCurrentIndex(at);
+    showOwned();
+}
+
+void SessionPage::showOwned() {
+    const QStringList paths = m_table->ownedBy(m_chosen);
+    QStringList before;
+    for (int i = 0; i < m_owned->count(); ++i)
+        before << m_owned->item(i)->text();
+    if (paths == before) return;
+    m_owned->clear();
+    m_owned->addItems(paths);
+}
+
+void SessionPage::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    ask();
+    m_timer.start(AskEveryMs);
+}
+
+void SessionPage::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    m_timer.stop();
+}
+
+}  // namespace qs::app
+
+#include "moc_session_page.cpp"

@@ -1,0 +1,53 @@
+// The clients of an ensemble that others run, and the ephemeral znodes of the chosen one. Asks the servers only while
+// it is visible.
+#pragma once
+
+#include <QTimer>
+#include <QWidget>
+
+#include "app/workspaces/remote/session_table.h"
+
+class QLineEdit;
+class QListWidget;
+class QSortFilterProxyModel;
+class QTableView;
+
+namespace qs::app {
+
+class RemoteClient;
+class WrappedLabel;
+
+class SessionPage : public QWidget {
+    Q_OBJECT
+public:
+    SessionPage(const RemoteClient& client, const std::vector<client::ServerAddress>& servers,
+                const std::optional<Tls>& tls, QWidget* parent = nullptr);
+
+    /// Chooses the session, as soon as the servers have told of it.
+    void choose(SessionId session);
+
+signals:
+    /// `path`: as the servers have it.
+    void znodeAsked(const QString& path);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
+
+private:
+    void ask();
+    void take();
+    void showOwned();
+
+    const RemoteClient& m_client;
+    SessionTable* m_table;
+    QSortFilterProxyModel* m_found;
+    QTableView* m_view;
+    QLineEdit* m_filter;
+    QListWidget* m_owned;
+    WrappedLabel* m_silent;
+    SessionId m_chosen;  ///< stays chosen when the table is read anew
+    QTimer m_timer;
+};
+
+}  // namespace qs::app

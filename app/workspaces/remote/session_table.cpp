@@ -1,0 +1,215 @@
+#include "app/workspaces/remote/session_table.h"
+
+#include <QLocale>
+#include <QNetworkReply>
+#include <QUrl>
+#include <algorithm>
+#include <utility>
+
+#include "app/backend/remote/server_word.h"
+#include "app/model/store/znode_text.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int AdminPatienceMs = 4000;
+
+}  // namespace
+
+SessionTable::SessionTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
+                           QObject* parent)
+    : QAbstractTableModel(parent), m_tls(tls) {
+    for (const client::ServerAddress& server : servers)
+        m_servers.push_back({server});
+}
+
+// --- Questions -----------------------------------------------------------------------------------------------------
+
+ServerPlace SessionTable::placeOf(std::size_t server) const {
+    const client::ServerAddress& address = m_servers[server].address;
+    return {QString::fromStdString(address.host), address.port};
+}
+
+void SessionTable::ask() {
+    if (m_open > 0) return;
+    m_hasOwners = false;
+    m_limitError.clear();
+    m_open = static_cast<int>(m_servers.size());
+    for (std::size_t server = 0; server < m_servers.size(); ++server)
+        askWords(server);
+}
+
+/// The table of servers already shows all other problems.
+void SessionTable::noteProblem(std::size_t server, const QString& problem) {
+    if (problem != responseTooLarge(MaxListingBytes)) return;
+    m_limitError = tr("%1: %2. This list is incomplete.").arg(nameOf(m_servers[server].address), problem);
+}
+
+void SessionTable::askWords(std::size_t server) {
+    askWord(placeOf(server), m_tls, "cons", MaxListingBytes, this,
+            [this, server](const QByteArray& answer, const QString& problem) {
+                noteProblem(server, problem);
+                m_servers[server].clients = parseConnections(answer);
+                m_servers[server].isSilent = isForbidden(answer);
+                if (m_servers[server].isSilent) return askAdmin(server);
+                if (answer.isEmpty() || m_hasOwners) return end();
+                m_hasOwners = true;
+                askWord(placeOf(server), m_tls, "dump", MaxListingBytes, this,
+                        [this, server](const QByteArray& dump, const QString& dumpProblem) {
+                            noteProblem(server, dumpProblem);
+                            if (dump.isEmpty() || isForbidden(dump)) {
+                                m_hasOwners = false;
+                            } else {
+                                m_owners = parseOwners(dump);
+                            }
+                            end();
+                        });
+            });
+}
+
+/// Servers that share a host are not asked: the usual port could belong to another one of them.
+void SessionTable::askAdmin(std::size_t server) {
+    const std::string& host = m_servers[server].address.host;
+    const auto sharesHost = [&host](const Asked& other) { return other.address.host == host; };
+    if (std::ranges::count_if(m_servers, sharesHost) > 1) return end();
+    askAdmin(server, u"connections"_s, [this, server](const QByteArray& answer) {
+        const auto clients = parseAdminConnections(answer);
+        if (!clients) return end();
+        m_servers[server].isSilent = false;
+        m_servers[server].clients = *clients;
+        if (std::exchange(m_hasOwners, true)) return end();
+        askAdmin(server, u"dump"_s, [this](const QByteArray& dump) {
+            const auto owners = parseAdminOwners(dump);
+            m_hasOwners = owners.has_value();
+            if (owners) m_owners = *owners;
+            end();
+        });
+    });
+}
+
+void SessionTable::askAdmin(std::size_t server, const QString& command,
+                            const std::function<void(const QByteArray&)>& then) {
+    QUrl url;
+    url.setScheme(u"http"_s);
+    url.setHost(placeOf(server).host);
+    url.setPort(AdminPort);
+    url.setPath(u"/commands/"_s + command);
+    QNetworkRequest request(url);
+    request.setTransferTimeout(AdminPatienceMs);
+    request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
+    request.setRawHeader("Accept-Encoding", "identity");  // Turns off automatic decompression.
+    QNetworkReply* reply = m_network.get(request);
+    reply->setReadBufferSize(MaxListingBytes + 1);
+    connect(reply, &QNetworkReply::readyRead, this, [this, server, reply] {
+        if (reply->bytesAvailable() <= MaxListingBytes) return;
+        noteProblem(server, responseTooLarge(MaxListingBytes));
+        reply->abort();
+    });
+    connect(reply, &QNetworkReply::finished, this, [reply, then] {
+        reply->deleteLater();
+        then(reply->isOpen() ? reply->readAll() : QByteArray());
+    });
+}
+
+/// Ends the questions to one server. After the last one the rows are made anew.
+void SessionTable::end() {
+    if (--m_open > 0) return;
+    if (!m_hasOwners) m_owners.clear();
+    beginResetModel();
+    m_rows.clear();
+    Owners others = m_owners;
+    for (const Asked& server : m_servers) {
+        for (const ConnectedClient& client : server.clients) {
+            m_rows.push_back({client, nameOf(server.address)});
+            others.erase(client.session);
+        }
+    }
+    for (const auto& [session, paths] : others) {
+        m_rows.push_back({});
+        m_rows.back().client.session = session;
+    }
+    std::ranges::sort(m_rows, {}, [](const Row& row) { return row.client.session; });
+    endResetModel();
+    emit told();
+}
+
+QStringList SessionTable::silentServers() const {
+    QStringList out;
+    for (const Asked& server : m_servers)
+        if (server.isSilent) out << nameOf(server.address);
+    return out;
+}
+
+int SessionTable::rowOf(SessionId session) const {
+    const auto row = std::ranges::find(m_rows, session, [](const Row& each) { return each.client.session; });
+    return row == m_rows.end() ? -1 : static_cast<int>(row - m_rows.begin());
+}
+
+QStringList SessionTable::ownedBy(SessionId session) const {
+    const auto found = m_owners.find(session);
+    return found == m_owners.end() ? QStringList() : found->second;
+}
+
+// --- QAbstractTableModel -------------------------------------------------------------------------------------------
+
+int SessionTable::rowCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
+}
+
+int SessionTable::columnCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : ColumnCount;
+}
+
+QVariant SessionTable::data(const QModelIndex& index, int role) const {
+    const bool isNumber = index.column() >= Owns && index.column() != Last;
+    if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+    if (role != Qt::DisplayRole) return {};
+    return words(m_rows[static_cast<std::size_t>(index.row())], index.column());
+}
+
+QString SessionTable::words(const Row& row, int column) const {
+    const QLocale locale;
+    const ConnectedClient& client = row.client;
+    if (column == Session) return toText(client.session);
+    if (column == Owns) return locale.toString(ownedBy(client.session).size());
+    if (row.server.isEmpty()) return column == Client ? tr("not known") : QString();
+    switch (column) {
+        case Client:
+            return client.session == m_own ? tr("%1 (this window)").arg(client.address) : client.address;
+        case Server:
+            return row.server;
+        case Requests:
+            return locale.toString(client.requests);
+        case Last:
+            return client.last;
+        default:
+            return tr("%1 ms").arg(locale.toString(client.latencyMs, 'f', 0));
+    }
+}
+
+QVariant SessionTable::headerData(int section, Qt::Orientation orientation, int role) const {
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
+    switch (section) {
+        case Client:
+            return tr("Client");
+        case Server:
+            return tr("Server");
+        case Session:
+            return tr("Session");
+        case Owns:
+            return tr("Ephemerals");
+        case Requests:
+            return tr("Requests");
+        case Last:
+            return tr("Last request");
+        default:
+            return tr("Latency");
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_session_table.cpp"

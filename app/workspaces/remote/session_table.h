@@ -1,0 +1,79 @@
+// Item model of the clients of an ensemble that others run, with what their sessions own. Each server is asked for its
+// own clients, and one of them for the ephemeral znodes, by the four-letter words cons and dump. A server that does not
+// allow them is asked through its admin server, if it has one at the usual port.
+#pragma once
+
+#include <QAbstractTableModel>
+#include <QNetworkAccessManager>
+#include <vector>
+
+#include "app/backend/net/server_socket.h"
+#include "app/backend/remote/session_report.h"
+#include "engine/client/session/connect_string.h"
+
+namespace qs::app {
+
+class SessionTable : public QAbstractTableModel {
+    Q_OBJECT
+public:
+    enum Column { Client, Server, Session, Owns, Requests, Last, Latency, ColumnCount };
+    static constexpr int AdminPort = 8080;  ///< as in ZooKeeper's default configuration
+
+    SessionTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
+                 QObject* parent = nullptr);
+
+    /// Asks all servers, unless answers are still missing.
+    void ask();
+    /// The session of this window, which is marked.
+    void setOwn(SessionId session) { m_own = session; }
+    /// The servers that do not allow to be asked, as "host:port".
+    QStringList silentServers() const;
+    /// Returns a message if a response was discarded because of its size, or an empty string otherwise.
+    const QString& limitError() const { return m_limitError; }
+
+    SessionId sessionAt(int row) const { return m_rows[static_cast<std::size_t>(row)].client.session; }
+    /// The row of the session; -1: there is none.
+    int rowOf(SessionId session) const;
+    /// Paths of the ephemeral znodes of the session, as the servers have them.
+    QStringList ownedBy(SessionId session) const;
+
+    int rowCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& parent = {}) const override;
+    QVariant data(const QModelIndex& index, int role) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+
+signals:
+    /// All servers have answered, or have let the time for it pass.
+    void told();
+
+private:
+    struct Asked {
+        client::ServerAddress address;
+        bool isSilent = false;  ///< does not allow to be asked
+        QList<ConnectedClient> clients = {};
+    };
+    struct Row {
+        ConnectedClient client;
+        QString server;  ///< empty: no server tells who has the session
+    };
+
+    ServerPlace placeOf(std::size_t server) const;
+    void noteProblem(std::size_t server, const QString& problem);
+    void askWords(std::size_t server);
+    void askAdmin(std::size_t server);
+    void askAdmin(std::size_t server, const QString& command, const std::function<void(const QByteArray&)>& then);
+    void end();
+    QString words(const Row& row, int column) const;
+
+    std::vector<Asked> m_servers;
+    const std::optional<Tls> m_tls;
+    QNetworkAccessManager m_network;
+    int m_open = 0;            ///< number of questions under way
+    bool m_hasOwners = false;  ///< m_owners is from the present round of questions, or on its way
+    Owners m_owners;
+    QString m_limitError;
+    SessionId m_own;
+    std::vector<Row> m_rows;  ///< by session
+};
+
+}  // namespace qs::app

@@ -1,0 +1,68 @@
+#include "app/workspaces/remote/sign_in_dialog.h"
+
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include "app/common/plain_text.h"
+#include "app/ui/widgets/wrapped_label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
+    : QDialog(parent), m_user(new QLineEdit(this)), m_password(new QLineEdit(this)) {
+    setWindowTitle(tr("Sign in"));
+    m_user->setObjectName(u"signInUser"_s);
+    m_password->setObjectName(u"signInPassword"_s);
+    m_password->setEchoMode(QLineEdit::Password);
+    constexpr int Columns = 32;
+    m_user->setMinimumWidth(Columns * fontMetrics().averageCharWidth());
+    auto* words = new WrappedLabel(this);
+    words->setWords(users.isEmpty() ? tr("For znodes whose ACL names a user.")
+                                    : tr("This session is signed in as %1.").arg(abbreviated(users.join(u", "_s))));
+    auto* note = new WrappedLabel(this);
+    note->setForegroundRole(QPalette::PlaceholderText);
+    note->setWords(tr("ZooKeeper takes any password here. A wrong one opens nothing."));
+    auto* form = new QFormLayout;
+    form->addRow(tr("&User"), m_user);
+    form->addRow(tr("&Password"), m_password);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    QPushButton* signIn = buttons->addButton(tr("&Sign in"), QDialogButtonBox::AcceptRole);
+    signIn->setDefault(true);
+    signIn->setEnabled(false);
+    if (!users.isEmpty()) {
+        QPushButton* out = buttons->addButton(tr("Sign &out"), QDialogButtonBox::ResetRole);
+        out->setObjectName(u"signOut"_s);
+        out->setAutoDefault(false);
+        out->setToolTip(tr("Begins a new session. Ephemeral znodes that this window has created go."));
+        connect(out, &QPushButton::clicked, this, [this] {
+            emit signOutAsked();
+            reject();
+        });
+    }
+    auto* column = new QVBoxLayout(this);
+    column->addWidget(words);
+    column->addLayout(form);
+    column->addWidget(note);
+    column->addWidget(buttons);
+    connect(m_user, &QLineEdit::textChanged, this,
+            [signIn](const QString& text) { signIn->setEnabled(!text.trimmed().isEmpty() && !text.contains(u':')); });
+    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+}
+
+QString SignInDialog::user() const {
+    return m_user->text().trimmed();
+}
+
+QString SignInDialog::password() const {
+    return m_password->text();
+}
+
+}  // namespace qs::app
+
+#include "moc_sign_in_dialog.cpp"

@@ -1,0 +1,79 @@
+#include "app/workspaces/start/card.h"
+
+#include <QHBoxLayout>
+#include <QPainter>
+
+#include "app/ui/style/flat_style.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/widgets/elided_label.h"
+#include "app/ui/widgets/label.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int CardIconSide = 24;
+constexpr int CardGap = 12;
+
+}  // namespace
+
+QLabel* mutedLabel(const QString& text, Type size, QWidget* parent) {
+    auto* label = new ElidedLabel(parent);
+    label->setText(text);
+    label->setFont(typeFont(size));
+    label->setForegroundRole(QPalette::PlaceholderText);
+    label->setContentsMargins(Card::Inset, 0, Card::Inset, 0);
+    return label;
+}
+
+Card::Card(Icon icon, const QString& title, const QString& words, QWidget* parent)
+    : QWidget(parent),
+      m_icon(icon),
+      m_column(new QVBoxLayout(this)),
+      m_head(new QHBoxLayout),
+      m_title(new Label(title, this)),
+      m_aside(new Label(this)),
+      m_words(mutedLabel(words, Type::Text, this)) {
+    m_title->setFont(typeFont(Type::Heading, true));
+    m_aside->setFont(typeFont(Type::Text));
+    m_aside->setForegroundRole(QPalette::PlaceholderText);
+    auto* heading = new QHBoxLayout;
+    heading->setContentsMargins(Inset, 0, Inset, 0);
+    heading->addSpacing(scaled(CardIconSide + CardGap));
+    heading->addWidget(m_title, 1);
+    heading->addWidget(m_aside);
+    auto* lines = new QVBoxLayout;
+    lines->setSpacing(scaled(4));
+    lines->addLayout(heading);
+    lines->addWidget(m_words);
+    m_head->setSpacing(scaled(8));
+    m_head->addLayout(lines, 1);
+    m_column->setSpacing(0);
+    m_column->addLayout(m_head);
+}
+
+void Card::addBeside(QWidget* widget) {
+    m_head->setContentsMargins(0, 0, Inset, 0);
+    m_head->addWidget(widget, 0, Qt::AlignVCenter);
+}
+
+void Card::setWords(const QString& words) {
+    m_words->setText(words);
+}
+
+void Card::setPadding(int pixels, int below) {
+    m_column->setContentsMargins(pixels - Inset, pixels, pixels - Inset, below);
+}
+
+void Card::paintEvent(QPaintEvent*) {
+    const Theme theme = themeOf(palette());
+    QPainter painter(this);
+    paintPlate(painter, rect(), theme.surface, theme.border);
+    const int side = scaled(CardIconSide);
+    const int left = m_column->contentsMargins().left() + Inset;
+    paintIcon(painter, m_icon, QRect(left, m_title->geometry().center().y() - side / 2, side, side), theme.muted);
+}
+
+}  // namespace qs::app
+
+#include "moc_card.cpp"

@@ -1,0 +1,66 @@
+#include "app/workspaces/start/ensemble_button.h"
+
+#include <QPainter>
+#include <QtMath>
+#include <algorithm>
+
+#include "app/ui/style/theme.h"
+#include "app/ui/style/type.h"
+
+namespace qs::app {
+
+EnsembleButton::EnsembleButton(const QString& words, int voters, QWidget* parent)
+    : PageButton(words, parent), m_voters(voters) {}
+
+void EnsembleButton::paintPicture(QPainter& painter, const QRectF& place) const {
+    constexpr qreal Least = 32;  // in less room the nodes run together
+    const qreal most = scaled(132);
+    const qreal iconSide = scaled(36);
+    const qreal side = std::min({place.width() - 24, place.height() - 16, most});
+    if (side < Least) return;
+    const Theme theme = themeOf(palette());
+    const QColor ink = underMouse() || hasFocus() ? theme.accent : theme.muted;
+    if (m_voters == 0) {
+        const qreal half = std::min(side, iconSide) / 2;
+        return paintIcon(painter, Icon::Settings, QRectF(place.center(), QSizeF()).adjusted(-half, -half, half, half),
+                         ink);
+    }
+    painter.setRenderHint(QPainter::Antialiasing);
+    const qreal node = side / 9;
+    if (m_voters == ThreeRoles) return paintRoles(painter, place.center(), side, theme, ink);
+    const qreal ring = side / 2 - node;
+    painter.setBrush(Qt::NoBrush);
+    painter.setPen(QPen(theme.border, 1.5));
+    painter.drawEllipse(place.center(), ring, ring);
+    painter.setPen(QPen(ink, 1.8));
+    painter.setBrush(theme.surface);
+    for (int i = 0; i < m_voters; ++i) {
+        const qreal angle = 2 * M_PI * i / m_voters;
+        painter.drawEllipse(place.center() + QPointF(ring * qSin(angle), -ring * qCos(angle)), node, node);
+    }
+}
+
+/// Paints two proposers, three acceptors and a learner, with the lines between them.
+void EnsembleButton::paintRoles(QPainter& painter, QPointF centre, qreal side, const Theme& theme, const QColor& ink) {
+    const qreal wide = side / 2 - side / 9;
+    const QList<QPointF> proposers{{-wide, -wide / 2}, {-wide, wide / 2}};
+    const QList<QPointF> acceptors{{0, -wide}, {0, 0}, {0, wide}};
+    const QPointF learner(wide, 0);
+    painter.setPen(QPen(theme.border, 1.5));
+    for (const QPointF& acceptor : acceptors) {
+        for (const QPointF& proposer : proposers)
+            painter.drawLine(centre + proposer, centre + acceptor);
+        painter.drawLine(centre + acceptor, centre + learner);
+    }
+    painter.setPen(QPen(ink, 1.8));
+    painter.setBrush(theme.surface);
+    const qreal node = side / 10;
+    for (const QPointF& at : proposers + QList<QPointF>{learner})
+        painter.drawEllipse(centre + at, node, node);
+    for (const QPointF& at : acceptors)
+        painter.drawRect(QRectF(centre + at - QPointF(node, node * 0.8), QSizeF(2 * node, 1.6 * node)));
+}
+
+}  // namespace qs::app
+
+#include "moc_ensemble_button.cpp"

@@ -1,0 +1,27 @@
+// Button that begins an ensemble, with a picture of its nodes.
+#pragma once
+
+#include "app/ui/widgets/page_button.h"
+
+namespace qs::app {
+
+struct Theme;
+
+class EnsembleButton : public PageButton {
+    Q_OBJECT
+public:
+    static constexpr int ThreeRoles = -1;
+
+    /// `voters`: number of nodes in the picture. 0: the picture shows settings; ThreeRoles: three columns of nodes.
+    EnsembleButton(const QString& words, int voters, QWidget* parent = nullptr);
+
+protected:
+    void paintPicture(QPainter& painter, const QRectF& place) const override;
+
+private:
+    static void paintRoles(QPainter& painter, QPointF centre, qreal side, const Theme& theme, const QColor& ink);
+
+    const int m_voters;
+};
+
+}  // namespace qs::app

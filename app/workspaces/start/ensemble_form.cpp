@@ -1,0 +1,189 @@
+#include "app/workspaces/start/ensemble_form.h"
+
+#include <QCheckBox>
+#include <QLineEdit>
+#include <QSpinBox>
+
+#include "app/backend/net/port_block.h"
+#include "app/model/store/text.h"
+#include "app/workspaces/start/paxos_form.h"
+#include "app/workspaces/start/store_form.h"
+#include "engine/simulation/scenario/ensemble_line.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace bounds = sim::bounds;
+
+namespace {
+
+template <class T>
+void readList(const QLineEdit& field, std::optional<T> (*parse)(std::string_view), T& to, FilledForm& out) {
+    const QString text = field.text().simplified().remove(u' ');
+    if (text.isEmpty()) return;
+    const auto value = parse(text.toStdString());
+    to = value.value_or(T{});
+    if (!value)
+        out.refuse(EnsembleForm::tr("%1: something like %2.").arg(field.accessibleName(), field.placeholderText()));
+}
+
+}  // namespace
+
+EnsembleForm::EnsembleForm(QWidget* parent)
+    : QTabWidget(parent),
+      m_usual(new FormPage(this)),
+      m_voters(m_usual->addNumber(
+          Left, {tr("&Voters"), u"newVoters"_s, tr("Nodes that vote and acknowledge: replicas=")}, bounds::Voters)),
+      m_observers(m_usual->addNumber(
+          Left, {tr("&Observers"), u"newObservers"_s, tr("Nodes that learn and do not vote: observers=")},
+          bounds::Observers)),
+      m_port(m_usual->addSwitchedNumber(
+          Left,
+          {tr("Outside &clients from port"), u"newOutside"_s, tr("Each node listens on a loopback port of its own")},
+          {tr("First client port"), u"newPort"_s,
+           tr("Of node 1, the others follow; the same number as in the settings")},
+          {1, LastPort})),
+      m_readOnly(
+          m_usual->addCheck(Left, {tr("&Read-only mode without a leader"), u"newReadOnly"_s,
+                                   tr("A node without a leader serves reads to clients that agree: readonly=")})),
+      m_lab(*m_usual, u"new"_s),
+      m_tick(m_usual->addDuration(Right,
+                                  {tr("&tickTime"), u"newTick"_s,
+                                   tr("The unit of initLimit and syncLimit; a leader pings every half of it: tick=")},
+                                  bounds::Tick)),
+      m_initLimit(m_usual->addNumber(
+          Right,
+          {tr("&initLimit"), u"newInitLimit"_s,
+           tr("How long a follower may take to join a leader, and a leader to gather its quorum: initLimit=")},
+          bounds::Limit, tr(" ticks"))),
+      m_syncLimit(
+          m_usual->addNumber(Right,
+                             {tr("s&yncLimit"), u"newSyncLimit"_s,
+                              tr("How long a leader and a follower may hear nothing of each other: syncLimit=")},
+                             bounds::Limit, tr(" ticks"))),
+      m_seldom(new FormPage(this)),
+      m_snapCount(m_seldom->addNumber(
+          Left, {tr("Snapshot every &n transactions"), u"newSnapCount"_s, tr("Of one node: snapCount=")},
+          bounds::Transactions)),
+      m_window(
+          m_seldom->addNumber(Left,
+                              {tr("Proposals &kept for DIFF"), u"newWindow"_s,
+                               tr("Committed ones that a leader keeps at hand; who lacks more gets a SNAP: window=")},
+                              bounds::Transactions)),
+      m_startCounter(m_seldom->addLine(
+          Left, {tr("Counter of an epoch starts &after"), u"newStartCounter"_s,
+                 tr("Near 4294967295 the counter runs out and the leader must begin another epoch: startCounter=")})),
+      m_firstSequence(
+          m_seldom->addNumber(Left,
+                              {tr("First se&quential number under /"), u"newFirstSequence"_s,
+                               tr("Near 2147483647 the numbers run over into negative ones: firstSequence=")},
+                              bounds::FirstSequence)),
+      m_finalizeWait(
+          m_seldom->addDuration(Right,
+                                {tr("Finalise &wait"), u"newFinalizeWait"_s,
+                                 tr("How long an election that has its quorum waits for a better vote: finalizeWait=")},
+                                bounds::FinalizeWait)),
+      m_weights(m_seldom->addLine(Right,
+                                  {tr("Wei&ghts of voters"), u"newWeights"_s,
+                                   tr("Voter 1 has two votes, voter 3 none; who is not named has one: weights=")},
+                                  u"1:2,3:0"_s)),
+      m_groups(m_seldom->addLine(Right,
+                                 {tr("Gro&ups of voters"), u"newGroups"_s,
+                                  tr("A quorum is most of the groups, each by more than half of its weight: groups=")},
+                                 u"1,2|3,4,5"_s)),
+      m_paxos(new PaxosForm(this)),
+      m_store(new StoreForm(this)) {
+    setDocumentMode(false);
+    addTab(m_usual, tr("ZAB"));
+    addTab(m_seldom, tr("ZAB: advanced"));
+    addTab(m_paxos, tr("Paxos"));
+    setTabToolTip(indexOf(m_paxos), tr("An ensemble that chooses a single value"));
+    addTab(m_store, tr("AP store"));
+    setTabToolTip(indexOf(m_store), tr("Nodes that answer alone, and agree later"));
+    for (const FormPage* page : {m_usual, m_seldom, static_cast<FormPage*>(m_paxos), static_cast<FormPage*>(m_store)})
+        connect(page, &FormPage::changed, this, &EnsembleForm::changed);
+    connect(this, &QTabWidget::currentChanged, this, &EnsembleForm::changed);
+    setValue({});
+    setFocusProxy(m_voters);  // the dialog opens with the focus in the first field; Shift+Tab leads to the tabs
+}
+
+void EnsembleForm::setValue(const NewEnsemble& value) {
+    if (value.lab.protocol == Protocol::Paxos) {
+        m_paxos->setValue(value);
+        return setCurrentWidget(m_paxos);
+    }
+    if (value.lab.protocol == Protocol::Eventual) {
+        m_store->setValue(value);
+        return setCurrentWidget(m_store);
+    }
+    if (currentWidget() == m_paxos || currentWidget() == m_store) setCurrentIndex(0);
+    const sim::LabConfig& lab = value.lab;
+    m_voters->setValue(lab.voters);
+    m_observers->setValue(lab.observers);
+    m_port.isOn->setChecked(value.clientPort != 0);
+    if (value.clientPort != 0) m_port.number->setValue(value.clientPort);
+    m_readOnly->setChecked(lab.readOnly);
+    m_lab.setValue(value);
+    m_tick->setValue(lab.tick);
+    m_initLimit->setValue(lab.initLimit);
+    m_syncLimit->setValue(lab.syncLimit);
+    m_finalizeWait->setValue(lab.finalizeWait);
+    m_snapCount->setValue(static_cast<int>(lab.snapCount));
+    m_window->setValue(static_cast<int>(lab.committedWindow));
+    m_startCounter->setText(QString::number(lab.startCounter));
+    m_firstSequence->setValue(lab.firstSequence);
+    m_weights->setText(QString::fromStdString(scenario::formatWeights(lab.weights)));
+    m_groups->setText(QString::fromStdString(scenario::formatGroups(lab.groups)));
+}
+
+quint16 EnsembleForm::clientPort() const {
+    return m_port.isOn->isChecked() ? static_cast<quint16>(m_port.number->value()) : 0;
+}
+
+FilledForm EnsembleForm::read() const {
+    if (currentWidget() == m_paxos) return m_paxos->read();
+    if (currentWidget() == m_store) {
+        FilledForm out = m_store->read();
+        out.value.clientPort = clientPort();
+        return out;
+    }
+    FilledForm out;
+    sim::LabConfig& lab = out.value.lab;
+    lab.voters = m_voters->value();
+    lab.observers = m_observers->value();
+    m_lab.readInto(out);
+    lab.readOnly = m_readOnly->isChecked();
+    const int replicas = lab.voters + lab.observers;
+    out.value.clientPort = clientPort();
+    if (m_port.isOn->isChecked() && m_port.number->value() + replicas - 1 > LastPort)
+        out.refuse(
+            tr("%1: no room below 65536 for %n node(s).", nullptr, replicas).arg(m_port.number->accessibleName()));
+    readTimes(out);
+    readSeldom(out);
+    const Text unfit = lab.membership().problem();
+    if (!unfit.empty()) out.refuse(tr("Weights and groups: %1.").arg(inWindowLanguage(unfit)));
+    return out;
+}
+
+void EnsembleForm::readTimes(FilledForm& out) const {
+    sim::LabConfig& lab = out.value.lab;
+    out.readDuration(*m_tick, lab.tick);
+    lab.initLimit = m_initLimit->value();
+    lab.syncLimit = m_syncLimit->value();
+    out.readDuration(*m_finalizeWait, lab.finalizeWait);
+}
+
+void EnsembleForm::readSeldom(FilledForm& out) const {
+    sim::LabConfig& lab = out.value.lab;
+    lab.snapCount = static_cast<std::size_t>(m_snapCount->value());
+    lab.committedWindow = static_cast<std::size_t>(m_window->value());
+    out.readNumber(*m_startCounter, bounds::StartCounter, lab.startCounter);
+    lab.firstSequence = m_firstSequence->value();
+    readList(*m_weights, scenario::parseWeights, lab.weights, out);
+    readList(*m_groups, scenario::parseGroups, lab.groups, out);
+}
+
+}  // namespace qs::app
+
+#include "moc_ensemble_form.cpp"

@@ -1,0 +1,54 @@
+// The form for a new simulated ensemble. It has a field for each setting in NewEnsemble except
+// LabConfig::clockOriginMs. Values have the same limits as in scenario files. The open page decides on the protocol:
+// ZAB, whose seldom needed settings have a page of their own, Paxos, or an AP store.
+#pragma once
+
+#include <QTabWidget>
+
+#include "app/workspaces/start/lab_fields.h"
+
+namespace qs::app {
+
+class PaxosForm;
+class StoreForm;
+
+class EnsembleForm : public QTabWidget {
+    Q_OBJECT
+public:
+    explicit EnsembleForm(QWidget* parent = nullptr);
+
+    void setValue(const NewEnsemble& value);
+    FilledForm read() const;
+
+signals:
+    void changed();
+
+private:
+    using enum FormPage::Column;
+
+    quint16 clientPort() const;  ///< 0: no program from outside connects
+    void readTimes(FilledForm& out) const;
+    void readSeldom(FilledForm& out) const;
+
+    FormPage* m_usual;
+    QSpinBox* m_voters;
+    QSpinBox* m_observers;
+    FormPage::SwitchedNumber m_port;
+    QCheckBox* m_readOnly;
+    LabFields m_lab;
+    DurationBox* m_tick;
+    QSpinBox* m_initLimit;
+    QSpinBox* m_syncLimit;
+    FormPage* m_seldom;
+    QSpinBox* m_snapCount;
+    QSpinBox* m_window;
+    QLineEdit* m_startCounter;
+    QSpinBox* m_firstSequence;
+    DurationBox* m_finalizeWait;
+    QLineEdit* m_weights;
+    QLineEdit* m_groups;
+    PaxosForm* m_paxos;
+    StoreForm* m_store;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,112 @@
+#include "app/workspaces/start/entry_model.h"
+
+#include <QDir>
+#include <algorithm>
+
+#include "app/ui/style/icons.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Whether a word of the text begins with `word`. Chinese has no blanks between words: there any place will do.
+bool hasWord(const QString& text, const QString& word) {
+    const auto isLatin = [](QChar sign) { return sign.isLetterOrNumber() && sign.unicode() < 0x2E80; };
+    for (qsizetype at = 0; (at = text.indexOf(word, at, Qt::CaseInsensitive)) >= 0; ++at)
+        if (at == 0 || !isLatin(text.at(at - 1)) || !isLatin(text.at(at))) return true;
+    return false;
+}
+
+}  // namespace
+
+void EntryModel::setContent(const StartContent& content) {
+    m_all.clear();
+    for (const StartQuestion& each : content.questions)
+        m_all.append({each.words, each.name, each.file, false, each.topics.split(u' ', Qt::SkipEmptyParts), each.steps,
+                      each.progress, each.isDone});
+    for (const StartFile& each : content.files)
+        m_all.append({each.name, each.note, each.path, true});
+    search({});
+}
+
+/// Whether each word of the search is in the text of the entry or, with `byNote`, in its note or its topics.
+bool EntryModel::fits(const Entry& entry, bool byNote) const {
+    return std::all_of(m_words.begin(), m_words.end(), [&](const QString& word) {
+        const auto isTopic = [&word](const QString& topic) { return topic.startsWith(word, Qt::CaseInsensitive); };
+        return hasWord(entry.words, word) ||
+               (byNote && (hasWord(entry.note, word) || std::ranges::any_of(entry.topics, isTopic)));
+    });
+}
+
+void EntryModel::setShowsFilms(bool on) {
+    m_showsFilms = on;
+    search({});
+}
+
+int EntryModel::lessons() const {
+    return static_cast<int>(std::ranges::count_if(m_all, [](const Entry& entry) { return entry.steps > 0; }));
+}
+
+int EntryModel::lessonsDone() const {
+    return static_cast<int>(std::ranges::count_if(m_all, &Entry::isDone));
+}
+
+int EntryModel::films() const {
+    return static_cast<int>(
+        std::ranges::count_if(m_all, [](const Entry& entry) { return !entry.isFile && entry.steps == 0; }));
+}
+
+void EntryModel::search(const QString& text) {
+    beginResetModel();
+    m_words = text.split(u' ', Qt::SkipEmptyParts);
+    m_shown.clear();
+    const auto belongs = [this](const Entry& entry) {
+        if (m_words.isEmpty()) return !entry.isFile && (entry.steps == 0) == m_showsFilms;
+        return fits(entry, !entry.isFile);
+    };
+    std::ranges::copy_if(m_all, std::back_inserter(m_shown), belongs);
+    std::ranges::stable_partition(m_shown, [this](const Entry& entry) { return fits(entry, false); });
+    endResetModel();
+}
+
+/// The name of the scenario, if the search found that and not the question. Else the length of a lesson and the
+/// progress in it; among the results of a search, a film is named as one.
+QString EntryModel::noteOf(const Entry& entry) const {
+    if (entry.isFile || !fits(entry, false)) return entry.note;
+    if (entry.steps == 0) return m_words.isEmpty() ? QString() : tr("film");
+    return entry.progress.isEmpty() ? tr("%n step(s)", nullptr, entry.steps) : entry.progress;
+}
+
+int EntryModel::rowCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : static_cast<int>(m_shown.size());
+}
+
+QVariant EntryModel::data(const QModelIndex& index, int role) const {
+    if (!index.isValid()) return {};
+    const Entry& entry = m_shown.at(index.row());
+    switch (role) {
+        case Qt::DisplayRole:
+            return entry.words;
+        case Qt::ToolTipRole:
+            return entry.isFile ? QDir::toNativeSeparators(entry.path) : entry.words + u'\n' + entry.note;
+        case Qt::AccessibleDescriptionRole:
+        case NoteRole:
+            return noteOf(entry);
+        case PathRole:
+            return entry.path;
+        case EntryList::IconRole:
+            return static_cast<int>(entry.isFile               ? Icon::File
+                                    : entry.steps == 0         ? Icon::Continue
+                                    : entry.isDone             ? Icon::Tick
+                                    : entry.progress.isEmpty() ? Icon::Question
+                                                               : Icon::Begun);
+        case IsFileRole:
+            return entry.isFile;
+        default:
+            return {};
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_entry_model.cpp"

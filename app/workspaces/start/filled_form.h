@@ -1,0 +1,43 @@
+// The content of a form for a new ensemble, and the reading of its fields. The first field that cannot be read gives
+// the form its problem.
+#pragma once
+
+#include <QCoreApplication>
+#include <QLineEdit>
+
+#include "app/workspaces/start/duration_box.h"
+#include "app/workspaces/start/new_ensemble.h"
+#include "engine/simulation/simulator/lab_bounds.h"
+
+namespace qs::app {
+
+struct FilledForm {
+    Q_DECLARE_TR_FUNCTIONS(FilledForm)
+public:
+    NewEnsemble value;
+    QString problem;  ///< text that names the first invalid field; empty if all are valid
+
+    void refuse(const QString& words) {
+        if (problem.isEmpty()) problem = words;
+    }
+    template <class T>
+    void readNumber(const QLineEdit& field, const sim::Bounds<T>& may, T& to) {
+        bool good = false;
+        const quint64 number = field.text().trimmed().toULongLong(&good);
+        if (good && number >= may.least && number <= may.most) {
+            to = static_cast<T>(number);
+            return;
+        }
+        refuse(tr("%1: a whole number from %2 to %3.").arg(field.accessibleName()).arg(may.least).arg(may.most));
+    }
+    void readDuration(const DurationBox& field, VirtualTime& to) {
+        const auto time = field.value();
+        to = time.value_or(to);
+        if (time) return;
+        const auto words = [](VirtualTime t) { return QString::fromStdString(formatDuration(t)); };
+        refuse(tr("%1: a duration such as 10ms or 2s, from %2 to %3.")
+                   .arg(field.accessibleName(), words(field.bounds().least), words(field.bounds().most)));
+    }
+};
+
+}  // namespace qs::app

@@ -1,0 +1,60 @@
+// A page of the form for a new ensemble: rows in two columns, so that the dialog fits a small screen. Each field has a
+// label, a name and a tool tip, and a change of a field is a change of the page.
+#pragma once
+
+#include <QWidget>
+#include <array>
+#include <initializer_list>
+
+#include "app/workspaces/start/duration_box.h"
+#include "engine/simulation/simulator/lab_bounds.h"
+
+class QCheckBox;
+class QComboBox;
+class QFormLayout;
+class QLineEdit;
+class QSpinBox;
+
+namespace qs::app {
+
+class FormPage : public QWidget {
+    Q_OBJECT
+public:
+    enum Column { Left, Right };
+    struct Words {
+        QString label;
+        QString name;  ///< object name
+        QString tip = {};
+    };
+    /// A number that can be switched off. The switch stands in place of its label.
+    struct SwitchedNumber {
+        QCheckBox* isOn;
+        QSpinBox* number;
+    };
+
+    explicit FormPage(QWidget* parent = nullptr);
+
+    // Each adds a row to the column, below those that it has.
+    QSpinBox* addNumber(Column column, const Words& words, const sim::Bounds<int>& may, const QString& suffix = {});
+    DurationBox* addDuration(Column column, const Words& words, const sim::Bounds<VirtualTime>& may);
+    /// `hint`: stands in the empty field. `button`: stands beside the field; null: none.
+    QLineEdit* addLine(Column column, const Words& words, const QString& hint = {}, QWidget* button = nullptr);
+    QCheckBox* addCheck(Column column, const Words& words);
+    /// `choices`: the words of each choice, and its data.
+    QComboBox* addChoice(Column column, const Words& words, std::initializer_list<std::pair<QString, int>> choices);
+    /// `isOn`: the words of the switch.
+    SwitchedNumber addSwitchedNumber(Column column, const Words& isOn, const Words& number,
+                                     const sim::Bounds<int>& may);
+
+signals:
+    void changed();
+
+private:
+    QSpinBox* makeNumber(const Words& words, const sim::Bounds<int>& may);
+    QCheckBox* makeCheck(const Words& words);
+    void addRow(Column column, const Words& words, QWidget* field);
+
+    std::array<QFormLayout*, 2> m_columns;
+};
+
+}  // namespace qs::app

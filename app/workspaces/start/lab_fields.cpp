@@ -1,0 +1,58 @@
+#include "app/workspaces/start/lab_fields.h"
+
+#include <QCheckBox>
+#include <QLineEdit>
+#include <QRandomGenerator>
+#include <QToolButton>
+#include <limits>
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr quint32 DiceSides = 1'000'000;  ///< limit of random seeds; they stay short enough to say aloud
+
+}  // namespace
+
+LabFields::LabFields(FormPage& page, const QString& prefix) {
+    using enum FormPage::Column;
+    auto* dice = new QToolButton(&page);
+    dice->setObjectName(prefix + u"SeedDice"_s);
+    dice->setText(u"\u2684"_s);
+    dice->setToolTip(tr("Draw a seed"));
+    dice->setAccessibleName(dice->toolTip());
+    dice->setFocusPolicy(Qt::StrongFocus);
+    m_seed = page.addLine(Left,
+                          {tr("S&eed"), prefix + u"Seed"_s,
+                           tr("Of all that is drawn: the same seed and the same commands give the same run: seed=")},
+                          {}, dice);
+    QObject::connect(dice, &QToolButton::clicked, m_seed, [seed = m_seed] {
+        seed->setText(QString::number(QRandomGenerator::global()->bounded(1U, DiceSides)));
+    });
+    m_paused = page.addCheck(Left, {tr("Start &paused"), prefix + u"Paused"_s});
+    m_latency = page.addDuration(
+        Right,
+        {tr("&Link delay"), prefix + u"Latency"_s, tr("Of a message one way; each takes 80 to 120 % of it: latency=")},
+        sim::bounds::Duration);
+    m_fsync = page.addDuration(
+        Right, {tr("&fsync"), prefix + u"Fsync"_s, tr("Of one durable write; each takes 80 to 120 % of it: fsync=")},
+        sim::bounds::Duration);
+}
+
+void LabFields::setValue(const NewEnsemble& value) {
+    m_seed->setText(QString::number(value.lab.seed));
+    m_paused->setChecked(value.paused);
+    m_latency->setValue(value.lab.latency);
+    m_fsync->setValue(value.lab.fsync);
+}
+
+void LabFields::readInto(FilledForm& out) const {
+    out.readNumber(*m_seed, {0, std::numeric_limits<std::uint64_t>::max()}, out.value.lab.seed);
+    out.value.paused = m_paused->isChecked();
+    out.readDuration(*m_latency, out.value.lab.latency);
+    out.readDuration(*m_fsync, out.value.lab.fsync);
+}
+
+}  // namespace qs::app

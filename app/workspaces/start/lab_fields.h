@@ -1,0 +1,25 @@
+// The settings that a simulated ensemble has whatever its protocol: seed, delays, and whether it begins in a pause.
+#pragma once
+
+#include "app/workspaces/start/filled_form.h"
+#include "app/workspaces/start/form_page.h"
+
+namespace qs::app {
+
+class LabFields {
+    Q_DECLARE_TR_FUNCTIONS(LabFields)
+public:
+    /// Adds the fields to the page, below the rows that it has. Their object names begin with `prefix`.
+    LabFields(FormPage& page, const QString& prefix);
+
+    void setValue(const NewEnsemble& value);
+    void readInto(FilledForm& out) const;
+
+private:
+    QLineEdit* m_seed;
+    QCheckBox* m_paused;
+    DurationBox* m_latency;
+    DurationBox* m_fsync;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,287 @@
+#include "app/workspaces/start/local_ensemble_dialog.h"
+
+#include <QCheckBox>
+#include <QDialogButtonBox>
+#include <QDir>
+#include <QFileDialog>
+#include <QFontDatabase>
+#include <QFormLayout>
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QSpinBox>
+#include <QVBoxLayout>
+#include <utility>
+
+#include "app/backend/local/own_lines.h"
+#include "app/backend/net/port_block.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/widgets/label.h"
+#include "engine/simulation/simulator/lab_bounds.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int FolderColumns = 44;
+constexpr int SlowMs = 300;  ///< if reading the folder takes longer, the dialog says so
+constexpr int LinesShown = 5;
+
+/// Returns the path in `field`. Expands a leading tilde, as a shell does.
+QString typedPath(const QLineEdit& field) {
+    const QString text = field.text().trimmed();
+    return text == u"~" || text.startsWith(u"~/") ? QDir::homePath() + text.mid(1) : text;
+}
+
+QSpinBox* number(QWidget& parent, const QString& name, int least, int most, int value) {
+    auto* box = new QSpinBox(&parent);
+    box->setObjectName(name);
+    box->setRange(least, most);
+    box->setValue(value);
+    return box;
+}
+
+}  // namespace
+
+LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunning, ClosingRun closing, QWidget* parent)
+    : QDialog(parent),
+      m_closing(std::move(closing)),
+      m_look(new FolderLook(this)),
+      m_wantsToKeep(keepRunning),
+      m_ownPort(begin.clientPort),
+      m_folder(new QLineEdit(begin.folder, this)),
+      m_voters(number(*this, u"localVoters"_s, sim::bounds::Voters.least, sim::bounds::Voters.most, begin.voters)),
+      m_observers(number(*this, u"localObservers"_s, sim::bounds::Observers.least, sim::bounds::Observers.most,
+                         begin.observers)),
+      m_port(number(*this, u"localPort"_s, 1, LastPort, begin.clientPort)),
+      m_lines(new QPlainTextEdit(begin.ownLines, this)),
+      m_production(new QCheckBox(tr("T&imes as in production"), this)),
+      m_keep(new QCheckBox(tr("&Keep running when this window closes"), this)),
+      m_says(new Label(this)) {
+    setWindowTitle(tr("Server processes"));
+    m_folder->setObjectName(u"localFolder"_s);
+    m_folder->setMinimumWidth(FolderColumns * fontMetrics().averageCharWidth());
+    m_folder->setToolTip(tr("Each server has its zoo.cfg, its data and its log there"));
+    m_port->setToolTip(tr("Of server 1; the others follow."));
+    m_lines->setObjectName(u"localLines"_s);
+    m_lines->setPlaceholderText(u"maxSessionTimeout=60000"_s);
+    m_lines->setToolTip(tr("Lines that each server's zoo.cfg gets, too; tickTime, initLimit and syncLimit among them"));
+    m_lines->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
+    m_lines->setTabChangesFocus(true);
+    m_lines->setFixedHeight(LinesShown * QFontMetrics(m_lines->font()).lineSpacing() + 2 * m_lines->frameWidth() +
+                            static_cast<int>(2 * m_lines->document()->documentMargin()));
+    m_production->setObjectName(u"localProduction"_s);
+    m_production->setChecked(hasProductionTimes(begin.ownLines));
+    m_production->setToolTip(
+        tr("Sessions last 4 to 40 s, and after the death of the leader nobody writes for more than half a second, as "
+           "with Apache's servers. Quicker servers can hide the faults of your program."));
+    m_keep->setObjectName(u"localKeep"_s);
+    m_keep->setChecked(keepRunning);
+    m_keep->setToolTip(
+        tr("The servers belong to a process of their own. Whoever opens the folder takes them up again."));
+    m_says->setObjectName(u"localSays"_s);
+    m_says->setWordWrap(true);
+    m_says->setMinimumHeight(2 * fontMetrics().lineSpacing());
+    m_says->setAlignment(Qt::AlignTop | Qt::AlignLeft);
+    m_says->setForegroundRole(QPalette::PlaceholderText);
+    auto* browse = new QPushButton(tr("&Browse..."), this);
+    browse->setAutoDefault(false);
+    setTabOrder(m_folder, browse);
+    setTabOrder(browse, m_voters);
+    auto* folder = new QHBoxLayout;
+    folder->addWidget(m_folder, 1);
+    folder->addWidget(browse);
+    auto* form = new QFormLayout;
+    form->addRow(tr("&Folder"), folder);
+    qobject_cast<QLabel*>(form->labelForField(folder))->setBuddy(m_folder);
+    form->addRow({}, m_says);
+    form->addRow(tr("&Voters"), m_voters);
+    form->addRow(tr("&Observers"), m_observers);
+    form->addRow(tr("First client &port"), m_port);
+    form->addRow(tr("More of &zoo.cfg"), m_lines);
+    form->addRow({}, m_production);
+    form->addRow({}, m_keep);
+    for (QWidget* field : {static_cast<QWidget*>(m_voters), static_cast<QWidget*>(m_observers),
+                           static_cast<QWidget*>(m_port), static_cast<QWidget*>(m_lines)})
+        field->setAccessibleName(qobject_cast<QLabel*>(form->labelForField(field))->text().remove(u'&'));
+    m_folder->setAccessibleName(tr("Folder"));
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    m_start = buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole);
+    m_start->setObjectName(u"localStart"_s);
+    m_start->setDefault(true);
+    auto* column = new QVBoxLayout(this);
+    column->addLayout(form);
+    column->addWidget(buttons);
+    connect(browse, &QPushButton::clicked, this, &LocalEnsembleDialog::browse);
+    connect(m_folder, &QLineEdit::textChanged, this, &LocalEnsembleDialog::onFolder);
+    connect(m_lines, &QPlainTextEdit::textChanged, this, &LocalEnsembleDialog::refresh);
+    connect(m_lines, &QPlainTextEdit::textChanged, m_production,
+            [this] { m_production->setChecked(hasProductionTimes(m_lines->toPlainText())); });
+    connect(m_production, &QCheckBox::clicked, m_lines,
+            [this](bool on) { m_lines->setPlainText(withProductionTimes(m_lines->toPlainText(), on)); });
+    connect(m_keep, &QCheckBox::toggled, this, &LocalEnsembleDialog::refresh);
+    for (QSpinBox* box : {m_voters, m_observers, m_port})
+        connect(box, &QSpinBox::valueChanged, this, &LocalEnsembleDialog::refresh);
+    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_look, &FolderLook::looked, this, &LocalEnsembleDialog::onLooked);
+    m_slow.setSingleShot(true);
+    connect(&m_slow, &QTimer::timeout, this, &LocalEnsembleDialog::onSlow);
+    onFolder();
+}
+
+void LocalEnsembleDialog::browse() {
+    // Not getExistingDirectory(): its dialog lies on the stack, and this one may be deleted while it is open.
+    auto* dialog = new QFileDialog(this, tr("Folder of the ensemble"), m_folder->text());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::Directory);
+    dialog->setOption(QFileDialog::ShowDirsOnly);
+    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& chosen) {
+        if (!chosen.isEmpty()) m_folder->setText(chosen);
+    });
+    dialog->open();
+}
+
+void LocalEnsembleDialog::onFolder() {
+    m_look->look(typedPath(*m_folder));
+    m_slow.start(SlowMs);
+    m_accepts = false;
+}
+
+/// Shows what the folder holds. Disables the fields of settings that existing servers determine. Closes the dialog if
+/// accept() has waited for the folder and an ensemble can start there.
+void LocalEnsembleDialog::onLooked(const FolderFacts& facts) {
+    m_slow.stop();
+    const bool accepts = std::exchange(m_accepts, false);
+    m_facts = facts;
+    const auto& [problem, held, set, kept, inUse] = m_facts;
+    const int offered = m_voters->value();
+    if (held || set) {
+        const Membership& members = set ? set->membership : held->membership;
+        m_voters->setValue(members.voters.size());
+        m_observers->setValue(members.observers.size());
+    }
+    if (held) m_lines->setPlainText(held->ownLines);
+    if (m_port->isEnabled()) m_ownPort = m_port->value();
+    for (QSpinBox* box : {m_voters, m_observers})
+        box->setEnabled(!held && !set);
+    for (QWidget* field : std::initializer_list<QWidget*>{m_port, m_lines, m_production})
+        field->setEnabled(!set && !kept);
+    if (m_keep->isEnabled()) m_wantsToKeep = m_keep->isChecked();
+    m_keep->setChecked(kept || m_wantsToKeep);
+    m_keep->setEnabled(!kept);
+    m_start->setText(kept ? tr("&Take up") : tr("&Start"));
+    const int portOfHeld = held && kept ? held->clientPort : m_ownPort;
+    m_port->setValue(set ? set->servers.begin()->second.ports.client : portOfHeld);
+    refresh();
+    if (accepts && m_start->isEnabled() && (isVisible() || m_voters->value() == offered)) return finish();
+    if (accepts && !isVisible()) open();
+}
+
+void LocalEnsembleDialog::onSlow() {
+    if (m_accepts && !isVisible()) open();
+    m_says->setText(tr("Looking into the folder..."));
+}
+
+void LocalEnsembleDialog::accept() {
+    m_accepts = m_look->looking();
+    if (m_accepts) return;
+    refresh();  // another program may have taken a port since the last change
+    if (m_start->isEnabled()) finish();
+}
+
+/// Makes the folder before the dialog closes, because the present run ends then.
+void LocalEnsembleDialog::finish() {
+    const auto error = m_facts.set || m_facts.kept ? std::nullopt : ServerFiles::claimFolder(typedPath(*m_folder));
+    if (!error) return QDialog::accept();
+    m_facts.problem = QString::fromStdString(error->message());
+    refresh();
+    m_folder->setFocus();
+    if (!isVisible()) open();
+}
+
+QString LocalEnsembleDialog::portProblem(const LocalEnsembleOptions& servers, const std::set<quint16>& closing) {
+    if (const auto* set = std::get_if<ServerSet>(&servers.servers)) {
+        for (const auto& [server, entry] : set->servers)
+            for (const quint16 port : {entry.ports.client, entry.ports.quorum, entry.ports.election})
+                if (port != 0 && findFreeBlock(port, 1, closing) != port)
+                    return tr("Port %1 of server %2 is in use.").arg(port).arg(server.value);
+        return {};
+    }
+    const auto& own = std::get<OwnServers>(servers.servers);
+    const int count = own.voters + own.observers;
+    // Besides its client port, each server has two ports for the other servers.
+    if (findFreeBlock(own.clientPort + count, 2 * count, closing) == 0)
+        return tr("No room for all ports of the servers below %1.").arg(LastPort + 1);
+    const PortBlock clients = probeBlock(own.clientPort, count, closing);
+    if (clients.busyPort == 0) return {};
+    if (clients.nextFree == 0) return tr("Port %1 is in use, and too few above it are free.").arg(clients.busyPort);
+    return tr("Port %1 is in use. %2 to %3 are free.")
+        .arg(clients.busyPort)
+        .arg(clients.nextFree)
+        .arg(clients.nextFree + count - 1);
+}
+
+QString LocalEnsembleDialog::problem() const {
+    if (!m_facts.problem.isEmpty() || m_facts.kept) return m_facts.problem;
+    const bool ends = !m_closing.folder.isEmpty() && QDir(m_closing.folder) == QDir(typedPath(*m_folder));
+    if (m_facts.inUse && !ends) return tr("Another window runs the servers in this folder.");
+    const QString ports = portProblem(chosen(), m_closing.ports);
+    if (!ports.isEmpty() || m_facts.set) return ports;
+    const auto lines = readOwnLines(m_lines->toPlainText());
+    return lines ? QString() : QString::fromStdString(lines.error().message());
+}
+
+QString LocalEnsembleDialog::whatBegins() const {
+    if (m_facts.kept)
+        return tr("The servers in the folder run already, without a window: they are taken up as they are.");
+    if (m_facts.set) {
+        QStringList ports;
+        for (const auto& [server, entry] : m_facts.set->servers)
+            ports << u"127.0.0.1:%1"_s.arg(entry.ports.client);
+        return tr("The folder holds zoo.cfg files that were not made here: the servers are started as they are, for "
+                  "clients at %1.")
+            .arg(ports.join(u", "_s));
+    }
+    QStringList out{m_facts.held ? tr("The folder holds an ensemble: it goes on with its data.")
+                                 : tr("A new ensemble.")};
+    if (!m_keep->isChecked()) out[0] += u' ' + tr("The servers end with this window.");
+    return (out + readOwnLines(m_lines->toPlainText())->warnings).join(u'\n');
+}
+
+void LocalEnsembleDialog::done(int result) {
+    m_look->disconnect(this);
+    QDialog::done(result);
+}
+
+/// Updates m_says and m_start after a change, unless the folder is still being read. In that case the change cancels an
+/// accept() that waits for the folder.
+void LocalEnsembleDialog::refresh() {
+    m_accepts = false;
+    if (m_look->looking()) return;
+    const QString wrong = problem();
+    m_start->setEnabled(wrong.isEmpty());
+    m_says->setText(wrong.isEmpty() ? whatBegins() : wrong);
+    QPalette colours = palette();
+    if (!wrong.isEmpty()) colours.setColor(QPalette::PlaceholderText, themeOf(colours).bad);
+    m_says->setPalette(colours);
+}
+
+LocalEnsembleOptions LocalEnsembleDialog::chosen() const {
+    LocalEnsembleOptions out;
+    out.keepRunning = m_keep->isChecked() || m_facts.kept;
+    if (m_facts.set) {
+        out.servers = *m_facts.set;
+        return out;
+    }
+    out.servers = OwnServers{m_voters->value(), m_observers->value(), static_cast<quint16>(m_port->value()),
+                             typedPath(*m_folder), m_lines->toPlainText().trimmed()};
+    return out;
+}
+
+}  // namespace qs::app
+
+#include "moc_local_ensemble_dialog.cpp"

@@ -1,0 +1,112 @@
+#include "app/workspaces/start/new_ensemble_dialog.h"
+
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QHBoxLayout>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+
+#include "app/ui/widgets/code_text.h"
+#include "app/ui/widgets/label.h"
+#include "app/workspaces/start/ensemble_form.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int TextColumns = 56;
+
+}  // namespace
+
+NewEnsembleDialog::NewEnsembleDialog(const NewEnsemble& begin, QWidget* parent)
+    : QDialog(parent),
+      m_form(new EnsembleForm(this)),
+      m_problem(new Label(this)),
+      m_warning(makeWarning()),
+      m_foot(new QStackedWidget(this)) {
+    setWindowTitle(tr("New ensemble"));
+    m_problem->setObjectName(u"newProblem"_s);
+    m_problem->setWordWrap(true);
+    m_foot->addWidget(m_problem);
+    m_foot->addWidget(m_warning);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel | QDialogButtonBox::RestoreDefaults, this);
+    m_start = buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole);
+    m_start->setObjectName(u"newStart"_s);
+    m_start->setDefault(true);
+    auto* texts = new QFormLayout;
+    m_scenario = addText(*texts, tr("In a scenario"), u"newScenarioLine"_s);
+    m_command = addText(*texts, tr("In a shell"), u"newCommandLine"_s);
+    m_command->setPlaceholderText(tr("begin a scenario file with the line above"));
+    auto* column = new QVBoxLayout(this);
+    column->setSpacing(4);  // the dialog must fit a small screen
+    column->setContentsMargins(11, 6, 11, 6);
+    column->addWidget(m_form, 1);
+    column->addLayout(texts);
+    column->addWidget(m_foot);
+    column->addWidget(buttons);
+    connect(m_form, &EnsembleForm::changed, this, &NewEnsembleDialog::refresh);
+    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(buttons->button(QDialogButtonBox::RestoreDefaults), &QPushButton::clicked, this, [this] {
+        NewEnsemble usual;
+        usual.lab.protocol = chosen().lab.protocol;
+        m_form->setValue(usual);
+    });
+    m_form->setValue(begin);
+    m_form->setFocus();
+    refresh();
+}
+
+QPlainTextEdit* NewEnsembleDialog::addText(QFormLayout& form, const QString& label, const QString& name) {
+    auto* text = new CodeText(this);
+    text->setObjectName(name);
+    text->setMinimumWidth(TextColumns * text->fontMetrics().horizontalAdvance(u'x'));
+    text->setAccessibleName(label);
+    auto* row = new QHBoxLayout;
+    row->addWidget(text, 1);
+    row->addWidget(text->makeCopyButton(tr("Copy: %1").arg(label)), 0, Qt::AlignTop);
+    form.addRow(label, row);
+    return text;
+}
+
+QWidget* NewEnsembleDialog::makeWarning() {
+    auto* warning = new QWidget(this);
+    warning->setObjectName(u"newWarning"_s);
+    auto* words = new Label(tr("This run will be lost."), warning);
+    auto* save = new QPushButton(tr("Sa&ve run..."), warning);
+    save->setObjectName(u"newSaveRun"_s);
+    save->setAutoDefault(false);
+    connect(save, &QPushButton::clicked, this, &NewEnsembleDialog::saveAsked);
+    auto* row = new QHBoxLayout(warning);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(words, 1);
+    row->addWidget(save);
+    return warning;
+}
+
+void NewEnsembleDialog::setUnsaved(bool unsaved) {
+    m_unsaved = unsaved;
+    refresh();
+}
+
+NewEnsemble NewEnsembleDialog::chosen() const {
+    return m_form->read().value;
+}
+
+void NewEnsembleDialog::refresh() {
+    const auto [value, problem] = m_form->read();
+    const bool good = problem.isEmpty();
+    m_start->setEnabled(good);
+    m_problem->setText(problem);
+    m_foot->setCurrentWidget(good && m_unsaved ? m_warning : m_problem);
+    m_scenario->setPlainText(good ? scenarioLine(value) : QString());
+    m_command->setPlainText(good ? commandLine(value).value_or(QString()) : QString());
+}
+
+}  // namespace qs::app
+
+#include "moc_new_ensemble_dialog.cpp"

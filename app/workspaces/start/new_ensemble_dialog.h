@@ -1,0 +1,48 @@
+// The dialog for a new simulated ensemble. It also shows the chosen settings as text to copy: as a line for a scenario
+// and as a shell command.
+#pragma once
+
+#include <QDialog>
+
+#include "app/workspaces/start/new_ensemble.h"
+
+class QFormLayout;
+class QLabel;
+class QPlainTextEdit;
+class QPushButton;
+class QStackedWidget;
+
+namespace qs::app {
+
+class EnsembleForm;
+
+class NewEnsembleDialog : public QDialog {
+    Q_OBJECT
+public:
+    explicit NewEnsembleDialog(const NewEnsemble& begin, QWidget* parent = nullptr);
+
+    /// Sets whether the present run has unsaved changes. If so, the dialog warns that they will be lost, and offers to
+    /// save the run.
+    void setUnsaved(bool unsaved);
+    /// Requires: the dialog was accepted.
+    NewEnsemble chosen() const;
+
+signals:
+    void saveAsked();
+
+private:
+    QPlainTextEdit* addText(QFormLayout& form, const QString& label, const QString& name);
+    QWidget* makeWarning();
+    void refresh();
+
+    EnsembleForm* m_form;
+    QPlainTextEdit* m_scenario;
+    QPlainTextEdit* m_command;
+    QLabel* m_problem;
+    QWidget* m_warning;
+    QStackedWidget* m_foot;  ///< shows m_warning if the run is unsaved and the settings are valid, else m_problem
+    bool m_unsaved = false;
+    QPushButton* m_start;
+};
+
+}  // namespace qs::app

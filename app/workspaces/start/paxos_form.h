@@ -1,0 +1,27 @@
+// The page for a new ensemble of Paxos: how many nodes have which role, the times, and the rules by which they play.
+#pragma once
+
+#include "app/workspaces/start/lab_fields.h"
+
+namespace qs::app {
+
+class PaxosForm : public FormPage {
+    Q_OBJECT
+public:
+    explicit PaxosForm(QWidget* parent = nullptr);
+
+    void setValue(const NewEnsemble& value);
+    FilledForm read() const;
+
+private:
+    QSpinBox* m_proposers;
+    QSpinBox* m_acceptors;
+    QSpinBox* m_learners;
+    QCheckBox* m_together;  ///< each node plays all roles
+    QComboBox* m_rules;
+    QComboBox* m_backoff;
+    DurationBox* m_retry;
+    LabFields m_lab;
+};
+
+}  // namespace qs::app

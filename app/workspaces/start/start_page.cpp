@@ -1,0 +1,323 @@
+#include "app/workspaces/start/start_page.h"
+
+#include <QDir>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QPushButton>
+
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/entry_list.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/page_button.h"
+#include "app/workspaces/start/card.h"
+#include "app/workspaces/start/ensemble_button.h"
+#include "app/workspaces/start/entry_model.h"
+#include "app/workspaces/start/search_field.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int MostWidth = 1176;
+constexpr int MostCards = 720;  ///< greatest height of the row of cards
+// In Chinese the lines are higher, and the pictures of the ensembles need the room all the same.
+constexpr int LowPage = 784;      ///< height of the page below which gaps are smaller
+constexpr int LeastForAll = 652;  ///< height of the page below which a line of the card Play goes
+constexpr int MostTile = 240;     ///< greatest height of a button with a picture
+constexpr int BesideButtons = 12;
+constexpr int FilesShown = 3;
+/// Widths of the two columns of cards, as a proportion.
+constexpr int LeftShare = 616;
+constexpr int RightShare = 536;
+
+QHBoxLayout* rowOf(const QList<PageButton*>& buttons, int margin = Card::Inset) {
+    auto* row = new QHBoxLayout;
+    row->setSpacing(scaled(BesideButtons));
+    row->setContentsMargins(margin, 0, margin, 0);
+    for (PageButton* button : buttons)
+        row->addWidget(button);
+    return row;
+}
+
+}  // namespace
+
+StartPage::StartPage(const StartContent& content, QWidget* parent)
+    : QScrollArea(parent),
+      m_entries(new EntryModel(this)),
+      m_search(new SearchField(tr("Search questions, examples and files"))),
+      m_list(new EntryList),
+      m_nothing(new Label),
+      m_files(new QWidget),
+      m_column(new QVBoxLayout),
+      m_right(new QVBoxLayout) {
+    setObjectName(u"startPage"_s);
+    setWidgetResizable(true);
+    setFrameShape(QFrame::NoFrame);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setFocusPolicy(Qt::NoFocus);
+
+    auto* cards = new QWidget;
+    cards->setMaximumHeight(scaled(MostCards));
+    auto* columns = new QHBoxLayout(cards);
+    columns->setContentsMargins(0, 0, 0, 0);
+    columns->setSpacing(24);
+    columns->addWidget(makeQuestions(), LeftShare);
+    columns->addLayout(m_right, RightShare);
+    m_right->addWidget(makePlay(), 1);
+    m_right->addWidget(makeCompare());
+    m_right->addWidget(makeServers());
+
+    auto* inner = new QWidget;
+    inner->setMaximumWidth(scaled(MostWidth));
+    inner->setLayout(m_column);
+    m_column->addStretch(1);
+    m_column->addWidget(m_search);
+    m_column->addWidget(cards, 1000);
+    m_column->addWidget(m_files);
+    m_column->addStretch(2);
+    auto* page = new QWidget;
+    auto* centred = new QHBoxLayout(page);
+    centred->setContentsMargins(16, 0, 16, 0);
+    centred->addStretch(1);
+    centred->addWidget(inner, MostWidth);
+    centred->addStretch(1);
+    setWidget(page);
+    setFocusProxy(m_list);
+    setTabOrder(m_kinds.first(), m_kinds.last());
+    setTabOrder(m_kinds.last(), m_list);
+    m_search->line().installEventFilter(this);
+    connect(&m_search->line(), &QLineEdit::textChanged, this, &StartPage::search);
+    setContent(content);
+    fit();
+}
+
+void StartPage::setContent(const StartContent& content) {
+    m_entries->setContent(content);
+    m_search->line().clear();
+    search({});
+    QWidget* files = makeFiles(content.files);
+    delete m_column->replaceWidget(m_files, files);
+    m_files->hide();
+    m_files->deleteLater();  // not deleted at once, as one of its buttons may be the one that is being clicked
+    m_files = files;
+}
+
+Card* StartPage::makeQuestions() {
+    auto* card = new Card(Icon::Watch, tr("Learn"), {});
+    m_cards << card;
+    for (const bool films : {false, true}) {
+        m_kinds << makeKind(films);
+        card->addBeside(m_kinds.last());
+    }
+    m_list->setObjectName(u"startQuestions"_s);
+    m_list->setAccessibleName(tr("Questions"));
+    m_list->setModel(m_entries);
+    m_nothing->setObjectName(u"startNothing"_s);
+    m_nothing->setFont(typeFont(Type::Text));
+    m_nothing->setAlignment(Qt::AlignCenter);
+    card->body().addSpacing(scaled(12));
+    card->body().addWidget(m_list, 1);
+    card->body().addWidget(m_nothing, 1);
+    connect(m_list, &EntryList::opened, this, [this](const QModelIndex& entry) {
+        const QString path = entry.data(EntryModel::PathRole).toString();
+        emit entry.data(EntryModel::IsFileRole).toBool() ? fileChosen(path) : questionChosen(path);
+    });
+    return card;
+}
+
+QPushButton* StartPage::makeKind(bool films) {
+    auto* button = new QPushButton;
+    button->setObjectName(films ? u"startFilms"_s : u"startLessons"_s);
+    button->setCheckable(true);
+    button->setAutoExclusive(true);
+    button->setChecked(films == m_entries->showsFilms());
+    button->setFocusPolicy(Qt::TabFocus);
+    connect(button, &QPushButton::clicked, this, [this, films] {
+        m_entries->setShowsFilms(films);
+        showKind();
+    });
+    return button;
+}
+
+Card* StartPage::makePlay() {
+    auto* card = new Card(Icon::Lab, tr("Play"), tr("An ensemble of your own: write to it, break it, heal it."));
+    m_cards << card;
+    QList<PageButton*> buttons;
+    for (const int voters : {3, 5}) {
+        buttons << new EnsembleButton(tr("%1 nodes").arg(voters), voters);
+        buttons.last()->setObjectName(u"startEnsemble%1"_s.arg(voters));
+        connect(buttons.last(), &QPushButton::clicked, this, [this, voters] { emit ensembleAsked(voters); });
+    }
+    buttons << new EnsembleButton(tr("Paxos"), EnsembleButton::ThreeRoles);
+    buttons.last()->setObjectName(u"startPaxos"_s);
+    buttons.last()->setToolTip(tr("Proposers, acceptors and learners choose one value"));
+    connect(buttons.last(), &QPushButton::clicked, this, &StartPage::paxosAsked);
+    buttons << new EnsembleButton(tr("Other..."), 0);
+    buttons.last()->setObjectName(u"startOtherEnsemble"_s);
+    buttons.last()->setAccessibleName(tr("Other ensemble..."));
+    connect(buttons.last(), &QPushButton::clicked, this, &StartPage::otherEnsembleAsked);
+    for (PageButton* button : buttons) {
+        button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
+        button->setMaximumHeight(scaled(MostTile));
+    }
+    card->body().addSpacing(scaled(16));
+    card->body().addLayout(rowOf(buttons), 1000);
+    m_survival = mutedLabel(tr("3 nodes survive 1 crash, 5 survive 2, 7 survive 3."), Type::Table, card);
+    m_survival->setContentsMargins(Card::Inset, scaled(12), Card::Inset, 0);
+    card->body().addWidget(m_survival);
+    card->body().addStretch(1);
+    return card;
+}
+
+Card* StartPage::makeCompare() {
+    auto* card = new Card(Icon::Compare, tr("Compare"), tr("One cut, two systems."));
+    m_cards << card;
+    auto* button = new PageButton(tr("ZAB beside an AP store"));
+    button->setObjectName(u"startCompare"_s);
+    connect(button, &QPushButton::clicked, this, &StartPage::comparisonAsked);
+    card->addBeside(button);
+    return card;
+}
+
+Card* StartPage::makeServers() {
+    auto* card = new Card(Icon::Servers, tr("Run servers"), tr("Real servers on this computer, for your own program."));
+    m_cards << card;
+    auto* three = new PageButton(tr("Start 3 servers"));
+    three->setObjectName(u"startServers"_s);
+    connect(three, &QPushButton::clicked, this, &StartPage::serversAsked);
+    auto* other = new PageButton(tr("Other..."));
+    other->setObjectName(u"startOtherServers"_s);
+    other->setAccessibleName(tr("Other servers..."));
+    connect(other, &QPushButton::clicked, this, &StartPage::otherServersAsked);
+    auto* running = new PageButton(tr("Connect..."));
+    running->setObjectName(u"startConnect"_s);
+    running->setToolTip(tr("Look into a ZooKeeper that runs already"));
+    connect(running, &QPushButton::clicked, this, &StartPage::connectAsked);
+    QHBoxLayout* row = rowOf({three, other, running});
+    row->addStretch();
+    card->body().addSpacing(scaled(16));
+    card->body().addLayout(row);
+    three->setToolTip(tr("Any ZooKeeper client can connect to them."));
+    return card;
+}
+
+QWidget* StartPage::makeFiles(const QList<StartFile>& files) {
+    auto* open = new PageButton(tr("Open..."));
+    open->setObjectName(u"startOpen"_s);
+    open->setLineIcon(Icon::Folder);
+    connect(open, &QPushButton::clicked, this, &StartPage::openAsked);
+    auto* whole = new QWidget;
+    QHBoxLayout* row = rowOf({open}, 0);
+    whole->setLayout(row);
+    if (files.isEmpty()) {
+        row->addStretch();
+        return whole;
+    }
+    auto* recent = new Label(tr("Recent"));
+    recent->setFont(typeFont(Type::Text));
+    recent->setForegroundRole(QPalette::PlaceholderText);
+    row->addSpacing(scaled(BesideButtons));
+    row->addWidget(recent);
+    for (int i = 0; i < FilesShown; ++i) {
+        if (i >= files.size()) {
+            row->addStretch(1);
+            continue;
+        }
+        const StartFile& file = files.at(i);
+        auto* button = new PageButton(file.name);
+        button->setObjectName(u"startFile%1"_s.arg(i + 1));
+        button->setNote(file.note);
+        button->setAccessibleDescription(file.note);
+        button->setToolTip(QDir::toNativeSeparators(file.path));
+        button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+        connect(button, &QPushButton::clicked, this, [this, path = file.path] { emit fileChosen(path); });
+        row->addWidget(button, 1);
+    }
+    return whole;
+}
+
+void StartPage::find() {
+    m_search->line().selectAll();
+    m_search->setFocus(Qt::ShortcutFocusReason);
+}
+
+void StartPage::openFound() {
+    if (!m_search->line().text().trimmed().isEmpty()) m_list->openChoice();
+}
+
+/// Shows what fits `text`, of both kinds. The first entry found is chosen, so that Enter opens it.
+void StartPage::search(const QString& text) {
+    m_entries->search(text);
+    showKind();
+}
+
+/// Writes into the card what its list holds.
+void StartPage::showKind() {
+    const int count = m_entries->rowCount();
+    const bool searching = !m_search->line().text().trimmed().isEmpty();
+    Card& card = *m_cards.first();
+    card.aside().setText(searching ? tr("%1 found").arg(count) : QString());
+    card.setWords(searching                 ? tr("A question mark asks you first; a triangle plays.")
+                  : m_entries->showsFilms() ? tr("An ensemble plays the answer.")
+                                            : tr("Guess, try it by hand, see why."));
+    const int lessons = m_entries->lessons();
+    const int done = m_entries->lessonsDone();
+    m_kinds.first()->setText(done > 0 ? tr("%1 of %n lesson(s) done", nullptr, lessons).arg(done)
+                                      : tr("%n lesson(s)", nullptr, lessons));
+    m_kinds.last()->setText(tr("%n film(s)", nullptr, m_entries->films()));
+    for (QPushButton* kind : m_kinds) {
+        kind->setMinimumWidth(kind->fontMetrics().horizontalAdvance(kind->text()) + 2 * scaled(BesideButtons));
+        kind->setVisible(!searching);
+    }
+    m_list->setVisible(count > 0);
+    m_nothing->setText(searching ? tr("Nothing has all of these words.")
+                                 : tr("The files with the questions are not installed."));
+    m_nothing->setVisible(count == 0);
+    if (count > 0) m_list->moveChoice(0);
+}
+
+/// Lets the keys of the search field move the choice in the list and open it.
+bool StartPage::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() != QEvent::KeyPress) return QScrollArea::eventFilter(watched, event);
+    switch (static_cast<QKeyEvent*>(event)->key()) {
+        case Qt::Key_Down:
+            m_list->moveChoice(1);
+            return true;
+        case Qt::Key_Up:
+            m_list->moveChoice(-1);
+            return true;
+        case Qt::Key_Return:
+        case Qt::Key_Enter:
+            m_list->openChoice();
+            return true;
+        case Qt::Key_Escape:
+            m_search->line().clear();
+            return true;
+        default:
+            return QScrollArea::eventFilter(watched, event);
+    }
+}
+
+void StartPage::resizeEvent(QResizeEvent* event) {
+    QScrollArea::resizeEvent(event);
+    fit();
+}
+
+/// On a low page the gaps give way, not the type.
+void StartPage::fit() {
+    const bool low = height() < scaled(LowPage);
+    m_column->setContentsMargins(0, low ? 16 : 40, 0, low ? 16 : 24);
+    m_column->setSpacing(low ? 16 : 24);
+    m_right->setSpacing(16);
+    m_survival->setVisible(height() >= scaled(LeastForAll));
+    const int padding = low ? 16 : 24;
+    for (Card* card : m_cards)
+        card->setPadding(padding, card == m_cards.first() ? padding - Card::Inset : padding);  // the list comes first
+}
+
+}  // namespace qs::app
+
+#include "moc_start_page.cpp"

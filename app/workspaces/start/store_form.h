@@ -1,0 +1,27 @@
+// The page for a new AP store: how many servers there are, and how they tell each other what they have.
+#pragma once
+
+#include "app/workspaces/start/lab_fields.h"
+
+namespace qs::app {
+
+class StoreForm : public FormPage {
+    Q_OBJECT
+public:
+    explicit StoreForm(QWidget* parent = nullptr);
+
+    void setValue(const NewEnsemble& value);
+    FilledForm read() const;
+
+private:
+    QSpinBox* m_servers;
+    QSpinBox* m_reads;
+    QSpinBox* m_writes;
+    QCheckBox* m_handoff;
+    QComboBox* m_conflicts;
+    DurationBox* m_entropy;
+    DurationBox* m_grace;
+    LabFields m_lab;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,61 @@
+// Writes a file without ever damaging its previous content. The data goes to a temporary file in the same directory,
+// which replaces the target only after it has been written and synced completely.
+//
+// Use this instead of QSaveFile. In Qt 6.4, QSaveFile::commit() ignores a failed flush and replaces the target with an
+// empty file.
+#pragma once
+
+#include <sys/types.h>
+
+#include <filesystem>
+#include <optional>
+#include <string_view>
+
+#include "engine/base/result.h"
+
+namespace qs::io {
+
+/// Who may read a file.
+enum class Access {
+    Default,    ///< An existing file keeps its owner and permissions. The umask applies to a new file.
+    OwnerOnly,  ///< Mode 0600, for files that can contain secrets.
+};
+
+/// A file that is being written. Every error contains the path and the system's error message.
+class OutputFile {
+public:
+    /// Starts writing a file that the user named. Fails if the file is read-only, if another user owns a symbolic link
+    /// in the path, or if another user created the file in a shared directory. Devices, pipes and the process's
+    /// standard output are written directly.
+    static Result<OutputFile> create(const std::filesystem::path& path, Access access = Access::Default);
+    /// Starts replacing `path` by way of the file `temporary`, which must not exist. Never follows a symbolic link. If
+    /// `mode` is nullopt, the file gets the permissions that the umask allows.
+    static Result<OutputFile> replace(const std::filesystem::path& path, const std::filesystem::path& temporary,
+                                      std::optional<mode_t> mode);
+
+    OutputFile(OutputFile&& other) noexcept;
+    OutputFile& operator=(OutputFile&&) = delete;
+    /// Removes the temporary file if commit() has not succeeded.
+    ~OutputFile();
+
+    /// Appends `bytes` without buffering. Do not call commit() after an error.
+    [[nodiscard]] std::optional<Error> write(std::string_view bytes);
+    /// Makes the data durable and replaces the target. Later writes append to the target, and later commits do nothing.
+    [[nodiscard]] std::optional<Error> commit();
+
+private:
+    OutputFile(int fd, std::filesystem::path path, std::filesystem::path temporary);
+
+    int m_fd;
+    std::filesystem::path m_path;
+    std::filesystem::path m_temporary;  ///< Empty if m_fd refers to the target.
+};
+
+/// Saves `bytes` as the file `path`, following the rules of OutputFile::create(). Returns nullopt on success.
+[[nodiscard]] std::optional<Error> saveFile(const std::filesystem::path& path, std::string_view bytes,
+                                            Access access = Access::Default);
+
+/// Makes a file or directory durable. Returns false and sets errno on failure.
+bool syncPath(const std::filesystem::path& path);
+
+}  // namespace qs::io

@@ -1,0 +1,52 @@
+#include "engine/base/io/read_file.h"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <array>
+#include <cerrno>
+#include <system_error>
+
+namespace qs::io {
+
+namespace {
+
+Error readError(const std::string& path) {
+    return {path, "cannot be read: " + std::generic_category().message(errno)};
+}
+
+Result<std::string> readOpenFile(int fd, const std::string& path, std::size_t maxBytes, Pipes pipes) {
+    struct stat status {};
+    if (::fstat(fd, &status) != 0) return readError(path);
+    if (S_ISDIR(status.st_mode)) return Error{path, "a directory, not a file"};
+    if (!S_ISREG(status.st_mode) && !(S_ISFIFO(status.st_mode) && pipes == Pipes::Allow))
+        return Error{path, "not a regular file"};
+    const Error tooLarge{path, "larger than the limit of " + std::to_string(maxBytes >> 20U) + " MiB"};
+    if (static_cast<std::size_t>(status.st_size) > maxBytes) return tooLarge;
+    std::string out;
+    out.reserve(static_cast<std::size_t>(status.st_size));
+    // The size is only a hint. Pipes and files in /proc report 0, and a regular file can grow.
+    std::array<char, 65536> buffer{};
+    for (;;) {
+        const ssize_t count = ::read(fd, buffer.data(), buffer.size());
+        if (count == 0) return out;
+        if (count < 0 && errno == EINTR) continue;
+        if (count < 0) return readError(path);
+        if (static_cast<std::size_t>(count) > maxBytes - out.size()) return tooLarge;
+        out.append(buffer.data(), static_cast<std::size_t>(count));
+    }
+}
+
+}  // namespace
+
+Result<std::string> readFile(const std::string& path, std::size_t maxBytes, Pipes pipes) {
+    // Without O_NONBLOCK, opening a FIFO waits for a writer.
+    const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOCTTY | (pipes == Pipes::Allow ? 0 : O_NONBLOCK));
+    if (fd < 0) return readError(path);
+    Result<std::string> out = readOpenFile(fd, path, maxBytes, pipes);
+    ::close(fd);
+    return out;
+}
+
+}  // namespace qs::io

@@ -1,0 +1,21 @@
+// Reads a whole file that comes from outside the program. A device such as /dev/zero cannot exhaust memory, and a
+// FIFO cannot block the caller.
+#pragma once
+
+#include <string>
+
+#include "engine/base/result.h"
+
+namespace qs::io {
+
+/// The size limit for configuration files, such as zoo.cfg and myid.
+inline constexpr std::size_t MaxConfigBytes = std::size_t{1} << 20U;
+
+/// Allow pipes only for a path from the command line. Reading a pipe blocks until its writer closes it.
+enum class Pipes { Refuse, Allow };
+
+/// Returns the content of a regular file. Fails if the file cannot be read, is of another type, or is larger than
+/// `maxBytes`. Errors name the path. Requires: `maxBytes` is a multiple of 1 MiB.
+Result<std::string> readFile(const std::string& path, std::size_t maxBytes, Pipes pipes = Pipes::Refuse);
+
+}  // namespace qs::io

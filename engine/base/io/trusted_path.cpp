@@ -1,0 +1,102 @@
+#include "engine/base/io/trusted_path.h"
+
+#include <grp.h>
+#include <pwd.h>
+#include <sys/stat.h>
+#include <sys/xattr.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstring>
+
+namespace qs::io {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr const char* OwnedByAnotherUser = "another user owns this path; choose a directory of your own";
+
+/// Returns true if `gid` is this user's private group. Many distributions create such a group for every user and make
+/// new directories writable by it.
+bool isPrivateGroup(gid_t gid) {
+    std::array<char, 4096> userBuffer{};
+    std::array<char, 4096> groupBuffer{};
+    passwd userEntry{};
+    group groupEntry{};
+    passwd* foundUser = nullptr;
+    group* foundGroup = nullptr;
+    ::getpwuid_r(::geteuid(), &userEntry, userBuffer.data(), userBuffer.size(), &foundUser);
+    ::getgrgid_r(gid, &groupEntry, groupBuffer.data(), groupBuffer.size(), &foundGroup);
+    return gid != 0 && foundUser && foundGroup && foundUser->pw_gid == gid && !foundGroup->gr_mem[0] &&
+           std::strcmp(foundUser->pw_name, foundGroup->gr_name) == 0;
+}
+
+bool isWritableByOthers(const fs::path& path, const struct stat& entry) {
+    if ((entry.st_mode & S_IWOTH) != 0) return true;
+    if ((entry.st_mode & S_IWGRP) == 0) return false;
+    // If there is an ACL, the group bits are the upper limit for all users that the ACL names.
+    return ::lgetxattr(path.c_str(), "system.posix_acl_access", nullptr, 0) > 0 || !isPrivateGroup(entry.st_gid);
+}
+
+/// What a component of a path must satisfy. A symbolic link must always have a trusted owner.
+enum class Rule { Any, PrivateOrSticky, Private };
+
+std::optional<Error> checkComponents(const fs::path& path, Rule rule) {
+    if (path.has_relative_path()) {
+        if (auto error = checkComponents(path.parent_path(), std::min(rule, Rule::PrivateOrSticky))) return error;
+    }
+    struct stat entry {};
+    if (::lstat(path.c_str(), &entry) != 0) return std::nullopt;  // Whoever uses the path reports this error.
+    if (S_ISLNK(entry.st_mode)) {
+        if (!isTrustedOwner(entry.st_uid))
+            return Error{path.string(), "refusing to follow a symbolic link that another user owns"};
+        if (::stat(path.c_str(), &entry) != 0 && errno == ELOOP) return Error{path.string(), std::strerror(ELOOP)};
+        std::error_code error;
+        const fs::path target = fs::read_symlink(path, error);
+        if (error) return Error{path.string(), error.message()};
+        return checkComponents(path.parent_path() / target, rule);
+    }
+    if (rule == Rule::Any) return std::nullopt;
+    if (!isTrustedOwner(entry.st_uid)) return Error{path.string(), OwnedByAnotherUser};
+    const bool isProtected = rule == Rule::PrivateOrSticky && (entry.st_mode & S_ISVTX) != 0;
+    if (isProtected || !isWritableByOthers(path, entry)) return std::nullopt;
+    return Error{path.string(), "other users can write to this path; choose a private directory, or run chmod go-w"};
+}
+
+}  // namespace
+
+/// In a user namespace, root's files appear to belong to another user. The owner of / identifies that user.
+bool isTrustedOwner(uid_t uid) {
+    struct stat root {};
+    return uid == ::geteuid() || uid == 0 || (::stat("/", &root) == 0 && uid == root.st_uid);
+}
+
+std::optional<Error> checkTrustedPath(const fs::path& path) {
+    std::error_code error;
+    const fs::path absolute = fs::absolute(path, error);
+    if (error) return Error{path.string(), error.message()};
+    return checkComponents(absolute, Rule::Private);
+}
+
+std::optional<Error> checkLinkOwners(const fs::path& path) {
+    return checkComponents(path, Rule::Any);
+}
+
+std::optional<Error> checkOwnedTree(const fs::path& path) {
+    struct stat entry {};
+    if (::lstat(path.c_str(), &entry) != 0) return std::nullopt;
+    if (S_ISLNK(entry.st_mode)) return Error{path.string(), "refusing to follow this symbolic link"};
+    if (entry.st_uid != ::geteuid()) return Error{path.string(), OwnedByAnotherUser};
+    if (!S_ISDIR(entry.st_mode)) return std::nullopt;
+    std::error_code error;
+    for (fs::directory_iterator child(path, error), end; !error && child != end; child.increment(error)) {
+        if (auto unsafe = checkOwnedTree(child->path())) return unsafe;
+    }
+    if (error) return Error{path.string(), error.message()};
+    return std::nullopt;
+}
+
+}  // namespace qs::io

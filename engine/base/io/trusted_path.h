@@ -1,0 +1,30 @@
+// Checks that no other user can redirect a path or change what it contains. The rules follow OpenSSH's StrictModes.
+#pragma once
+
+#include <sys/types.h>
+
+#include <filesystem>
+#include <optional>
+
+#include "engine/base/result.h"
+
+namespace qs::io {
+
+/// Returns true if `uid` is this user or root.
+bool isTrustedOwner(uid_t uid);
+
+/// Checks `path`, every directory above it and every symbolic link on the way. Each must belong to this user or to
+/// root, and no other user may have write access to it. A directory above `path` may be shared if it has the sticky
+/// bit, as the temporary directory does. Components that do not exist yet pass. Returns an error that names the first
+/// unsafe component, or nullopt.
+std::optional<Error> checkTrustedPath(const std::filesystem::path& path);
+
+/// Checks only that every symbolic link on the way to `path` belongs to this user or to root. Returns an error that
+/// names the first other link, or nullopt.
+std::optional<Error> checkLinkOwners(const std::filesystem::path& path);
+
+/// Checks that `path` and everything below it belongs to this user, and that none of it is a symbolic link. A path that
+/// does not exist passes. Returns an error that names the first unsafe entry, or nullopt.
+std::optional<Error> checkOwnedTree(const std::filesystem::path& path);
+
+}  // namespace qs::io

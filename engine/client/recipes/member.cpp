@@ -1,0 +1,108 @@
+#include "engine/client/recipes/member.h"
+
+#include <utility>
+
+#include "engine/zookeeper/tree/tree.h"
+
+namespace qs::recipe {
+
+using client::Verb;
+using tree::ErrorCode;
+
+namespace {
+
+/// Whether the ensemble forbids the request, as an ACL or a quota does. It would forbid it again.
+bool isForbidden(const client::Answer& answer) {
+    using enum ErrorCode;
+    return !answer.connectionLoss && answer.error != Ok && answer.error != NoNode && answer.error != NodeExists &&
+           answer.error != BadVersion && answer.error != NoWatcher;
+}
+
+}  // namespace
+
+void Member::step(const client::Effect& effect, Actions& out) {
+    if (const auto* session = std::get_if<client::SessionEstablished>(&effect)) {
+        m_session = session->session;
+        if (!session->resumed) begin(out);
+    } else if (std::holds_alternative<client::SessionExpired>(effect)) {
+        m_session = {};
+        m_duty = Duty::None;
+        m_awaited = 0;
+        onEnd(out);
+    } else if (const auto* answer = std::get_if<client::Answer>(&effect)) {
+        answer->request == m_awaited ? onReply(*answer, out) : onTold(*answer, out);
+    } else if (const auto* event = std::get_if<client::WatchEvent>(&effect)) {
+        if (isIdle()) onEvent(*event, out);
+    }
+}
+
+void Member::onReply(const client::Answer& answer, Actions& out) {
+    const Duty duty = std::exchange(m_duty, Duty::None);
+    const bool lost = answer.connectionLoss;
+    m_awaited = 0;
+    if (isForbidden(answer)) return leave(out);
+    switch (duty) {
+        case Duty::None:
+            return;
+        case Duty::Asked:
+            return lost ? sync(out) : onAnswer(answer, out);
+        case Duty::Syncing:
+            return lost ? sync(out) : resume(out);
+        case Duty::MakingPath:
+            break;
+    }
+    if (answer.error == ErrorCode::NoNode) return make(std::string(tree::parentPath(m_making)), out);
+    if (lost || m_making != m_path) return makePath(out);
+    begin(out);
+}
+
+void Member::leave(Actions& out) {
+    onEnd(out);
+    m_session = {};
+    m_duty = Duty::None;
+    client::Request request;
+    request.verb = Verb::Close;
+    tell(std::move(request), out);
+    m_awaited = 0;
+}
+
+// --- Requests ------------------------------------------------------------------------------------------------------
+
+std::uint64_t Member::tell(client::Request request, Actions& out) {
+    out.emplace_back(Ask{std::move(request)});
+    return ++m_submitted;
+}
+
+void Member::submit(Duty duty, client::Request request, Actions& out) {
+    m_duty = duty;
+    m_awaited = tell(std::move(request), out);
+}
+
+void Member::ask(client::Request request, Actions& out) {
+    submit(Duty::Asked, std::move(request), out);
+}
+
+void Member::ask(Verb verb, std::string path, Actions& out, bool watch) {
+    client::Request request;
+    request.verb = verb;
+    request.path = std::move(path);
+    request.watch = watch;
+    ask(std::move(request), out);
+}
+
+void Member::sync(Actions& out) {
+    client::Request request;
+    request.verb = Verb::Sync;
+    request.path = m_path;
+    submit(Duty::Syncing, std::move(request), out);
+}
+
+void Member::make(std::string path, Actions& out) {
+    m_making = path;
+    client::Request request;
+    request.verb = Verb::Create;
+    request.path = std::move(path);
+    submit(Duty::MakingPath, std::move(request), out);
+}
+
+}  // namespace qs::recipe

@@ -1,0 +1,39 @@
+#include "engine/client/recipes/provider.h"
+
+namespace qs::recipe {
+
+void Provider::begin(Actions& out) {
+    m_stage = Stage::Entering;
+    client::Request request;
+    request.verb = client::Verb::Create;
+    request.path = entry();
+    request.data = client();
+    request.ephemeral = true;
+    ask(std::move(request), out);
+}
+
+void Provider::look(Actions& out) {
+    m_stage = Stage::Looking;
+    ask(client::Verb::Get, entry(), out, true);
+}
+
+void Provider::onAnswer(const client::Answer& answer, Actions& out) {
+    const bool gone = answer.error == tree::ErrorCode::NoNode;
+    switch (m_stage) {
+        case Stage::Entering:
+            return gone ? makePath(out) : look(out);
+        case Stage::Clearing:
+            return begin(out);
+        case Stage::Looking:
+            if (gone) return begin(out);
+            if (answer.stat.ephemeralOwner == session()) return;
+            m_stage = Stage::Clearing;
+            return ask(client::Verb::Delete, entry(), out);
+    }
+}
+
+void Provider::onEvent(const client::WatchEvent& event, Actions& out) {
+    if (event.path == entry()) look(out);
+}
+
+}  // namespace qs::recipe

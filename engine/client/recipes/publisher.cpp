@@ -1,0 +1,54 @@
+#include "engine/client/recipes/publisher.h"
+
+#include <utility>
+
+namespace qs::recipe {
+
+void Publisher::publish(const std::string& value, Actions& out) {
+    if (value.empty() || value == m_value) return;
+    if (m_isPublished) m_earlier.clear();
+    if (!m_value.empty()) m_earlier.insert(m_value);
+    m_earlier.erase(value);
+    m_value = value;
+    m_isPublished = m_isUnsure = false;
+    if (m_knowsVersion) set(out);
+}
+
+void Publisher::begin(Actions& out) {
+    m_isUnsure ? sync(out) : look(out);
+}
+
+void Publisher::set(Actions& out) {
+    client::Request request;
+    request.verb = client::Verb::Set;
+    request.path = path();
+    request.data = m_value;
+    request.version = m_version++;
+    m_set = tell(std::move(request), out);
+}
+
+/// Only the newest value counts: if an older one was not written, the newest one replaces it.
+void Publisher::onTold(const client::Answer& answer, Actions& out) {
+    if (answer.request != m_set) return;
+    m_set = 0;
+    m_isPublished = answer.error == tree::ErrorCode::Ok && !answer.connectionLoss;
+    if (m_isPublished) return;
+    m_knowsVersion = false;
+    m_isUnsure = answer.connectionLoss;
+    if (isIdle()) begin(out);
+}
+
+/// If the answer was lost and the znode has the version that the value was to have, either the value was written, or
+/// somebody else was faster and has not seen it. Both stand. An earlier value of this client does not: the version was
+/// counted from a server that had not seen it.
+void Publisher::onAnswer(const client::Answer& answer, Actions& out) {
+    if (answer.error == tree::ErrorCode::NoNode) return makePath(out);
+    const bool isOver =
+        std::exchange(m_isUnsure, false) && answer.stat.version >= m_version && !m_earlier.contains(answer.data);
+    m_isPublished = m_isPublished || isOver || answer.data == m_value;
+    m_version = answer.stat.version;
+    m_knowsVersion = true;
+    if (!m_isPublished) set(out);
+}
+
+}  // namespace qs::recipe

@@ -1,0 +1,36 @@
+#include "engine/client/recipes/reader.h"
+
+#include <algorithm>
+
+namespace qs::recipe {
+
+namespace {
+
+/// The names in order, joined by blanks.
+std::string joined(std::vector<std::string> names) {
+    std::ranges::sort(names);
+    std::string out;
+    for (const std::string& name : names)
+        out += (out.empty() ? "" : " ") + name;
+    return out;
+}
+
+}  // namespace
+
+void Reader::read(Actions& out) {
+    ask(m_what == What::Data ? client::Verb::Get : client::Verb::List, path(), out, true);
+}
+
+void Reader::onAnswer(const client::Answer& answer, Actions& out) {
+    if (answer.error == tree::ErrorCode::NoNode) return makePath(out);
+    std::string found = m_what == What::Data ? answer.data : joined(answer.children);
+    if (m_known == found) return;
+    m_known = std::move(found);
+    out.emplace_back(Learn{*m_known});
+}
+
+void Reader::onEvent(const client::WatchEvent& event, Actions& out) {
+    if (event.path == path()) read(out);
+}
+
+}  // namespace qs::recipe

@@ -1,0 +1,31 @@
+// Reader: a client that reads a znode, or the names of its children, and reads again whenever they change. It is the
+// consumer of a service registry and of a configuration centre. A watch tells once that something has changed, and not
+// what: values that come and go before the next read are never seen. Source: ZooKeeper 3.8 documentation, "ZooKeeper
+// Recipes and Solutions", Name Service, Configuration, and Group Membership.
+#pragma once
+
+#include <optional>
+
+#include "engine/client/recipes/member.h"
+
+namespace qs::recipe {
+
+class Reader final : public Member {
+public:
+    enum class What : std::uint8_t { Data, Children };
+
+    Reader(std::string client, std::string path, What what)
+        : Member(std::move(client), std::move(path)), m_what(what) {}
+
+private:
+    void begin(Actions& out) override { read(out); }
+    void resume(Actions& out) override { read(out); }
+    void onAnswer(const client::Answer& answer, Actions& out) override;
+    void onEvent(const client::WatchEvent& event, Actions& out) override;
+    void read(Actions& out);
+
+    What m_what;
+    std::optional<std::string> m_known;  ///< what the client has read last; none: it has read nothing so far
+};
+
+}  // namespace qs::recipe

@@ -1,0 +1,97 @@
+#include "engine/client/session/commanded.h"
+
+#include <algorithm>
+
+#include "engine/base/phrases.h"
+#include "engine/client/session/client.h"
+#include "engine/zookeeper/tree/acl_text.h"
+
+namespace qs::client {
+
+namespace {
+
+Verb toVerb(command::ClientVerb verb) {
+    static_assert(static_cast<int>(Verb::RemoveWatches) == static_cast<int>(command::ClientVerb::RemoveWatches));
+    return static_cast<Verb>(verb);
+}
+
+/// The reply to the client as text: "ok /a zxid 1:5".
+std::string resultOf(const NamedAnswer& answer) {
+    std::string out = tree::toString(answer.error);
+    if (!answer.path.empty()) out += " " + answer.path;
+    if (!answer.data.empty()) out += " \"" + answer.data + "\"";
+    const std::size_t named = std::min(answer.children.size(), MostNames);
+    for (std::size_t i = 0; i < named; ++i)
+        out += (i == 0 ? " [" : ", ") + answer.children[i];
+    if (named < answer.children.size()) out += ", and " + std::to_string(answer.children.size() - named) + " more";
+    if (named > 0) out += "]";
+    return out + " zxid " + toString(answer.zxid);
+}
+
+}  // namespace
+
+Request requestOf(const command::ClientRequest& asked) {
+    Request out;
+    out.verb = toVerb(asked.verb);
+    out.path = asked.path;
+    out.data = asked.data;
+    out.hashed = asked.hashed;
+    out.version = asked.version;
+    out.ephemeral = asked.ephemeral;
+    out.sequential = asked.sequential;
+    out.watch = asked.watch;
+    out.container = asked.container;
+    out.ttlMs = asked.ttlMs;
+    out.recursive = asked.recursive;
+    if (!asked.acl.empty()) out.acl = tree::parseAcl(asked.acl).value_or(std::vector<tree::Acl>());
+    for (const command::ClientPart& p : asked.parts) {
+        Request part;
+        part.verb = toVerb(p.verb);
+        part.path = p.path;
+        part.data = p.data;
+        part.version = p.version;
+        part.ephemeral = p.ephemeral;
+        part.sequential = p.sequential;
+        out.parts.push_back(std::move(part));
+    }
+    return out;
+}
+
+ClientConfig configOf(const command::ClientStart& start, std::vector<NodeId> servers, std::int32_t timeoutMs) {
+    ClientConfig out;
+    out.servers = std::move(servers);
+    out.chroot = start.chroot;
+    out.readOnly = start.readOnly;
+    out.rude = start.rude;
+    out.timeoutMs = timeoutMs;
+    if (start.patience.us == 0) return out;
+    out.patience = start.patience;
+    // Dials twice while a request waits, or more often if it waits for long.
+    out.backoff = std::min(VirtualTime{start.patience.us / 2}, VirtualTime::ofMs(500));
+    return out;
+}
+
+NamedAnswer named(const std::string& client, const Answer& answer) {
+    return {client,          answer.request, answer.error,        answer.connectionLoss, answer.path,  answer.data,
+            answer.children, answer.zxid,    answer.stat.version, answer.withdrawn,      answer.server};
+}
+
+trace::GivenUp outcomeOf(const NamedAnswer& answer, const Membership& membership, NodeSet running,
+                         const std::set<std::pair<NodeId, NodeId>>& cuts) {
+    if (!answer.withdrawn) return trace::GivenUp::Unknown;
+    if (!running.contains(answer.server)) return trace::GivenUp::NoServer;
+    NodeSet reached;
+    for (const NodeId n : running.nodes()) {
+        if (!cuts.contains({answer.server, n}) && !cuts.contains({n, answer.server})) reached.insert(n);
+    }
+    return membership.isQuorum(reached) ? trace::GivenUp::NoLeader : trace::GivenUp::NoQuorum;
+}
+
+Text line(const NamedAnswer& answer) {
+    const Text result = answer.withdrawn        ? say<Phrase::NeverSent>()
+                        : answer.connectionLoss ? say<Phrase::OutcomeUnknown>()
+                                                : Text(resultOf(answer));
+    return say<Phrase::ClientAnswer>(answer.client, answer.request, result);
+}
+
+}  // namespace qs::client

@@ -1,0 +1,80 @@
+#include <map>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/properties.h"
+#include "engine/invariants/txn_list.h"
+
+namespace qs::check {
+
+namespace {
+
+/// Keeps the longest list of transactions that any node delivered. The list of every node must be a prefix of this
+/// list, or extend it; then of any two lists one is a prefix of the other. The transactions that a node has applied
+/// count as delivered once the node serves. Equal TxnRefs mean equal contents, not only equal zxids.
+class Agreement : public Check {
+public:
+    Agreement()
+        : Check("Z-03", "Agreement", "Of the transactions any two nodes delivered, one list is a prefix of the other.",
+                trace::Kinds::of<trace::Applied, trace::TreeReset, trace::ServingStarted, trace::ServingStopped,
+                                 trace::NodeKilled>()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<Agreement>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (const auto* applied = trace::as<trace::Applied>(r)) {
+            Delivered& d = m_nodes[r.node];
+            d.list.push_back(applied->txn);
+            if (d.serving) judge(r, d, tables);
+        } else if (const auto* reset = trace::as<trace::TreeReset>(r)) {
+            replace(m_nodes[r.node], reset->txn, tables);
+        } else if (trace::as<trace::ServingStarted>(r)) {
+            m_nodes[r.node].serving = true;
+            judge(r, m_nodes[r.node], tables);
+        } else if (trace::as<trace::ServingStopped>(r) || trace::as<trace::NodeKilled>(r)) {
+            m_nodes[r.node].serving = false;
+        }
+    }
+
+private:
+    struct Delivered {
+        TxnList list;            ///< applied transactions, in order
+        std::size_t judged = 0;  ///< number of transactions at the start of `list` that were compared with m_order
+        bool serving = false;
+        bool diverged = false;  ///< a difference was reported; nothing more is reported for this list
+    };
+
+    /// Makes the history that ends with `end` the list of the node.
+    static void replace(Delivered& d, trace::TxnRef end, const trace::Tables& tables) {
+        d.list = TxnList::historyOf(end, tables);
+        d.judged = 0;
+        d.diverged = false;
+    }
+
+    void judge(const trace::Record& r, Delivered& d, const trace::Tables& tables) {
+        for (; d.judged < d.list.size() && !d.diverged; ++d.judged) {
+            const trace::TxnRef mine = d.list[d.judged];
+            evaluated(d.judged < m_order.size());
+            if (d.judged == m_order.size()) {
+                m_order.push_back(mine);
+            } else if (m_order[d.judged] != mine) {
+                d.diverged = true;
+                violated(r, say<Phrase::DeliversAnother>(r.node, text(mine, tables), d.judged + 1,
+                                                         text(m_order[d.judged], tables)));
+            }
+        }
+    }
+
+    static std::string text(trace::TxnRef ref, const trace::Tables& tables) {
+        return toString(tables.zxid(ref)) + " " + txnName(ref, tables);
+    }
+
+    TxnList m_order;  ///< longest list that any node delivered
+    std::map<NodeId, Delivered> m_nodes;
+};
+
+}  // namespace
+
+std::unique_ptr<Check> agreement() {
+    return std::make_unique<Agreement>();
+}
+
+}  // namespace qs::check

@@ -1,0 +1,108 @@
+// Checks read the trace and report violations of a property; they never influence the ensemble. They keep their own
+// ghost state, so the replicas need none. Each check counts how often its premise was true, so that a check that had
+// nothing to judge reports "not exercised", not "holds". Source: verification.md 2; Zab, DSN'11, section III.
+#pragma once
+
+#include <array>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "engine/invariants/oldest_served.h"
+#include "engine/trace/record/batch.h"
+#include "engine/trace/record/kinds.h"
+#include "engine/trace/record/setting.h"
+
+namespace qs::check {
+
+class CommittedTree;
+class DurableLogs;
+
+/// Ghost state that the checks of one Suite share, because building it is most of their work.
+struct Shared {
+    /// The state before the first record.
+    explicit Shared(const trace::Setting& setting);
+    Shared copy() const;
+
+    std::shared_ptr<CommittedTree> tree;
+    std::shared_ptr<DurableLogs> logs;
+};
+
+/// The transaction for the text of a finding, in the names of the protocol, which are the same in every language:
+/// "create /a", "setData /a", "closeSession".
+std::string txnName(const tree::TxnBody& body);
+/// The same for the transaction that `txn` names; "txn" if the tables have forgotten it.
+std::string txnName(trace::TxnRef txn, const trace::Tables& tables);
+
+class Check {
+public:
+    virtual ~Check() = default;
+    /// Judges one record. The caller may leave out records whose event type is not in kinds().
+    virtual void observe(const trace::Record& record, const trace::Tables& tables) = 0;
+    virtual std::unique_ptr<Check> clone() const = 0;
+    /// Sets the ghost state that this check shares with other checks of its Suite; does nothing in a check that uses
+    /// none of it. Every clone needs this call: until then the clone shares the state of its original.
+    virtual void share(const Shared&) {}
+    const trace::CheckStatus& status() const { return m_status; }
+    const trace::Kinds& kinds() const { return m_kinds; }
+    /// Findings since the last call.
+    std::vector<trace::Finding> takeFindings();
+
+protected:
+    /// Requires: the texts are literals in the call, because CheckStatus keeps only views of them, and
+    /// tests/tidy/translations.py reads them there.
+    Check(std::string_view id, std::string_view name, std::string_view words,
+          const trace::Kinds& kinds = trace::Kinds::all());
+    void evaluated(bool premise);
+    void violated(const trace::Record& record, Text text);
+
+private:
+    trace::CheckStatus m_status;
+    trace::Kinds m_kinds;
+    std::vector<trace::Finding> m_findings;
+};
+
+/// The checks for an ensemble with this setting, in the order of their ids: those of its protocol, then those of the
+/// service, which judge every protocol that tells Committed, Applied, and the calls and answers of clients.
+std::vector<std::unique_ptr<Check>> checksFor(const trace::Setting& setting, const Shared& shared);
+
+/// The checks of a protocol in an ensemble of three, before they have judged anything.
+std::vector<trace::CheckStatus> checksOf(Protocol protocol);
+
+/// Several checks, applied to the trace of one ensemble.
+class Suite {
+public:
+    /// With the checks of checksFor().
+    explicit Suite(const trace::Setting& setting);
+    Suite(const Suite& other);
+    Suite(Suite&&) = default;
+    Suite& operator=(Suite&&) = default;
+
+    /// Passes the records of the batch to the checks, in order, and fills Batch::findings and Batch::checks. A finding
+    /// after a fault outside the model (verification.md 3) says so in its text. Once isPartial() is true, no record is
+    /// judged.
+    void observe(trace::Batch& batch, const trace::Tables& tables);
+    /// Status of every check. If isPartial() is true, CheckStatus::evaluated and CheckStatus::premiseTrue are 0;
+    /// violations found earlier are kept.
+    std::vector<trace::CheckStatus> statuses() const;
+    /// True if the trace lacks the first part of the ensemble's history: the trace began later, and a node had that
+    /// part only as a snapshot.
+    bool isPartial() const { return m_partial; }
+    std::uint64_t violations() const;
+
+private:
+    void add(std::unique_ptr<Check> check);
+    void noteFault(const trace::Record& record, const trace::Tables& tables);
+
+    Shared m_shared;
+    OldestServed m_served;
+    std::vector<std::unique_ptr<Check>> m_checks;
+    /// The checks that read each event type, as indices in m_checks. The array index is that of the type in
+    /// trace::Event.
+    std::array<std::vector<std::size_t>, trace::Kinds::Count> m_wanting;
+    bool m_partial = false;            ///< see isPartial()
+    Text m_outside;                    ///< description of the first fault outside the model; empty: none so far
+    std::uint64_t m_outsideSince = 0;  ///< seq of the record of the first fault outside the model; unused before it
+};
+
+}  // namespace qs::check

@@ -1,0 +1,67 @@
+#include <map>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/committed_order.h"
+#include "engine/invariants/log_check.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+/// One case of removing a committed transaction is legal: the leader chooses TRUNC or SNAP for a learner while the
+/// transaction is uncommitted, and commits the transaction before the learner has removed it from its disk. A quorum
+/// must then hold the transaction without the learner's copy; the leader sends the learner a new one.
+class CommittedStays : public LogCheck {
+public:
+    explicit CommittedStays(const Membership& membership)
+        : LogCheck(
+              "Z-15", "Nothing committed is removed",
+              "No truncation and no snapshot takes a transaction from a disk that was committed when it was ordered.",
+              CommittedOrder::kinds() | trace::Kinds::of<trace::SyncChosen, trace::NodeKilled>()),
+          m_membership(membership) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<CommittedStays>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        for (const trace::TxnRef ref : m_order.advance(r, tables))
+            m_committed.push_back(ref);
+        if (const auto* sync = trace::as<trace::SyncChosen>(r)) m_ordered[sync->learner] = m_committed.size();
+        if (trace::as<trace::NodeKilled>(r)) m_ordered.erase(r.node);
+        m_disks->observe(r, tables);
+        const auto* e = trace::as<trace::Persisted>(r);
+        if (!e || (e->what != trace::DurableKind::Truncation && e->what != trace::DurableKind::Snapshot)) return;
+        const TxnList& before = m_disks->before().txns;
+        evaluated(!before.empty());
+        for (std::size_t i = 0; i < before.size(); ++i) {
+            const trace::TxnRef ref = before[i];
+            const std::size_t committed = m_committed.find(ref);
+            if (committed == m_committed.size() || m_disks->holds(r.node, ref, tables)) continue;
+            const auto ordered = m_ordered.find(r.node);
+            const bool orderedBefore = ordered != m_ordered.end() && ordered->second <= committed;
+            if (orderedBefore && isQuorumDurable(ref, tables)) continue;
+            violated(r, say<Phrase::RemovesCommitted>(r.node, tables.zxid(ref), txnName(ref, tables)));
+            return;
+        }
+    }
+
+private:
+    bool isQuorumDurable(trace::TxnRef ref, const trace::Tables& tables) const {
+        NodeSet holders;
+        for (const NodeId n : m_membership.voters.nodes())
+            if (m_disks->holds(n, ref, tables)) holders.insert(n);
+        return m_membership.isQuorum(holders);
+    }
+
+    Membership m_membership;
+    CommittedOrder m_order;
+    TxnList m_committed;                      ///< the committed transactions, in their order
+    std::map<NodeId, std::size_t> m_ordered;  ///< size of m_committed at the last SyncChosen record for the node
+};
+
+}  // namespace
+
+std::unique_ptr<Check> committedStays(const Membership& membership) {
+    return std::make_unique<CommittedStays>(membership);
+}
+
+}  // namespace qs::check

@@ -1,0 +1,52 @@
+#include "engine/base/phrases.h"
+#include "engine/invariants/properties.h"
+#include "engine/invariants/replica_digests.h"
+#include "engine/invariants/tree_check.h"
+
+namespace qs::check {
+
+namespace {
+
+/// Judges the replicas' znodes by the digest of the tree, which covers the versions and zxids of all znodes except
+/// those below /zookeeper. These are exempt from the property, because servers write configuration and quota usage
+/// there without a transaction.
+class Counters : public TreeCheck {
+public:
+    explicit Counters(SharedTree tree)
+        : TreeCheck(
+              "S-06", "Counters of znodes",
+              "Each change adds one to the version, cversion or aversion that counts it; mzxid and pzxid of every "
+              "replica's znodes are those of the last change and of the last change of children.",
+              std::move(tree), ReplicaDigests::kinds()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<Counters>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        m_tree->advance(r, tables);
+        forEachFresh(r, [&](const CommittedTree::Step& step) {
+            const tree::Txn& txn = *tables.txn(step.txn);
+            if (std::holds_alternative<tree::ErrorTxn>(txn.body)) return;
+            evaluated(true);
+            if (!step.countersRight) {
+                violated(r, say<Phrase::CounterWrong>(step.zxid, txnName(txn.body)));
+            }
+        });
+        const CommittedTree::Step* step = nullptr;
+        const auto found = m_digests.fold(r, tables, *m_tree, step);
+        if (found == ReplicaDigests::Found::Nothing) return;
+        evaluated(true);
+        if (found == ReplicaDigests::Found::Parts) {
+            violated(r, say<Phrase::OtherZnodes>(step->zxid, txnName(tables.txn(step->txn)->body), r.node));
+        }
+    }
+
+private:
+    ReplicaDigests m_digests;
+};
+
+}  // namespace
+
+std::unique_ptr<Check> countersOfZnodes(SharedTree tree) {
+    return std::make_unique<Counters>(std::move(tree));
+}
+
+}  // namespace qs::check

@@ -1,0 +1,65 @@
+#include "engine/invariants/durable_logs.h"
+
+#include <algorithm>
+
+namespace qs::check {
+
+bool DurableLogs::observe(const trace::Record& record, const trace::Tables& tables) {
+    const auto* e = trace::as<trace::Persisted>(record);
+    if (!e && !trace::as<trace::DiskLost>(record)) return false;
+    if (record.seq == m_seen) return true;
+    m_seen = record.seq;
+    Log& log = m_logs[record.node];
+    auto& txns = log.txns;
+    m_before = {txns.size(), log.sound, log.acceptedEpoch, log.currentEpoch, {}};
+    if (!e) {
+        log = {};
+        return true;
+    }
+    switch (e->what) {
+        case trace::DurableKind::Txn: {
+            const bool follows = tables.previous(e->txn) == (txns.empty() ? trace::TxnRef{} : txns.back());
+            if (follows && log.sound == txns.size()) ++log.sound;
+            txns.push_back(e->txn);
+            break;
+        }
+        case trace::DurableKind::Truncation:
+            m_before.txns = txns;
+            while (!txns.empty() && tables.zxid(txns.back()) > e->zxid)
+                txns.truncate(txns.size() - 1);
+            log.sound = std::min(log.sound, txns.size());
+            break;
+        case trace::DurableKind::Snapshot:
+            m_before.txns = std::exchange(txns, TxnList::historyOf(e->txn, tables));
+            log.sound = txns.size();
+            break;
+        case trace::DurableKind::AcceptedEpoch:
+            log.acceptedEpoch = e->epoch;
+            break;
+        case trace::DurableKind::CurrentEpoch:
+            log.currentEpoch = e->epoch;
+            break;
+    }
+    return true;
+}
+
+const DurableLogs::Log& DurableLogs::of(NodeId node) const {
+    static const Log empty;
+    const auto it = m_logs.find(node);
+    return it == m_logs.end() ? empty : it->second;
+}
+
+trace::TxnRef DurableLogs::find(NodeId node, Zxid zxid, const trace::Tables& tables) const {
+    const Log& log = of(node);
+    const std::size_t place =
+        log.txns.countWhile(log.sound, [&](trace::TxnRef each) { return tables.zxid(each) < zxid; });
+    if (place == log.sound) return {};
+    const trace::TxnRef found = log.txns[place];
+    return tables.zxid(found) == zxid ? found : trace::TxnRef{};
+}
+
+bool DurableLogs::holds(NodeId node, trace::TxnRef txn, const trace::Tables& tables) const {
+    return txn && find(node, tables.zxid(txn), tables) == txn;
+}
+
+}  // namespace qs::check

@@ -1,0 +1,48 @@
+#include "engine/base/phrases.h"
+#include "engine/invariants/log_check.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+class DurablePromises : public LogCheck {
+public:
+    DurablePromises()
+        : LogCheck("Z-13", "Durable promises",
+                   "The epochs on a disk never decrease, neither its history nor currentEpoch is ahead of the "
+                   "acceptedEpoch, and a start can go on from it.",
+                   trace::Kinds::of<trace::DiskFailed>()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<DurablePromises>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (const auto* failed = trace::as<trace::DiskFailed>(r); failed && failed->unreadable)
+            violated(r, say<Phrase::DiskImpossible>(r.node));
+        if (!m_disks->observe(r, tables) || trace::as<trace::DiskLost>(r)) return;
+        const Epoch accepted = m_disks->before().acceptedEpoch;
+        const Epoch current = m_disks->before().currentEpoch;
+        const DurableLogs::Log& now = m_disks->of(r.node);
+        evaluated(accepted > Epoch{});
+        if (now.acceptedEpoch < accepted) {
+            violated(r, say<Phrase::AcceptedEpochGoesBack>(r.node, accepted, now.acceptedEpoch));
+        }
+        if (now.currentEpoch < current) {
+            violated(r, say<Phrase::CurrentEpochGoesBack>(r.node, current, now.currentEpoch));
+        }
+        if (now.currentEpoch > now.acceptedEpoch) {
+            violated(r, say<Phrase::CurrentEpochAhead>(r.node, now.currentEpoch, now.acceptedEpoch));
+        }
+        const Epoch logged = now.txns.empty() ? Epoch{} : tables.zxid(now.txns.back()).epoch();
+        if (logged > now.acceptedEpoch) {
+            violated(r, say<Phrase::HistoryAhead>(r.node, logged, now.acceptedEpoch));
+        }
+    }
+};
+
+}  // namespace
+
+std::unique_ptr<Check> durablePromises() {
+    return std::make_unique<DurablePromises>();
+}
+
+}  // namespace qs::check

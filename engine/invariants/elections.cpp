@@ -1,0 +1,185 @@
+#include <map>
+#include <set>
+#include <utility>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/log_check.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+using trace::Phase;
+using trace::Role;
+
+class Elections : public LogCheck {
+public:
+    Elections(const Membership& membership, const TimeLimits& limits)
+        : LogCheck(
+              "Z-20", "Elections",
+              "Who proposes itself does so with what its disk holds, nobody leads without a quorum of equal votes, "
+              "rounds grow, and nobody follows for longer than initLimit one that does not lead.",
+              trace::Kinds::all()),
+          m_membership(membership),
+          m_limits(limits) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<Elections>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (!r.node || m_disks->observe(r, tables)) return;
+        Node& node = m_nodes[r.node];
+        if (r.at > node.followsUntil) followsTooLong(r, node);
+        if (const auto* sent = trace::as<trace::MessageSent>(r)) {
+            if (sent->vote()) m_underWay.emplace(r.seq, heardOf(*sent->vote()));
+        } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
+            if (received->kind == trace::MessageKind::Notification) onHeard(node, *received);
+        } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
+            m_underWay.erase(dropped->sent);
+        } else if (const auto* vote = trace::as<trace::VoteChanged>(r)) {
+            onVote(r, node, *vote, tables);
+        } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
+            onRole(r, node, *role);
+        } else {
+            onMachine(r, node);
+        }
+    }
+
+private:
+    struct Heard {
+        NodeId voteFor;
+        Epoch peerEpoch;
+        std::uint32_t round = 0;
+        Role state = Role::Looking;
+    };
+    struct Node {
+        /// Newest vote of each peer while it was LOOKING, received in this election. A peer may also be in `settled`.
+        std::map<NodeId, Heard> looking;
+        std::map<NodeId, Heard> settled;   ///< last vote of each peer while it had a leader, received in this election
+        std::set<std::uint32_t> joinable;  ///< rounds in votes of peers with a leader, received in this election
+        std::set<std::uint32_t> joinableBefore;  ///< `joinable` of the previous election
+        Heard own;
+        std::uint32_t round = 0;
+        bool hasVoted = false;                            ///< the node has voted in this election
+        VirtualTime followsUntil = VirtualTime::never();  ///< time limit for the elected node to lead; never(): none
+        bool frozen = false;
+        bool slow = false;
+        bool wrongClock = false;
+        bool timersHeld = false;
+        bool keepsTime() const { return !frozen && !slow && !wrongClock && !timersHeld; }
+    };
+
+    static Heard heardOf(const trace::SentVote& v) { return {v.voteFor, v.epoch, v.round, v.senderRole}; }
+
+    void onHeard(Node& node, const trace::MessageReceived& e) {
+        const auto sent = m_underWay.find(e.sent);
+        if (sent == m_underWay.end()) return;
+        const Heard heard = sent->second;
+        m_underWay.erase(sent);
+        if (heard.state == Role::Looking) {
+            const auto [it, isNew] = node.looking.try_emplace(e.from, heard);
+            if (!isNew && heard.round >= it->second.round) it->second = heard;
+        } else {
+            node.settled.insert_or_assign(e.from, heard);
+            node.joinable.insert(heard.round);
+        }
+    }
+
+    void onVote(const trace::Record& r, Node& node, const trace::VoteChanged& e, const trace::Tables& tables) {
+        if (e.voteFor == r.node) onOwnVote(r, e, tables);
+        const bool joined = !node.hasVoted && e.round > 0 && node.joinableBefore.contains(e.round - 1);
+        const bool grows = node.hasVoted ? e.round >= node.round : e.round > node.round || joined;
+        evaluated(node.round > 0);
+        if (!grows) {
+            violated(r, say<Phrase::RoundGoesBack>(r.node, e.round, node.round));
+        }
+        node.round = e.round;
+        node.hasVoted = true;
+        node.own = {e.voteFor, e.peerEpoch, e.round, Role::Looking};
+    }
+
+    void onOwnVote(const trace::Record& r, const trace::VoteChanged& vote, const trace::Tables& tables) {
+        const DurableLogs::Log& log = m_disks->of(r.node);
+        const Zxid last = log.txns.empty() ? Zxid{} : tables.zxid(log.txns.back());
+        evaluated(log.currentEpoch > Epoch{});
+        if (vote.peerEpoch == log.currentEpoch && vote.zxid == last) return;
+        violated(r, say<Phrase::VoteIsNotDisk>(r.node, vote.peerEpoch, vote.zxid, log.currentEpoch, last));
+    }
+
+    void onRole(const trace::Record& r, Node& node, const trace::RoleChanged& e) {
+        const bool follows = e.role == Role::Following || e.role == Role::Observing;
+        node.followsUntil = VirtualTime::never();
+        if (e.role == Role::Looking) {
+            node.looking.clear();
+            node.settled.clear();
+            node.joinableBefore = std::exchange(node.joinable, {});
+            node.hasVoted = false;
+        } else if (e.role == Role::Leading && e.phase == Phase::Discovery) {
+            onWon(r, node);
+        } else if (follows && e.phase == Phase::Discovery) {
+            evaluated(node.keepsTime());
+            if (node.keepsTime()) node.followsUntil = r.at + m_limits.initTimeout();
+        }
+    }
+
+    /// Judges a node that has begun to lead. It needs a quorum of votes that name it with the same epoch; votes of
+    /// LOOKING peers and of peers that already have a leader count together.
+    void onWon(const trace::Record& r, const Node& node) {
+        evaluated(true);
+        NodeSet best;
+        for (const Epoch epoch : epochsFor(r.node, node)) {
+            NodeSet agree;
+            if (node.own.voteFor == r.node && node.own.peerEpoch == epoch) agree.insert(r.node);
+            for (const auto* votes : {&node.looking, &node.settled}) {
+                for (const auto& [from, vote] : *votes)
+                    if (vote.voteFor == r.node && vote.peerEpoch == epoch) agree.insert(from);
+            }
+            if (m_membership.isQuorum(agree)) return;
+            if (agree.size() > best.size()) best = agree;
+        }
+        violated(r, say<Phrase::LeadsWithoutVotes>(r.node, best.size(), m_membership.voters.size()));
+    }
+    static std::set<Epoch> epochsFor(NodeId leader, const Node& node) {
+        std::set<Epoch> out;
+        if (node.own.voteFor == leader) out.insert(node.own.peerEpoch);
+        for (const auto* votes : {&node.looking, &node.settled}) {
+            for (const auto& [from, vote] : *votes)
+                if (vote.voteFor == leader) out.insert(vote.peerEpoch);
+        }
+        return out;
+    }
+
+    void followsTooLong(const trace::Record& r, Node& node) {
+        node.followsUntil = VirtualTime::never();
+        violated(r, say<Phrase::WaitsForLeaderTooLong>(r.node, m_limits.initTimeout()));
+    }
+
+    /// Notes faults that exempt a node from the time limit initLimit: the node is frozen or slow, has a wrong clock, or
+    /// its timers are held. When the node is killed, its votes and a freeze are forgotten; the other faults stay.
+    void onMachine(const trace::Record& r, Node& node) {
+        if (trace::as<trace::NodeFrozen>(r)) node.frozen = true;
+        if (trace::as<trace::NodeThawed>(r)) node.frozen = false;
+        if (const auto* slowed = trace::as<trace::NodeSlowed>(r)) node.slow = slowed->cost.us > 0;
+        if (const auto* clock = trace::as<trace::ClockChanged>(r)) node.wrongClock = clock->perMille != 1000;
+        if (const auto* held = trace::as<trace::TimersHeld>(r)) node.timersHeld = held->on;
+        if (!node.keepsTime()) node.followsUntil = VirtualTime::never();
+        if (!trace::as<trace::NodeKilled>(r)) return;
+        Node next;
+        next.slow = node.slow;
+        next.wrongClock = node.wrongClock;
+        next.timersHeld = node.timersHeld;
+        node = next;
+    }
+
+    Membership m_membership;
+    TimeLimits m_limits;
+    std::map<NodeId, Node> m_nodes;
+    std::map<std::uint64_t, Heard> m_underWay;  ///< votes in flight, by the seq of their MessageSent record
+};
+
+}  // namespace
+
+std::unique_ptr<Check> elections(const Membership& membership, const TimeLimits& limits) {
+    return std::make_unique<Elections>(membership, limits);
+}
+
+}  // namespace qs::check

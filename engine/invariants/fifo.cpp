@@ -1,0 +1,107 @@
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <set>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+/// Judges quorum connections only. On the election channel a newer vote replaces an older one, and loss and repetition
+/// are legal.
+class Fifo : public Check {
+public:
+    Fifo()
+        : Check("Z-22", "First in, first out",
+                "What arrives on a connection is a prefix of what was sent on it, in order, and nothing arrives after "
+                "the receiver saw its end.",
+                trace::Kinds::of<trace::MessageSent, trace::MessageReceived, trace::MessageDropped,
+                                 trace::MessageRepeated, trace::ConnectionClosed>()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<Fifo>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables&) override {
+        if (const auto* sent = trace::as<trace::MessageSent>(r)) {
+            if (sent->channel != trace::Channel::Quorum) return;
+            m_lanes[{sent->connection, r.node}].push_back(r.seq);
+            m_connections.emplace(r.seq, sent->connection);
+        } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
+            if (received->channel == trace::Channel::Quorum) onReceived(r, *received);
+        } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
+            onDropped(r, *dropped);
+        } else if (const auto* repeated = trace::as<trace::MessageRepeated>(r)) {
+            if (m_connections.contains(repeated->copy)) m_copies.insert(repeated->copy);
+        } else if (const auto* closed = trace::as<trace::ConnectionClosed>(r)) {
+            if (closed->channel != trace::Channel::Quorum) return;
+            m_ended.insert({closed->connection, r.node});
+        }
+    }
+
+private:
+    using Lane = std::pair<std::uint32_t, NodeId>;  ///< one direction of a connection: the connection and the sender
+
+    void onReceived(const trace::Record& r, const trace::MessageReceived& e) {
+        evaluated(true);
+        const auto known = m_connections.find(e.sent);
+        if (known == m_connections.end()) {
+            violated(r, say<Phrase::ArrivesTwice>(e.kind, e.from, r.node));
+            return;
+        }
+        const Lane lane{known->second, e.from};
+        m_connections.erase(known);
+        if (m_ended.contains({lane.first, r.node})) violated(r, say<Phrase::ArrivesAfterEnd>(e.kind, e.from, r.node));
+        if (m_copies.erase(e.sent) > 0) violated(r, say<Phrase::ArrivesTwice>(e.kind, e.from, r.node));
+        if (m_lost.contains(lane)) {
+            violated(r, say<Phrase::ArrivesAfterLoss>(e.kind, e.from, r.node));
+        }
+        const std::deque<std::uint64_t>& waiting = m_lanes[lane];
+        if (std::find(waiting.begin(), waiting.end(), e.sent) == waiting.end()) {
+            violated(r, say<Phrase::ArrivesUnsent>(e.kind, r.node, e.from));
+        } else if (waiting.front() != e.sent) {
+            violated(r, say<Phrase::Overtakes>(e.kind, e.from, r.node, waiting.front()));
+        }
+        takeOut(lane, e.sent);
+    }
+
+    void onDropped(const trace::Record& r, const trace::MessageDropped& e) {
+        const auto known = m_connections.find(e.sent);
+        if (known == m_connections.end()) return;
+        // The record's node is the sender only for Lost. Otherwise the sender is unknown, and both lanes are searched.
+        if (e.reason == trace::DropReason::Lost) {
+            m_lost.insert({known->second, r.node});
+            takeOut({known->second, r.node}, e.sent);
+        } else {
+            for (auto lane = m_lanes.lower_bound({known->second, NodeId{}});
+                 lane != m_lanes.end() && lane->first.first == known->second; ++lane) {
+                std::erase(lane->second, e.sent);
+            }
+        }
+        m_connections.erase(known);
+    }
+
+    void takeOut(const Lane& lane, std::uint64_t sent) {
+        const auto it = m_lanes.find(lane);
+        if (it == m_lanes.end()) return;
+        if (!it->second.empty() && it->second.front() == sent) {
+            it->second.pop_front();
+        } else {
+            std::erase(it->second, sent);
+        }
+    }
+
+    std::map<Lane, std::deque<std::uint64_t>> m_lanes;     ///< messages in flight, in the order of sending
+    std::map<std::uint64_t, std::uint32_t> m_connections;  ///< connection of each message in flight
+    std::set<std::pair<std::uint32_t, NodeId>> m_ended;    ///< closed ends of connections, by connection and node
+    std::set<Lane> m_lost;                                 ///< lanes that lost a message
+    std::set<std::uint64_t> m_copies;                      ///< messages that repeat an earlier one and have not arrived
+};
+
+}  // namespace
+
+std::unique_ptr<Check> fifo() {
+    return std::make_unique<Fifo>();
+}
+
+}  // namespace qs::check

@@ -1,0 +1,42 @@
+#include "engine/base/phrases.h"
+#include "engine/invariants/first_read.h"
+#include "engine/invariants/properties.h"
+#include "engine/invariants/txn_list.h"
+
+namespace qs::check {
+
+namespace {
+
+/// Equal TxnRefs mean equal contents, so the check also finds a transaction whose zxid was proposed with another
+/// content.
+class Integrity : public Check {
+public:
+    Integrity()
+        : Check("Z-02", "Integrity", "What a node delivers was proposed by the leader of its epoch.",
+                trace::Kinds::of<trace::Proposed, trace::Applied>() | FirstRead::kinds()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<Integrity>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (const auto* proposed = trace::as<trace::Proposed>(r)) {
+            m_proposed.insert(proposed->txn);
+        } else if (const trace::TxnRef before = m_past.found(r)) {
+            m_proposed.insert(before);
+        } else if (const auto* applied = trace::as<trace::Applied>(r)) {
+            evaluated(true);
+            if (m_proposed.contains(applied->txn)) return;
+            violated(r, say<Phrase::AppliesUnproposed>(r.node, applied->zxid, txnName(applied->txn, tables)));
+        }
+    }
+
+private:
+    TxnSet m_proposed;
+    FirstRead m_past;
+};
+
+}  // namespace
+
+std::unique_ptr<Check> integrity() {
+    return std::make_unique<Integrity>();
+}
+
+}  // namespace qs::check

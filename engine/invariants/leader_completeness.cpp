@@ -1,0 +1,63 @@
+#include <map>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/history_tree.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+/// Compares each epoch with its neighbours only; that suffices, because the prefix relation is transitive.
+class LeaderCompleteness : public Check {
+public:
+    LeaderCompleteness()
+        : Check(
+              "Z-08", "Leader completeness",
+              "A new epoch begins with all that was committed in earlier epochs, and nothing else of an earlier epoch "
+              "is committed later.",
+              trace::Kinds::of<trace::EpochEstablished, trace::Committed>()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<LeaderCompleteness>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
+            onEstablished(r, *established, tables);
+        } else if (const auto* committed = trace::as<trace::Committed>(r)) {
+            onCommitted(r, *committed, tables);
+        }
+    }
+
+private:
+    void onEstablished(const trace::Record& r, const trace::EpochEstablished& e, const trace::Tables& tables) {
+        auto later = m_initial.upper_bound(e.epoch);
+        if (later != m_initial.end()) judge(r, e.txn, *later, tables);
+        const auto earlier = m_initial.lower_bound(e.epoch);
+        if (earlier != m_initial.begin()) judge(r, std::prev(earlier)->second, {e.epoch, e.txn}, tables);
+        // Something is committed in this very epoch only if its number comes again, after the loss of a disk.
+        const auto committed = m_committed.upper_bound(e.epoch);
+        if (committed != m_committed.begin()) judge(r, std::prev(committed)->second, {e.epoch, e.txn}, tables);
+        m_initial.try_emplace(e.epoch, e.txn);
+    }
+    void onCommitted(const trace::Record& r, const trace::Committed& e, const trace::Tables& tables) {
+        const auto later = m_initial.upper_bound(e.zxid.epoch());
+        if (later != m_initial.end()) judge(r, e.txn, *later, tables);
+        m_committed[e.zxid.epoch()] = e.txn;
+    }
+    void judge(const trace::Record& r, trace::TxnRef must, const std::pair<Epoch, trace::TxnRef>& initial,
+               const trace::Tables& tables) {
+        evaluated(static_cast<bool>(must));
+        if (isPrefix(must, initial.second, tables)) return;
+        violated(r, say<Phrase::EpochWithoutCommitted>(initial.first, tables.zxid(must), txnName(must, tables)));
+    }
+
+    std::map<Epoch, trace::TxnRef> m_initial;    ///< last transaction of the initial history of each epoch
+    std::map<Epoch, trace::TxnRef> m_committed;  ///< last transaction that the leader of each epoch committed
+};
+
+}  // namespace
+
+std::unique_ptr<Check> leaderCompleteness() {
+    return std::make_unique<LeaderCompleteness>();
+}
+
+}  // namespace qs::check

@@ -1,0 +1,248 @@
+#include <deque>
+#include <map>
+#include <vector>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/healthy_core.h"
+#include "engine/invariants/history_tree.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+/// Judges the undisturbed core (healthy_core.h) at deadlines after the last disturbance. At the first deadline, after
+/// TimeLimits::electionBound(), all nodes of the core must serve in one epoch. Further deadlines follow every
+/// syncLimit. At each of them, no node may have stopped serving since the previous deadline, and every node must have
+/// applied all transactions that the leader had applied at the previous deadline, and answered all requests that it had
+/// received by the previous deadline. If the core serves with equal data and without an open request before the first
+/// deadline, the check counts as evaluated at once. If messages or disks take so long that initLimit or syncLimit
+/// cannot be kept, nothing is promised.
+class Liveness : public Check {
+public:
+    Liveness(const Membership& membership, const TimeLimits& limits)
+        : Check("Z-23", "Liveness",
+                "When faults stop for a quorum and nobody else disturbs it, it has a leader in time, its members have "
+                "the same data and every request is answered."),
+          m_faults(membership),
+          m_limits(limits) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<Liveness>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (r.at > m_due) judge(r, tables);
+        const bool disturbed = m_faults.observe(r, tables);
+        measure(r);
+        measureDisk(r);
+        const bool moved = r.node && fold(r);
+        if (disturbed) {
+            m_core = m_faults.nodes();
+            m_second = false;
+            m_longestWay = m_longestWrite = {};
+            m_measured = 0;
+            m_due = m_faults.quietSince() + m_limits.electionBound();
+            m_done = m_core.empty();
+        } else if (moved && !m_done && r.at >= m_faults.quietSince() && isSettled()) {
+            evaluated(true);
+            m_done = true;
+        }
+    }
+
+private:
+    struct Node {
+        bool serving = false;
+        bool leads = false;
+        Epoch epoch;
+        trace::TxnRef applied;
+        Zxid zxid;
+        std::map<ConnectionId, std::deque<VirtualTime>> asked;  ///< times of the requests without a reply
+    };
+
+    /// Updates the state of the record's node. Returns false if the record cannot have made isSettled() true.
+    bool fold(const trace::Record& r) {
+        if (const auto* applied = trace::as<trace::Applied>(r)) {
+            Node& node = m_nodes[r.node];
+            node.applied = applied->txn;
+            node.zxid = applied->zxid;
+        } else if (const auto* reset = trace::as<trace::TreeReset>(r)) {
+            Node& node = m_nodes[r.node];
+            node.applied = reset->txn;
+            node.zxid = reset->zxid;
+        } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
+            m_nodes[r.node].leads = role->role == trace::Role::Leading;
+        } else if (const auto* serving = trace::as<trace::ServingStarted>(r)) {
+            m_nodes[r.node].serving = true;
+            m_nodes[r.node].epoch = serving->epoch;
+        } else if (trace::as<trace::ServingStopped>(r)) {
+            m_nodes[r.node].serving = false;
+            m_left.insert(r.node);
+            return false;
+        } else if (trace::as<trace::NodeKilled>(r)) {
+            m_nodes[r.node] = {};
+            return false;
+        } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
+            m_nodes[r.node].asked[call->connection].push_back(r.at);
+            return false;
+        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
+            answered(m_nodes[r.node].asked, answer->connection);
+        } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
+            onGone(r, m_nodes[r.node].asked, gone->connection);
+        } else {
+            return false;
+        }
+        return true;
+    }
+    /// Measures how long one message at a time is under way within the core.
+    void measure(const trace::Record& r) {
+        if (const auto* sent = trace::as<trace::MessageSent>(r)) {
+            if (m_measured != 0 || sent->channel != trace::Channel::Quorum || r.at < m_faults.quietSince()) return;
+            if (!m_core.contains(r.node) || !m_core.contains(sent->to)) return;
+            m_measured = r.seq;
+            m_sentAt = r.at;
+        } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
+            if (received->sent != m_measured) return;
+            m_longestWay = std::max(m_longestWay, r.at - m_sentAt);
+            m_measured = 0;
+        } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
+            if (dropped->sent == m_measured) m_measured = 0;
+        }
+    }
+    /// Measures how long the disks of the core take, from the record that caused a write until the write is durable.
+    /// For a cause that is no longer remembered, the oldest time that is takes its place.
+    void measureDisk(const trace::Record& r) {
+        m_times.resize(Remembered);
+        m_times[r.seq % Remembered] = r.at;
+        if (!trace::as<trace::Persisted>(r) || r.cause == 0 || !m_core.contains(r.node)) return;
+        const VirtualTime begun = m_times[(r.seq - r.cause < Remembered ? r.cause : r.seq + 1) % Remembered];
+        if (begun >= m_faults.quietSince()) m_longestWrite = std::max(m_longestWrite, r.at - begun);
+    }
+    /// Whether the time limits leave room for the messages and writes that they are for. A follower needs eight
+    /// messages, one after the other, to join a leader, and both write twice meanwhile. A ping waits for up to half a
+    /// tick, and then it and its answer are under way. A request needs four messages and a write.
+    bool canKeepLeader() const {
+        const auto takes = [this](std::int64_t ways, std::int64_t writes) {
+            return VirtualTime{m_longestWay.us * ways + m_longestWrite.us * writes};
+        };
+        return takes(8, 4) < m_limits.initTimeout() && takes(2, 0) + m_limits.tick < m_limits.syncTimeout() &&
+               takes(4, 1) < m_limits.syncTimeout();
+    }
+
+    static void answered(std::map<ConnectionId, std::deque<VirtualTime>>& asked, ConnectionId connection) {
+        const auto it = asked.find(connection);
+        if (it == asked.end()) return;
+        it->second.pop_front();
+        if (it->second.empty()) asked.erase(it);
+    }
+
+    /// A client that disconnects after waiting longer than syncLimit for a reply counts as not answered.
+    void onGone(const trace::Record& r, std::map<ConnectionId, std::deque<VirtualTime>>& asked,
+                ConnectionId connection) {
+        const auto it = asked.find(connection);
+        if (it == asked.end()) return;
+        if (it->second.front() + m_limits.syncTimeout() < r.at) m_gaveUp.insert(r.node);
+        asked.erase(it);
+    }
+
+    bool isSettled() const {
+        const Node* leader = leaderOfCore();
+        if (!leader) return false;
+        for (const NodeId n : m_core.nodes()) {
+            const auto it = m_nodes.find(n);
+            if (it == m_nodes.end() || !it->second.asked.empty() || it->second.applied != leader->applied) return false;
+        }
+        return true;
+    }
+    /// The leader, if it is in the core and all nodes of the core serve in its epoch; otherwise null.
+    const Node* leaderOfCore() const {
+        const Node* leader = nullptr;
+        for (const NodeId n : m_core.nodes()) {
+            const auto it = m_nodes.find(n);
+            if (it == m_nodes.end() || !it->second.serving) return nullptr;
+            if (it->second.leads) leader = &it->second;
+        }
+        if (!leader) return nullptr;
+        for (const NodeId n : m_core.nodes())
+            if (m_nodes.at(n).epoch != leader->epoch) return nullptr;
+        return leader;
+    }
+
+    std::string core() const {
+        std::string out;
+        for (const NodeId n : m_core.nodes())
+            out += (out.empty() ? "" : ",") + toString(n);
+        return out;
+    }
+
+    void judge(const trace::Record& r, const trace::Tables& tables) {
+        if (m_core.empty() || !canKeepLeader()) {
+            evaluated(false);
+            m_done = true;
+            m_due = VirtualTime::never();
+        } else if (m_second) {
+            judgeSecond(r, tables);
+            begin(leaderOfCore());
+        } else {
+            judgeFirst(r);
+        }
+    }
+    /// Begins the period up to the next deadline. Without a leader there is no next deadline: the violation is already
+    /// reported.
+    void begin(const Node* leader) {
+        m_first = m_due;
+        m_due = leader ? m_due + m_limits.syncTimeout() : VirtualTime::never();
+        m_common = leader ? leader->applied : trace::TxnRef{};
+        m_left.clear();
+        m_gaveUp.clear();
+    }
+    void judgeFirst(const trace::Record& r) {
+        evaluated(true);
+        m_done = true;
+        m_second = true;
+        const Node* leader = leaderOfCore();
+        if (!leader) {
+            violated(r, say<Phrase::NoCommonEpoch>(core(), m_faults.quietSince(), m_limits.electionBound()));
+        }
+        begin(leader);
+    }
+    void judgeSecond(const trace::Record& r, const trace::Tables& tables) {
+        evaluated(true);
+        const VirtualTime since = m_faults.quietSince();
+        for (const NodeId n : m_core.nodes()) {
+            const Node& node = m_nodes[n];
+            if (m_left.contains(n)) return violated(r, say<Phrase::StopsServing>(core(), since, n, m_first));
+            if (!isPrefix(m_common, node.applied, tables))
+                return violated(r, say<Phrase::LacksCommitted>(core(), since, n, m_first));
+            if (m_gaveUp.contains(n)) return violated(r, say<Phrase::LetsClientWait>(core(), since, n));
+            for (const auto& [connection, asked] : node.asked) {
+                if (asked.front() <= m_first)
+                    return violated(r, say<Phrase::HasNotAnswered>(core(), since, n, asked.front()));
+            }
+        }
+    }
+
+    HealthyCore m_faults;
+    TimeLimits m_limits;
+    std::uint64_t m_measured = 0;  ///< seq of the MessageSent record of the message that is measured; 0: none is
+    VirtualTime m_sentAt;          ///< time at which that message was sent
+    VirtualTime m_longestWay;      ///< longest measured way of a message since the last disturbance
+    VirtualTime m_longestWrite;    ///< longest measured time of a write since the last disturbance
+    static constexpr std::size_t Remembered = 4096;
+    std::vector<VirtualTime> m_times;  ///< times of the newest records, by seq modulo Remembered
+    std::map<NodeId, Node> m_nodes;
+    NodeSet m_core;
+    bool m_done = true;
+    bool m_second = false;                     ///< the first deadline has passed
+    VirtualTime m_due = VirtualTime::never();  ///< next deadline
+    VirtualTime m_first;                       ///< previous deadline
+    trace::TxnRef m_common;                    ///< last transaction that the leader had applied at m_first
+    NodeSet m_left;                            ///< nodes that stopped serving since m_first
+    /// Nodes where a client has disconnected since m_first, after waiting longer than syncLimit for a reply.
+    NodeSet m_gaveUp;
+};
+
+}  // namespace
+
+std::unique_ptr<Check> liveness(const Membership& membership, const TimeLimits& limits) {
+    return std::make_unique<Liveness>(membership, limits);
+}
+
+}  // namespace qs::check

@@ -1,0 +1,259 @@
+#include <algorithm>
+#include <array>
+#include <map>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+using trace::MessageKind;
+using trace::Refusal;
+using trace::Role;
+
+/// One end of a quorum connection. The kinds of packets that it has sent and received determine which may arrive next.
+/// Source: zookeeper-protocol.md 3.2 to 3.5.
+class ConnectionEnd {
+public:
+    void add(MessageKind kind, Zxid zxid) { m_seen |= isNewLeaderAck(kind, zxid) ? NewLeaderAck : bit(kind); }
+    void isLearner() { m_learner = true; }
+
+    /// True if the protocol allows this packet to arrive at this point.
+    bool expects(MessageKind kind, Zxid zxid) const {
+        switch (kind) {
+            case MessageKind::FollowerInfo:
+            case MessageKind::ObserverInfo:
+                return !m_learner && !informed();
+            case MessageKind::LeaderInfo:
+                return m_learner && informed() && !saw(MessageKind::LeaderInfo);
+            case MessageKind::AckEpoch:
+                return !m_learner && saw(MessageKind::LeaderInfo) && !saw(MessageKind::AckEpoch);
+            case MessageKind::Diff:
+            case MessageKind::Trunc:
+            case MessageKind::Snap:
+                return m_learner && saw(MessageKind::AckEpoch) && !syncs();
+            case MessageKind::SnapData:
+                return m_learner && saw(MessageKind::Snap) && !saw(MessageKind::NewLeader);
+            case MessageKind::NewLeader:
+                return m_learner && syncs() && !saw(MessageKind::NewLeader);
+            case MessageKind::Ack:
+                if (m_learner) return false;
+                if (!isNewLeaderAck(kind, zxid)) return (m_seen & NewLeaderAck) != 0;
+                // The learner sends this ack twice: for NEWLEADER, and for UPTODATE.
+                return (m_seen & NewLeaderAck) == 0 ? saw(MessageKind::NewLeader) : saw(MessageKind::UpToDate);
+            case MessageKind::UpToDate:
+                return m_learner && (m_seen & NewLeaderAck) != 0 && !saw(MessageKind::UpToDate);
+            case MessageKind::Proposal:
+            case MessageKind::Commit:
+            case MessageKind::Inform:
+                return m_learner && syncs();
+            case MessageKind::Request:
+                return !m_learner && saw(MessageKind::UpToDate);
+            case MessageKind::Sync:
+                return m_learner && saw(MessageKind::UpToDate);
+            case MessageKind::Ping:
+            case MessageKind::Revalidate:
+                return saw(MessageKind::UpToDate);
+            case MessageKind::Notification:
+            case MessageKind::Prepare:  // these come on no connection
+            case MessageKind::Promise:
+            case MessageKind::Reject:
+            case MessageKind::Accept:
+            case MessageKind::Accepted:
+            case MessageKind::Chosen:
+            case MessageKind::Ask:
+            case MessageKind::End:
+            case MessageKind::Write:
+            case MessageKind::Kept:
+            case MessageKind::Read:
+            case MessageKind::Digest:
+            case MessageKind::List:
+                return false;
+        }
+        return false;
+    }
+
+private:
+    static constexpr std::uint64_t NewLeaderAck = 1ULL << 63;
+    static std::uint64_t bit(MessageKind kind) { return 1ULL << static_cast<unsigned>(kind); }
+    static bool isNewLeaderAck(MessageKind kind, Zxid zxid) { return kind == MessageKind::Ack && zxid.counter() == 0; }
+    bool saw(MessageKind kind) const { return (m_seen & bit(kind)) != 0; }
+    bool informed() const { return saw(MessageKind::FollowerInfo) || saw(MessageKind::ObserverInfo); }
+    bool syncs() const { return saw(MessageKind::Diff) || saw(MessageKind::Trunc) || saw(MessageKind::Snap); }
+
+    std::uint64_t m_seen = 0;
+    bool m_learner = false;
+};
+
+/// On a quorum connection every packet must be legal, and the receiver must not refuse it. Two refusals are allowed
+/// because they depend on the content: a LEADERINFO with an epoch below the accepted one, and a TRUNC that the
+/// receiver's log contradicts. On the election channel a LOOKING node must refuse a vote whose sender or candidate is
+/// no voter. A node with a leader must answer the vote of a LOOKING node, and refuse any other vote.
+class MessageLegality : public Check {
+public:
+    explicit MessageLegality(const Membership& membership)
+        : Check("Z-21", "Message legality",
+                "Every message finds a receiver that expects it, and nothing is dropped in silence."),
+          m_membership(membership),
+          m_nodes(static_cast<std::size_t>(NodeId::Max) + 1) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<MessageLegality>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables&) override {
+        if (!r.node) return;
+        Node& node = m_nodes[r.node.value];
+        if (node.handling != 0 && r.cause != node.handling) settle(r, node);
+        if (const auto* sent = trace::as<trace::MessageSent>(r)) {
+            onSent(r, *sent);
+        } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
+            onReceived(r, *received);
+        } else if (const auto* refused = trace::as<trace::PacketRefused>(r)) {
+            if (r.cause == node.handling) node.refusal = refused->reason;
+        } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
+            onDropped(*dropped);
+        } else if (const auto* repeated = trace::as<trace::MessageRepeated>(r)) {
+            onRepeated(*repeated);
+        } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
+            node.role = role->role;
+        } else if (const auto* closed = trace::as<trace::ConnectionClosed>(r)) {
+            m_ends.erase({closed->connection, r.node});
+        } else if (trace::as<trace::NodeKilled>(r)) {
+            node = {};
+        }
+    }
+
+private:
+    enum class Outcome {
+        Handled,
+        Refused,
+        NotSent,  ///< no correct sender sends the packet, so its arrival is a violation even if it is refused
+        Answered,
+        Either,  ///< the message is not judged
+    };
+    struct Sent {
+        std::uint32_t connection = 0;
+        Zxid zxid;
+        Role role = Role::Down;
+        NodeId voteFor;
+    };
+    struct Node {
+        Role role = Role::Looking;
+        std::uint64_t handling = 0;  ///< seq of the MessageReceived record that the node is handling; 0: none
+        NodeId from;
+        MessageKind kind{};
+        Outcome expected = Outcome::Handled;
+        std::optional<Refusal> refusal;
+        bool answered = false;
+    };
+
+    void onSent(const trace::Record& r, const trace::MessageSent& e) {
+        const trace::SentVote vote = e.vote() ? *e.vote() : trace::SentVote{};
+        m_sent.emplace(r.seq, Sent{e.connection, e.zxid(), vote.senderRole, vote.voteFor});
+        Node& node = m_nodes[r.node.value];
+        if (e.channel == trace::Channel::Election) {
+            node.answered = node.answered || (r.cause == node.handling && e.to == node.from);
+            return;
+        }
+        ConnectionEnd& end = m_ends[{e.connection, r.node}];
+        if (e.kind == MessageKind::FollowerInfo || e.kind == MessageKind::ObserverInfo) end.isLearner();
+        end.add(e.kind, e.zxid());
+    }
+
+    void onReceived(const trace::Record& r, const trace::MessageReceived& e) {
+        const auto sent = m_sent.find(e.sent);
+        if (sent == m_sent.end()) return;  // Z-22 reports a message that was not sent or that arrives twice
+        Node& node = m_nodes[r.node.value];
+        node.handling = r.seq;
+        node.from = e.from;
+        node.kind = e.kind;
+        node.refusal.reset();
+        node.answered = false;
+        node.expected = e.channel == trace::Channel::Election ? outcomeOfVote(node, e.from, sent->second)
+                                                              : outcomeOf(r.node, e, sent->second);
+        m_sent.erase(sent);
+    }
+
+    Outcome outcomeOfVote(const Node& node, NodeId from, const Sent& vote) const {
+        if (node.role != Role::Looking) return vote.role == Role::Looking ? Outcome::Answered : Outcome::Refused;
+        const auto& voters = m_membership.voters;
+        const bool isVote =
+            voters.contains(from) && vote.voteFor && voters.contains(vote.voteFor) && vote.role != Role::Observing;
+        return isVote ? Outcome::Handled : Outcome::Refused;
+    }
+
+    Outcome outcomeOf(NodeId node, const trace::MessageReceived& e, const Sent& sent) {
+        if (m_lossy.contains(sent.connection)) return Outcome::Either;
+        ConnectionEnd& end = m_ends[{sent.connection, node}];
+        const bool inTurn = end.expects(e.kind, sent.zxid);
+        end.add(e.kind, sent.zxid);
+        return inTurn ? Outcome::Handled : Outcome::NotSent;
+    }
+
+    /// Stops judging a connection that lost a message while it was open: such a loss is outside the fault model.
+    void onDropped(const trace::MessageDropped& e) {
+        const auto sent = m_sent.find(e.sent);
+        if (sent == m_sent.end()) return;
+        if (e.reason == trace::DropReason::Lost && sent->second.connection != 0)
+            m_lossy.insert(sent->second.connection);
+        m_sent.erase(sent);
+    }
+
+    /// Stops judging a connection that repeated a message: this is outside the fault model, as a loss is.
+    void onRepeated(const trace::MessageRepeated& e) {
+        const auto copy = m_sent.find(e.copy);
+        if (copy != m_sent.end() && copy->second.connection != 0) m_lossy.insert(copy->second.connection);
+    }
+
+    /// Whether the content of a message can be impossible although it is in turn: a TRUNC below the receiver's
+    /// snapshot, or a message that tells the id of another ensemble (zab/ensemble_id.h).
+    static bool mayNotFit(MessageKind kind) {
+        constexpr std::array Kinds{MessageKind::Trunc,        MessageKind::Diff,         MessageKind::Snap,
+                                   MessageKind::Notification, MessageKind::FollowerInfo, MessageKind::ObserverInfo};
+        return std::ranges::find(Kinds, kind) != Kinds.end();
+    }
+
+    /// Judges the message that the node has finished handling.
+    void settle(const trace::Record& r, Node& node) {
+        node.handling = 0;
+        evaluated(node.expected != Outcome::Either);
+        const bool byContents =
+            node.refusal == Refusal::LowEpoch || (node.refusal == Refusal::Impossible && mayNotFit(node.kind));
+        switch (node.expected) {
+            case Outcome::Handled:
+                if (node.refusal && !byContents)
+                    violated(
+                        r, say<Phrase::RefusesInTurn>(r.node, node.kind, node.from, Text(phraseOf(*node.refusal), {})));
+                break;
+            case Outcome::Refused:
+                if (!node.refusal) violated(r, say<Phrase::TakesOutOfTurn>(r.node, node.kind, node.from));
+                break;
+            case Outcome::NotSent:
+                violated(r, node.refusal ? say<Phrase::GetsOutOfTurn>(r.node, node.kind, node.from)
+                                         : say<Phrase::TakesOutOfTurn>(r.node, node.kind, node.from));
+                break;
+            case Outcome::Answered:
+                if (!node.answered) violated(r, say<Phrase::LeavesUnanswered>(r.node, node.kind, node.from));
+                break;
+            case Outcome::Either:
+                break;
+        }
+    }
+
+    Membership m_membership;
+    std::vector<Node> m_nodes;  ///< state of the nodes, indexed by NodeId::value
+    std::map<std::uint64_t, Sent> m_sent;
+    std::map<std::pair<std::uint32_t, NodeId>, ConnectionEnd> m_ends;
+    std::set<std::uint32_t> m_lossy;  ///< connections that lost or repeated a message
+};
+
+}  // namespace
+
+std::unique_ptr<Check> messageLegality(const Membership& membership) {
+    return std::make_unique<MessageLegality>(membership);
+}
+
+}  // namespace qs::check

@@ -1,0 +1,113 @@
+#include <map>
+#include <optional>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/identities.h"
+#include "engine/invariants/opcodes.h"
+#include "engine/invariants/properties.h"
+#include "engine/invariants/read_only_servers.h"
+#include "engine/invariants/tree_check.h"
+
+namespace qs::check {
+
+namespace {
+
+/// Judges the events that setWatches replays; events lost on a live connection are left to S-11. No event is due for an
+/// exists watch on a znode created and deleted while the client was away, for a persistent watch, and for a znode that
+/// the client may not read. ZooKeeper 3.8.6 does send an event in the last case (verification.md 2, notes on S-14 and
+/// S-16).
+class NoEventLost : public TreeCheck {
+public:
+    explicit NoEventLost(SharedTree tree)
+        : TreeCheck(
+              "S-14", "No event is lost",
+              "A client that comes back and names its watches hears of every change that it has not seen; a watch is "
+              "set again only where there was none.",
+              std::move(tree),
+              ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
+                  trace::Kinds::of<trace::WatchRestored, trace::WatchSet, trace::WatchFired, trace::ClientReturn,
+                                   trace::ClientDisconnected>()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<NoEventLost>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        m_tree->advance(r, tables);
+        m_readOnly.fold(r);
+        m_identities.fold(r);
+        if (const auto* named = trace::as<trace::WatchRestored>(r)) {
+            m_replays[named->connection].push_back({*named, std::nullopt});
+        } else if (const auto* set = trace::as<trace::WatchSet>(r)) {
+            settle(set->connection, set->path, Outcome::Set);
+        } else if (const auto* fired = trace::as<trace::WatchFired>(r)) {
+            settle(fired->connection, fired->path, Outcome::Fired);
+        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
+            if (opcode::setsWatches(answer->opcode) && !m_readOnly.contains(r.node)) judge(r, *answer, tables);
+        } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
+            m_replays.erase(gone->connection);
+        }
+    }
+
+private:
+    enum class Outcome : std::uint8_t { Set, Fired };
+    struct Named {
+        trace::WatchRestored watch;
+        std::optional<Outcome> outcome;
+    };
+
+    void settle(ConnectionId connection, trace::TextRef path, Outcome outcome) {
+        const auto it = m_replays.find(connection);
+        if (it == m_replays.end()) return;
+        Named& last = it->second.back();
+        if (last.watch.path == path && !last.outcome) last.outcome = outcome;
+    }
+
+    void judge(const trace::Record& r, const trace::ClientReturn& answer, const trace::Tables& tables) {
+        const auto it = m_replays.find(answer.connection);
+        if (it == m_replays.end()) return;
+        for (const Named& named : it->second)
+            judgeOne(r, answer, named, tables.text(named.watch.path));
+        m_replays.erase(it);
+    }
+
+    void judgeOne(const trace::Record& r, const trace::ClientReturn& answer, const Named& named,
+                  const std::string& path) {
+        if (isSystem(path)) return;
+        const CommittedTree::Node* node = m_tree->find(path, answer.zxid);
+        const bool owed = isOwed(named.watch, node);
+        evaluated(owed);
+        if (!named.outcome) {
+            const bool mayHear =
+                !node || permits(node->znode.acl, tree::Perm::Read, m_identities.of(answer.connection)).value_or(false);
+            if (mayHear) violated(r, say<Phrase::WatchForgotten>(answer.session, named.watch.zxid, path));
+        } else if (*named.outcome == Outcome::Set && owed) {
+            violated(r, say<Phrase::ChangeNotTold>(answer.session, named.watch.zxid, path));
+        }
+    }
+
+    /// True if the watch must fire at once. `node`: current state of the znode; null: it does not exist.
+    static bool isOwed(const trace::WatchRestored& watch, const CommittedTree::Node* node) {
+        switch (watch.kind) {
+            case tree::WatchKind::DataWatch:
+                return !node || node->znode.mzxid > watch.zxid;
+            case tree::WatchKind::ExistsWatch:
+                return node != nullptr;
+            case tree::WatchKind::ChildWatch:
+                return !node || node->znode.pzxid > watch.zxid;
+            case tree::WatchKind::Persistent:
+            case tree::WatchKind::PersistentRecursive:
+                return false;
+        }
+        return false;
+    }
+
+    ConnectionIdentities m_identities;
+    std::map<ConnectionId, std::vector<Named>> m_replays;
+    ReadOnlyServers m_readOnly;
+};
+
+}  // namespace
+
+std::unique_ptr<Check> noEventLost(SharedTree tree) {
+    return std::make_unique<NoEventLost>(std::move(tree));
+}
+
+}  // namespace qs::check

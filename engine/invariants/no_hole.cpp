@@ -1,0 +1,36 @@
+#include "engine/base/phrases.h"
+#include "engine/invariants/log_check.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+class NoHole : public LogCheck {
+public:
+    NoHole()
+        : LogCheck("Z-17", "No hole",
+                   "On every disk each transaction stands right behind the one that its proposer had before it.", {}) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<NoHole>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        m_disks->observe(r, tables);
+        const std::size_t before = m_disks->before().length;
+        const bool wasSound = m_disks->before().sound == before;
+        const auto* e = trace::as<trace::Persisted>(r);
+        if (!e || e->what != trace::DurableKind::Txn) return;
+        evaluated(before > 0);
+        const DurableLogs::Log& log = m_disks->of(r.node);
+        if (!wasSound || log.sound == log.txns.size()) return;  // one hole is reported once
+        const Zxid last = before > 0 ? tables.zxid(log.txns[before - 1]) : Zxid{};
+        violated(r, say<Phrase::WritesWithHole>(r.node, e->zxid, last, tables.zxid(tables.previous(e->txn))));
+    }
+};
+
+}  // namespace
+
+std::unique_ptr<Check> noHole() {
+    return std::make_unique<NoHole>();
+}
+
+}  // namespace qs::check

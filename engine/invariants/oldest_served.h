@@ -1,0 +1,46 @@
+// Finds how far back a server may still answer: the lowest zxid at which a server with clients stands. Ghost state of a
+// Suite, which lets the committed tree forget what lies before.
+#pragma once
+
+#include <algorithm>
+#include <map>
+#include <optional>
+
+#include "engine/trace/record/kinds.h"
+
+namespace qs::check {
+
+class OldestServed {
+public:
+    static trace::Kinds kinds() {
+        return trace::Kinds::of<trace::Applied, trace::TreeReset, trace::ServingStarted, trace::ServingStopped,
+                                trace::NodeKilled>();
+    }
+    void observe(const trace::Record& r) {
+        if (const auto* applied = trace::as<trace::Applied>(r)) {
+            m_nodes[r.node].zxid = applied->zxid;
+        } else if (const auto* reset = trace::as<trace::TreeReset>(r)) {
+            m_nodes[r.node].zxid = reset->zxid;
+        } else if (trace::as<trace::ServingStarted>(r)) {
+            m_nodes[r.node].serves = true;
+        } else if (trace::as<trace::ServingStopped>(r) || trace::as<trace::NodeKilled>(r)) {
+            m_nodes[r.node].serves = false;
+        }
+    }
+    /// 0 if nobody serves.
+    Zxid zxid() const {
+        std::optional<Zxid> out;
+        for (const auto& [id, node] : m_nodes)
+            if (node.serves) out = std::min(out.value_or(node.zxid), node.zxid);
+        return out.value_or(Zxid{});
+    }
+
+private:
+    struct Node {
+        Zxid zxid;  ///< last transaction in the tree of the node
+        bool serves = false;
+    };
+    std::map<NodeId, Node> m_nodes;
+};
+
+}  // namespace qs::check

@@ -1,0 +1,154 @@
+#include "engine/base/phrases.h"
+#include "engine/invariants/paxos_votes.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+class PromisesRise : public Check {
+public:
+    explicit PromisesRise(const PaxosRules& rules)
+        : Check(
+              "P-03", "Promises rise",
+              "An acceptor promises no ballot below one that it has promised, not even after a restart, and tells of a "
+              "promise only once it holds.",
+              PaxosVotes::kinds() | trace::Kinds::of<trace::MessageSent>()),
+          m_rules(rules) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<PromisesRise>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables&) override {
+        const Ballot before = m_votes.of(r.node).promised;
+        const auto* promised = trace::as<trace::BallotPromised>(r);
+        const auto* sent = trace::as<trace::MessageSent>(r);
+        const bool tells = sent && sent->kind == trace::MessageKind::Promise;
+        const Ballot holds = std::max(before, m_votes.of(r.node).lastAccepted());  // an acceptance is a promise, too
+        if (promised || tells) evaluated(static_cast<bool>(before));
+        if (promised && promised->ballot < before)
+            violated(r, say<Phrase::PromisesLower>(m_rules.nameOf(r.node), promised->ballot, before));
+        if (tells && sent->ballot()->ballot > holds)
+            violated(r, say<Phrase::TellsUnwritten>(m_rules.nameOf(r.node), sent->ballot()->ballot));
+        m_votes.observe(r);
+    }
+
+private:
+    PaxosRules m_rules;
+    PaxosVotes m_votes;
+};
+
+class AcceptsNothingLower : public Check {
+public:
+    explicit AcceptsNothingLower(const PaxosRules& rules)
+        : Check("P-04", "Accepts nothing lower",
+                "An acceptor accepts nothing below its promise, and an acceptance is a promise, too. It tells of one "
+                "only once its disk has it.",
+                PaxosVotes::kinds() | trace::Kinds::of<trace::MessageSent>()),
+          m_rules(rules) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<AcceptsNothingLower>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables&) override {
+        const PaxosVotes::Acceptor& before = m_votes.of(r.node);
+        const Ballot least = std::max(before.promised, before.lastAccepted());
+        if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) {
+            evaluated(static_cast<bool>(least));
+            if (accepted->ballot < least)
+                violated(r, say<Phrase::AcceptsLower>(m_rules.nameOf(r.node), accepted->ballot, least));
+        } else if (const auto* promised = trace::as<trace::BallotPromised>(r)) {
+            evaluated(static_cast<bool>(before.lastAccepted()));
+            if (promised->ballot < before.lastAccepted())
+                violated(r,
+                         say<Phrase::PromisesLower>(m_rules.nameOf(r.node), promised->ballot, before.lastAccepted()));
+        } else if (const auto* sent = trace::as<trace::MessageSent>(r); sent && sent->kind == MessageKind::Accepted) {
+            const Ballot ballot = sent->ballot()->ballot;
+            evaluated(static_cast<bool>(ballot));
+            if (ballot > before.lastAccepted())
+                violated(r, say<Phrase::TellsUnwritten>(m_rules.nameOf(r.node), ballot));
+        }
+        m_votes.observe(r);
+    }
+
+private:
+    PaxosRules m_rules;
+    PaxosVotes m_votes;
+};
+
+/// A promise may be under way while its acceptor accepts in the same ballot or in a higher one, so only proposals below
+/// the ballot count.
+class PromisesTellAll : public Check {
+public:
+    explicit PromisesTellAll(const PaxosRules& rules)
+        : Check(
+              "P-07", "Promises tell all",
+              "A promise names the proposal with the highest ballot that its acceptor has ever accepted below it, and "
+              "none that it has not accepted.",
+              PaxosVotes::kinds() | trace::Kinds::of<trace::MessageSent>()),
+          m_rules(rules) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<PromisesTellAll>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        m_votes.observe(r);
+        const auto* sent = trace::as<trace::MessageSent>(r);
+        if (!sent || sent->kind != MessageKind::Promise || sent->ballot()->isFaulty) return;
+        const trace::SentBallot& promise = *sent->ballot();
+        const PaxosVotes::Acceptor& acceptor = m_votes.of(r.node);
+        const auto report = acceptor.reportFor(promise.ballot);
+        evaluated(report || promise.other);
+        if (promise.other && !acceptor.hasAccepted(promise.other, promise.value)) {
+            const std::string value = tables.text(promise.value);
+            violated(r, say<Phrase::ReportsInvented>(m_rules.nameOf(r.node), value, promise.other));
+        } else if (report && !promise.other) {
+            const std::string value = tables.text(report->second);
+            violated(r, say<Phrase::ReportsNothing>(m_rules.nameOf(r.node), value, report->first));
+        } else if (report && report->first != promise.other) {
+            violated(r, say<Phrase::ReportsLess>(m_rules.nameOf(r.node), promise.other, report->first));
+        }
+    }
+
+private:
+    PaxosRules m_rules;
+    PaxosVotes m_votes;
+};
+
+/// Promises from before the start that found the damage may still be repeated; those of higher ballots are new.
+class LostVotesAreTold : public Check {
+public:
+    explicit LostVotesAreTold(const PaxosRules& rules)
+        : Check("P-12", "Lost votes are told",
+                "An acceptor that cannot read what it has accepted says so, and never that it has accepted nothing.",
+                PaxosVotes::kinds() | trace::Kinds::of<trace::MessageSent>()),
+          m_rules(rules) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<LostVotesAreTold>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables&) override {
+        m_votes.observe(r);
+        const auto* sent = trace::as<trace::MessageSent>(r);
+        if (!sent || sent->kind != MessageKind::Promise) return;
+        const PaxosVotes::Acceptor& acceptor = m_votes.of(r.node);
+        const Ballot ballot = sent->ballot()->ballot;
+        const bool cannotKnow = acceptor.isFaulty && ballot > acceptor.promisedBefore;
+        evaluated(cannotKnow);
+        if (cannotKnow && !sent->ballot()->isFaulty)
+            violated(r, say<Phrase::HidesLostVote>(m_rules.nameOf(r.node), ballot));
+    }
+
+private:
+    PaxosRules m_rules;
+    PaxosVotes m_votes;
+};
+
+}  // namespace
+
+std::unique_ptr<Check> promisesRise(const PaxosRules& rules) {
+    return std::make_unique<PromisesRise>(rules);
+}
+std::unique_ptr<Check> acceptsNothingLower(const PaxosRules& rules) {
+    return std::make_unique<AcceptsNothingLower>(rules);
+}
+std::unique_ptr<Check> promisesTellAll(const PaxosRules& rules) {
+    return std::make_unique<PromisesTellAll>(rules);
+}
+std::unique_ptr<Check> lostVotesAreTold(const PaxosRules& rules) {
+    return std::make_unique<LostVotesAreTold>(rules);
+}
+
+}  // namespace qs::check

@@ -1,0 +1,121 @@
+#include <map>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+using Value = trace::TextRef;
+
+/// The values that a quorum has accepted on disk, from the records of the acceptors alone.
+class ChosenValues {
+public:
+    explicit ChosenValues(const PaxosRules& rules) : m_rules(rules) {}
+
+    /// Returns true if the proposal is chosen by this acceptance.
+    bool completes(NodeId acceptor, const trace::ValueAccepted& accepted) {
+        NodeSet& acceptors = m_acceptors[accepted.ballot];
+        const bool before = m_rules.isQuorum(acceptors);
+        acceptors.insert(acceptor);
+        if (before || !m_rules.isQuorum(acceptors)) return false;
+        m_values.insert(accepted.value);
+        return true;
+    }
+    const std::set<Value>& values() const { return m_values; }
+
+private:
+    PaxosRules m_rules;
+    std::map<Ballot, NodeSet> m_acceptors;
+    std::set<Value> m_values;
+};
+
+class OneValue : public Check {
+public:
+    explicit OneValue(const PaxosRules& rules)
+        : Check("P-01", "One value", "At most one value is ever chosen.", trace::Kinds::of<trace::ValueAccepted>()),
+          m_chosen(rules) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<OneValue>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        const auto* accepted = trace::as<trace::ValueAccepted>(r);
+        if (!accepted || !m_chosen.completes(r.node, *accepted)) return;
+        evaluated(true);
+        if (!m_first) m_first = accepted->value;
+        if (*m_first == accepted->value) return;
+        violated(r,
+                 say<Phrase::TwoValuesChosen>(tables.text(accepted->value), accepted->ballot, tables.text(*m_first)));
+    }
+
+private:
+    ChosenValues m_chosen;
+    std::optional<Value> m_first;
+};
+
+class ChosenWasProposed : public Check {
+public:
+    explicit ChosenWasProposed(const PaxosRules& rules)
+        : Check("P-02", "Chosen was proposed", "Only a value that a client has handed to a proposer is chosen.",
+                trace::Kinds::of<trace::ValueOffered, trace::ValueAccepted>()),
+          m_chosen(rules) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<ChosenWasProposed>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (const auto* offered = trace::as<trace::ValueOffered>(r)) m_offered.insert(offered->value);
+        const auto* accepted = trace::as<trace::ValueAccepted>(r);
+        if (!accepted || !m_chosen.completes(r.node, *accepted)) return;
+        evaluated(true);
+        if (!m_offered.contains(accepted->value))
+            violated(r, say<Phrase::ChosenUnproposed>(tables.text(accepted->value)));
+    }
+
+private:
+    ChosenValues m_chosen;
+    std::set<Value> m_offered;
+};
+
+/// A node may forget what it has learned, and learn it again.
+class LearnsTheChosen : public Check {
+public:
+    explicit LearnsTheChosen(const PaxosRules& rules)
+        : Check("P-08", "Learns the chosen",
+                "A node learns a value only after it was chosen, and never a second one, not even after a restart.",
+                trace::Kinds::of<trace::ValueAccepted, trace::ValueLearned>()),
+          m_rules(rules),
+          m_chosen(rules) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<LearnsTheChosen>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) m_chosen.completes(r.node, *accepted);
+        const auto* learned = trace::as<trace::ValueLearned>(r);
+        if (!learned) return;
+        evaluated(true);
+        const std::string value = tables.text(learned->value);
+        const auto [first, isNew] = m_learned.try_emplace(r.node, learned->value);
+        if (!m_chosen.values().contains(learned->value)) {
+            violated(r, say<Phrase::LearnsUnchosen>(m_rules.nameOf(r.node), value));
+        } else if (first->second != learned->value) {
+            violated(r, say<Phrase::LearnsAnother>(m_rules.nameOf(r.node), value, tables.text(first->second)));
+        }
+    }
+
+private:
+    PaxosRules m_rules;
+    ChosenValues m_chosen;
+    std::map<NodeId, Value> m_learned;
+};
+
+}  // namespace
+
+std::unique_ptr<Check> oneValue(const PaxosRules& rules) {
+    return std::make_unique<OneValue>(rules);
+}
+std::unique_ptr<Check> chosenWasProposed(const PaxosRules& rules) {
+    return std::make_unique<ChosenWasProposed>(rules);
+}
+std::unique_ptr<Check> learnsTheChosen(const PaxosRules& rules) {
+    return std::make_unique<LearnsTheChosen>(rules);
+}
+
+}  // namespace qs::check

@@ -1,0 +1,176 @@
+#include <algorithm>
+#include <tuple>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/healthy_core.h"
+#include "engine/invariants/paxos_votes.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+class OneValueABallot : public Check {
+public:
+    OneValueABallot()
+        : Check("P-05", "One value a ballot", "All proposals with the same ballot have the same value.",
+                trace::Kinds::of<trace::ValueProposed, trace::ValueAccepted>()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<OneValueABallot>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (const auto* proposed = trace::as<trace::ValueProposed>(r))
+            judge(r, proposed->ballot, proposed->value, tables);
+        if (const auto* accepted = trace::as<trace::ValueAccepted>(r))
+            judge(r, accepted->ballot, accepted->value, tables);
+    }
+
+private:
+    void judge(const trace::Record& r, Ballot ballot, trace::TextRef value, const trace::Tables& tables) {
+        const auto [first, isNew] = m_values.try_emplace(ballot, value);
+        evaluated(!isNew);
+        if (first->second != value)
+            violated(r, say<Phrase::BallotOfTwoValues>(ballot, tables.text(first->second), tables.text(value)));
+    }
+
+    std::map<Ballot, trace::TextRef> m_values;
+};
+
+/// A real majority counts, also where the variant `half` is on.
+class ProposalsAreSafe : public Check {
+public:
+    explicit ProposalsAreSafe(const trace::Setting& setting)
+        : Check("P-06", "Proposals are safe",
+                "A proposed value is that of the highest ballot which a quorum of promises reports, or else free.",
+                PaxosVotes::kinds() | trace::Kinds::of<trace::ValueProposed>()),
+          m_rules(setting.paxos),
+          m_membership(setting.membership) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<ProposalsAreSafe>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        m_votes.observe(r);
+        const auto* proposed = trace::as<trace::ValueProposed>(r);
+        if (!proposed) return;
+        evaluated(static_cast<bool>(proposed->reporter));
+        if (!isSafe(*proposed)) violated(r, reproach(r.node, *proposed, tables));
+    }
+
+private:
+    /// Names the acceptor whose vote the proposer had to follow. Without a quorum of promises it may not propose at
+    /// all.
+    Text reproach(NodeId proposer, const trace::ValueProposed& proposed, const trace::Tables& tables) const {
+        const std::string name = m_rules.nameOf(proposer);
+        const std::string value = tables.text(proposed.value);
+        std::pair<Ballot, trace::TextRef> highest;
+        NodeId voter;
+        const NodeSet promised = promisedUpTo(proposed.ballot, proposed.ballot);
+        for (const NodeId each : promised.nodes())
+            if (const auto report = m_votes.of(each).reportFor(proposed.ballot);
+                report && report->first > highest.first)
+                std::tie(highest, voter) = std::pair(*report, each);
+        if (!highest.first || !m_membership.isQuorum(promised))
+            return say<Phrase::ProposesUnsafe>(name, value, proposed.ballot);
+        return say<Phrase::ProposesAgainstVote>(name, value, proposed.ballot, m_rules.nameOf(voter),
+                                                tables.text(highest.second));
+    }
+    /// Whether some quorum has promised the ballot, and the highest proposal that it reports has this value.
+    bool isSafe(const trace::ValueProposed& proposed) const {
+        std::map<Ballot, trace::TextRef> reports{{Ballot{}, proposed.value}};
+        for (const auto& [node, acceptor] : m_votes.all())
+            if (const auto report = acceptor.reportFor(proposed.ballot)) reports.insert(*report);
+        return std::ranges::any_of(reports, [&](const auto& report) {
+            return report.second == proposed.value &&
+                   m_membership.isQuorum(promisedUpTo(report.first, proposed.ballot));
+        });
+    }
+    /// The acceptors that have promised the ballot and report no proposal above `highest`.
+    NodeSet promisedUpTo(Ballot highest, Ballot ballot) const {
+        NodeSet out;
+        for (const auto& [node, acceptor] : m_votes.all()) {
+            const auto report = acceptor.reportFor(ballot);
+            if (acceptor.promised >= ballot && (!report || report->first <= highest)) out.insert(node);
+        }
+        return out;
+    }
+
+    PaxosRules m_rules;
+    Membership m_membership;
+    PaxosVotes m_votes;
+};
+
+/// Waits for a proposer that has a value and does not know yet what is chosen, while no other proposer does the same
+/// and no fault disturbs it and a quorum. Two proposers may obstruct each other for ever.
+class AloneItDecides : public Check {
+public:
+    explicit AloneItDecides(const trace::Setting& setting)
+        : Check("P-13", "Alone it decides",
+                "A proposer that proposes alone and undisturbed, with a quorum that it reaches, soon knows what is "
+                "chosen."),
+          m_rules(setting.paxos),
+          m_faults(setting.membership),
+          m_membership(setting.membership) {
+        // Every acceptor may reject a ballot once; each ballot may first have to repeat a lost message.
+        const std::int64_t ballots = setting.membership.voters.size() + 2;
+        m_patience.us = ballots * (4 * setting.limits.tick.us + 3 * setting.limits.connectTimeout.us);
+    }
+    std::unique_ptr<Check> clone() const override { return std::make_unique<AloneItDecides>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (m_waiting.size() == 1 && !m_judged && r.at > m_since + m_patience) judge(r);
+        const bool disturbed = m_faults.observe(r, tables);
+        const NodeSet before = m_waiting;
+        fold(r);
+        const bool another = trace::as<trace::BallotBegun>(r) && !m_waiting.contains(r.node);
+        if (disturbed || another || before != m_waiting) {
+            m_since = std::max(r.at, m_faults.quietSince());
+            m_judged = false;
+        }
+    }
+
+private:
+    void fold(const trace::Record& r) {
+        if (trace::as<trace::ValueOffered>(r) && !m_knows.contains(r.node)) m_waiting.insert(r.node);
+        if (const auto* read = trace::as<trace::VotesRead>(r); read && read->isFaulty) m_faulty.insert(r.node);
+        if (trace::as<trace::ValueAccepted>(r)) m_faulty.erase(r.node);
+        if (trace::as<trace::ValueLearned>(r)) {
+            if (m_waiting.contains(r.node)) evaluated(m_waiting.size() == 1);
+            m_waiting.erase(r.node);
+            m_knows.insert(r.node);
+        }
+        if (trace::as<trace::NodeKilled>(r)) {
+            m_waiting.erase(r.node);
+            m_knows.erase(r.node);
+        }
+    }
+
+    void judge(const trace::Record& r) {
+        m_judged = true;
+        const NodeId proposer = m_waiting.nodes().front();
+        const NodeSet core = m_faults.nodes();
+        if (!core.contains(proposer) || !m_membership.isQuorum(core.without(m_faulty))) return;
+        violated(r, say<Phrase::UndecidedTooLong>(m_rules.nameOf(proposer), toString(r.at - m_since)));
+    }
+
+    PaxosRules m_rules;
+    HealthyCore m_faults;
+    Membership m_membership;
+    VirtualTime m_patience;
+    NodeSet m_waiting;      ///< proposers that have a value and do not know what is chosen
+    NodeSet m_knows;        ///< nodes that know what is chosen
+    NodeSet m_faulty;       ///< acceptors that cannot read what they have accepted
+    VirtualTime m_since;    ///< time of the last disturbance, change of m_waiting, or ballot of another proposer
+    bool m_judged = false;  ///< since then
+};
+
+}  // namespace
+
+std::unique_ptr<Check> oneValueABallot() {
+    return std::make_unique<OneValueABallot>();
+}
+std::unique_ptr<Check> proposalsAreSafe(const trace::Setting& setting) {
+    return std::make_unique<ProposalsAreSafe>(setting);
+}
+std::unique_ptr<Check> aloneItDecides(const trace::Setting& setting) {
+    return std::make_unique<AloneItDecides>(setting);
+}
+
+}  // namespace qs::check

@@ -1,0 +1,90 @@
+#include <map>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/properties.h"
+#include "engine/invariants/txn_list.h"
+
+namespace qs::check {
+
+namespace {
+
+/// Judges each pair of a delivered transaction and a later epoch at most once: as soon as a node has delivered the
+/// transaction and the leader of the epoch has begun to broadcast.
+class PrimaryIntegrity : public Check {
+public:
+    PrimaryIntegrity()
+        : Check("Z-07", "Primary integrity",
+                "When a leader broadcasts for the first time, it has every transaction of an earlier epoch that anyone "
+                "ever delivers.",
+                trace::Kinds::of<trace::Proposed, trace::Applied, trace::ServingStarted, trace::ServingStopped,
+                                 trace::NodeKilled>()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<PrimaryIntegrity>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (const auto* proposed = trace::as<trace::Proposed>(r)) {
+            onProposed(r, *proposed, tables);
+        } else if (const auto* applied = trace::as<trace::Applied>(r)) {
+            if (m_serving.contains(r.node)) deliver(r, applied->txn, tables);
+        } else if (const auto* serving = trace::as<trace::ServingStarted>(r)) {
+            m_serving.insert(r.node);
+            for (trace::TxnRef at = serving->txn; at && !m_delivered.contains(at); at = tables.previous(at))
+                deliver(r, at, tables);
+        } else if (trace::as<trace::ServingStopped>(r) || trace::as<trace::NodeKilled>(r)) {
+            m_serving.erase(r.node);
+        }
+    }
+
+private:
+    struct Primary {
+        NodeId leader;
+        TxnList history;
+        bool has(trace::TxnRef ref) const { return history.find(ref) < history.size(); }
+    };
+
+    void onProposed(const trace::Record& r, const trace::Proposed& e, const trace::Tables& tables) {
+        const Epoch epoch = e.zxid.epoch();
+        const auto [it, isFirst] = m_primaries.try_emplace(epoch);
+        if (!isFirst) return;
+        Primary& primary = it->second;
+        primary.leader = r.node;
+        primary.history = TxnList::historyOf(tables.previous(e.txn), tables);
+        bool any = false;
+        for (std::size_t i = 0; i < m_order.size(); ++i) {
+            const trace::TxnRef ref = m_order[i];
+            if (tables.zxid(ref).epoch() >= epoch) continue;
+            any = true;
+            if (primary.has(ref)) continue;
+            violated(r,
+                     say<Phrase::LeaderLacksDelivered>(primary.leader, epoch, tables.zxid(ref), txnName(ref, tables)));
+            break;
+        }
+        evaluated(any);
+    }
+
+    void deliver(const trace::Record& r, trace::TxnRef ref, const trace::Tables& tables) {
+        if (m_delivered.contains(ref)) return;
+        m_delivered.insert(ref);
+        m_order.push_back(ref);
+        const auto later = m_primaries.upper_bound(tables.zxid(ref).epoch());
+        evaluated(later != m_primaries.end());
+        for (auto it = later; it != m_primaries.end(); ++it) {
+            if (it->second.has(ref)) continue;
+            violated(r, say<Phrase::LeaderLackedDelivered>(it->second.leader, it->first, tables.zxid(ref),
+                                                           txnName(ref, tables)));
+            return;
+        }
+    }
+
+    std::map<Epoch, Primary> m_primaries;
+    NodeSet m_serving;
+    TxnSet m_delivered;
+    TxnList m_order;  ///< all transactions that any node delivered
+};
+
+}  // namespace
+
+std::unique_ptr<Check> primaryIntegrity() {
+    return std::make_unique<PrimaryIntegrity>();
+}
+
+}  // namespace qs::check

@@ -1,0 +1,80 @@
+#include <map>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+using LastApplied = std::map<Epoch, std::uint32_t>;  ///< highest counter that a node has applied, by epoch
+
+/// The transactions in the history that ends with `end`.
+LastApplied lastAppliedAt(trace::TxnRef end, const trace::Tables& tables) {
+    LastApplied out;
+    for (trace::TxnRef at = end; at; at = tables.previous(at))
+        out.try_emplace(tables.zxid(at).epoch(), tables.zxid(at).counter());
+    return out;
+}
+
+class LocalPrimaryOrder : public Check {
+public:
+    explicit LocalPrimaryOrder(std::uint32_t start)
+        : Check("Z-05", "Local primary order",
+                "A node that delivers a proposal has delivered every earlier proposal of the same leader.",
+                trace::Kinds::of<trace::TreeReset, trace::Applied>()),
+          m_start(start) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<LocalPrimaryOrder>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (const auto* reset = trace::as<trace::TreeReset>(r)) {
+            m_nodes[r.node] = lastAppliedAt(reset->txn, tables);
+        } else if (const auto* applied = trace::as<trace::Applied>(r)) {
+            std::uint32_t& last = m_nodes[r.node].try_emplace(applied->zxid.epoch(), m_start).first->second;
+            evaluated(applied->zxid.counter() > m_start + 1);
+            if (applied->zxid.counter() != last + 1) {
+                violated(r, say<Phrase::AppliesWithHole>(r.node, applied->zxid, last));
+            }
+            last = applied->zxid.counter();
+        }
+    }
+
+private:
+    std::uint32_t m_start;  ///< the first transaction of each epoch has the counter m_start + 1
+    std::map<NodeId, LastApplied> m_nodes;
+};
+
+class GlobalPrimaryOrder : public Check {
+public:
+    GlobalPrimaryOrder()
+        : Check("Z-06", "Global primary order", "The epochs of what a node delivers never decrease.",
+                trace::Kinds::of<trace::TreeReset, trace::Applied>()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<GlobalPrimaryOrder>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (const auto* reset = trace::as<trace::TreeReset>(r)) {
+            m_epochs[r.node] = tables.zxid(reset->txn).epoch();
+        } else if (const auto* applied = trace::as<trace::Applied>(r)) {
+            Epoch& epoch = m_epochs[r.node];
+            evaluated(epoch > Epoch{} && applied->zxid.epoch() != epoch);
+            if (applied->zxid.epoch() < epoch) {
+                violated(r, say<Phrase::AppliesEarlierEpoch>(r.node, applied->zxid, epoch));
+            }
+            epoch = applied->zxid.epoch();
+        }
+    }
+
+private:
+    std::map<NodeId, Epoch> m_epochs;
+};
+
+}  // namespace
+
+std::unique_ptr<Check> localPrimaryOrder(std::uint32_t startCounter) {
+    return std::make_unique<LocalPrimaryOrder>(startCounter);
+}
+std::unique_ptr<Check> globalPrimaryOrder() {
+    return std::make_unique<GlobalPrimaryOrder>();
+}
+
+}  // namespace qs::check

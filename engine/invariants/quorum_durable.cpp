@@ -1,0 +1,61 @@
+#include "engine/base/phrases.h"
+#include "engine/invariants/log_check.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+class CommitIsQuorumDurable : public LogCheck {
+public:
+    explicit CommitIsQuorumDurable(const Membership& membership)
+        : LogCheck("Z-11", "Commit implies quorum-durable",
+                   "A transaction is committed only when a quorum of the voters has it on disk.",
+                   trace::Kinds::of<trace::Committed, trace::EpochEstablished>()),
+          m_membership(membership) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<CommitIsQuorumDurable>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (m_disks->observe(r, tables)) return;
+        if (const auto* committed = trace::as<trace::Committed>(r)) {
+            judge(r, committed->txn, tables);
+        } else if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
+            judge(r, established->txn, tables);
+        }
+    }
+
+private:
+    void judge(const trace::Record& r, trace::TxnRef txn, const trace::Tables& tables) {
+        evaluated(static_cast<bool>(txn));
+        if (!txn) return;  // an empty history is durable everywhere
+        NodeSet durable;
+        std::string where;
+        for (const NodeId n : m_membership.voters.nodes()) {
+            if (!m_disks->holds(n, txn, tables)) continue;
+            durable.insert(n);
+            where += (where.empty() ? "" : ",") + toString(n);
+        }
+        if (m_membership.isQuorum(durable)) return;
+        const Zxid zxid = tables.zxid(txn);
+        const std::string what = txnName(txn, tables);
+        const int voters = m_membership.voters.size();
+        const bool commits = trace::as<trace::Committed>(r) != nullptr;
+        if (where.empty()) {
+            violated(r, commits ? say<Phrase::CommitsOnNoDisk>(r.node, zxid, what, voters)
+                                : say<Phrase::EpochOnNoDisk>(r.node, zxid, what, voters));
+        } else {
+            violated(r, commits ? say<Phrase::CommitsOnFewDisks>(r.node, zxid, what, voters, where)
+                                : say<Phrase::EpochOnFewDisks>(r.node, zxid, what, voters, where));
+        }
+    }
+
+    Membership m_membership;
+};
+
+}  // namespace
+
+std::unique_ptr<Check> commitIsQuorumDurable(const Membership& membership) {
+    return std::make_unique<CommitIsQuorumDurable>(membership);
+}
+
+}  // namespace qs::check

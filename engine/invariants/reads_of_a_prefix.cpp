@@ -1,0 +1,118 @@
+#include <map>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/opcodes.h"
+#include "engine/invariants/properties.h"
+#include "engine/invariants/read_only_servers.h"
+#include "engine/invariants/tree_check.h"
+#include "engine/zookeeper/tree/content_hash.h"
+
+namespace qs::check {
+
+namespace {
+
+/// A read may show an old state: the one at the zxid in its reply. This zxid must not be below that of an earlier reply
+/// on the same connection. S-02 compares the connections of a session, and S-18 judges refusals with NoAuth.
+class ReadsOfAPrefix : public TreeCheck {
+public:
+    explicit ReadsOfAPrefix(SharedTree tree)
+        : TreeCheck("S-03", "Reads show a prefix",
+                    "What a read answers is the state after all transactions up to the zxid that the answer carries; a "
+                    "sync reaches every transaction that its leader had committed when it was called.",
+                    std::move(tree),
+                    ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn,
+                                                                trace::ClientDisconnected, trace::Committed>()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<ReadsOfAPrefix>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        m_tree->advance(r, tables);
+        m_readOnly.fold(r);
+        if (const auto* call = trace::as<trace::ClientCall>(r)) {
+            if (reads(call->opcode)) m_connections[call->connection].asked[call->xid] = tables.text(call->path);
+            if (call->opcode == opcode::Sync) m_connections[call->connection].syncs[call->xid] = m_committed;
+        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
+            if (!m_readOnly.contains(r.node)) judge(r, *answer);
+        } else if (const auto* committed = trace::as<trace::Committed>(r)) {
+            m_committed = std::max(m_committed, committed->zxid);
+        } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
+            m_connections.erase(gone->connection);
+        }
+    }
+
+private:
+    struct Connection {
+        std::map<std::int32_t, std::string> asked;  ///< paths of the reads without an answer, by xid
+        std::map<std::int32_t, Zxid> syncs;  ///< by xid of a sync without an answer, m_committed when it was called
+        Zxid last;
+    };
+
+    static bool reads(std::int32_t code) {
+        return code == opcode::Exists || code == opcode::GetData || code == opcode::GetChildren ||
+               code == opcode::GetChildren2;
+    }
+
+    void judge(const trace::Record& r, const trace::ClientReturn& answer) {
+        const bool noZxid = answer.zxid == Zxid{} || answer.zxid == Zxid{UINT64_MAX};
+        if (noZxid) return;
+        Connection& c = m_connections[answer.connection];
+        const auto asked = c.asked.find(answer.xid);
+        if (asked != c.asked.end() && reads(answer.opcode)) {
+            const std::string path = std::move(asked->second);
+            c.asked.erase(asked);
+            // A server may refuse an invalid path before it reads any znode.
+            const bool refused = tree::pathProblem(path) && answer.error != tree::ErrorCode::Ok;
+            const bool readsZnode = answer.error != tree::ErrorCode::NoAuth && !refused;
+            if (readsZnode && !isSystem(path)) judgeRead(r, answer, path, c.last);
+        }
+        if (const auto sync = c.syncs.extract(answer.xid); sync && answer.error == tree::ErrorCode::Ok)
+            judgeSync(r, answer.zxid, sync.mapped());
+        c.last = std::max(c.last, answer.zxid);
+    }
+
+    /// A server that follows a deposed leader cannot know what a later one has committed.
+    void judgeSync(const trace::Record& r, Zxid reached, Zxid committed) {
+        const bool sameLeader = reached.epoch() == committed.epoch();
+        evaluated(sameLeader);
+        if (!sameLeader || reached >= committed) return;
+        violated(r, say<Phrase::SyncTooEarly>(reached, committed));
+    }
+
+    void judgeRead(const trace::Record& r, const trace::ClientReturn& answer, const std::string& path, Zxid last) {
+        const CommittedTree::Node* node = m_tree->find(path, answer.zxid);
+        evaluated(node != nullptr);
+        const std::string what = trace::opcodeName(answer.opcode);
+        if (answer.zxid < last) {
+            violated(r, say<Phrase::ReadGoesBack>(what, path, answer.zxid, last));
+        } else if (!committedBy(r, answer.zxid)) {
+            violated(r, say<Phrase::ReadNotCommitted>(what, path, answer.zxid));
+        } else if (!node) {
+            if (answer.error != tree::ErrorCode::NoNode)
+                violated(r, say<Phrase::ReadOfNoZnode>(what, path, answer.error, answer.zxid));
+        } else if (answer.error != tree::ErrorCode::Ok) {
+            violated(r, say<Phrase::ReadMissesZnode>(what, path, answer.error, answer.zxid));
+        } else if (answer.content != contentOf(answer.opcode, *node)) {
+            violated(r, say<Phrase::ReadWrong>(what, path, answer.zxid));
+        }
+    }
+
+    static std::uint64_t contentOf(std::int32_t code, const CommittedTree::Node& node) {
+        tree::ContentHash h;
+        if (code == opcode::GetData) h.data(node.znode.data);
+        if (code == opcode::GetChildren || code == opcode::GetChildren2)
+            h.names(node.childNames, static_cast<std::size_t>(node.znode.childCount));
+        if (code != opcode::GetChildren) h.stat(tree::statOf(node.znode));
+        return h.value();
+    }
+
+    std::map<ConnectionId, Connection> m_connections;
+    Zxid m_committed;  ///< highest zxid committed by any leader
+    ReadOnlyServers m_readOnly;
+};
+
+}  // namespace
+
+std::unique_ptr<Check> readsOfAPrefix(SharedTree tree) {
+    return std::make_unique<ReadsOfAPrefix>(std::move(tree));
+}
+
+}  // namespace qs::check

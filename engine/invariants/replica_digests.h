@@ -1,0 +1,27 @@
+// Compares the tree of each replica with the committed tree, by digest, after each committed transaction that the
+// replica applies.
+#pragma once
+
+#include <map>
+
+#include "engine/invariants/committed_tree.h"
+
+namespace qs::check {
+
+class ReplicaDigests {
+public:
+    enum class Found : std::uint8_t {
+        Nothing,  ///< the record is not an Applied, or its transaction is not committed yet
+        Same,
+        Parts,  ///< the tree differs for the first time; until the tree is replaced, fold() returns Nothing
+    };
+    static trace::Kinds kinds() { return trace::Kinds::of<trace::TreeReset, trace::NodeStarted, trace::Applied>(); }
+    /// Judges one record. Sets `step` to the applied transaction, unless the result is Nothing.
+    Found fold(const trace::Record& record, const trace::Tables& tables, const CommittedTree& tree,
+               const CommittedTree::Step*& step);
+
+private:
+    std::map<NodeId, bool> m_parted;
+};
+
+}  // namespace qs::check

@@ -1,0 +1,89 @@
+#include <array>
+#include <charconv>
+#include <cstdio>
+#include <map>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/opcodes.h"
+#include "engine/invariants/properties.h"
+#include "engine/invariants/tree_check.h"
+
+namespace qs::check {
+
+namespace {
+
+/// A create counts as sequential if the created path is longer than the requested one.
+class SequentialNames : public TreeCheck {
+public:
+    explicit SequentialNames(SharedTree tree)
+        : TreeCheck(
+              "S-07", "Sequential names grow",
+              "The numbers of sequential znodes under one parent strictly increase for as long as that parent lives; "
+              "after 2147483647 they go on from the negative end.",
+              std::move(tree), trace::Kinds::of<trace::ClientCall>()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<SequentialNames>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        m_tree->advance(r, tables);
+        forEachFresh(r, [&](const CommittedTree::Step& step) { judge(r, *tables.txn(step.txn)); });
+        const auto* call = trace::as<trace::ClientCall>(r);
+        if (!call || !opcode::creates(call->opcode)) return;
+        const auto [it, isNew] = m_asked.try_emplace({call->session, call->xid}, tables.text(call->path));
+        if (!isNew) it->second.clear();
+    }
+
+private:
+    struct Parent {
+        Zxid czxid;
+        std::int32_t last = 0;
+    };
+
+    void judge(const trace::Record& r, const tree::Txn& txn) {
+        const auto asked = m_asked.find({txn.session, txn.cxid});
+        if (asked == m_asked.end()) return;
+        const std::string prefix = std::move(asked->second);
+        m_asked.erase(asked);
+        if (prefix.empty()) return;
+        const auto* create = std::get_if<tree::CreateTxn>(&txn.body);
+        if (!create || create->path == prefix || !create->path.starts_with(prefix)) return;
+        const std::string parentPath(tree::parentPath(create->path));
+        const CommittedTree::Node* node = m_tree->find(parentPath, txn.zxid);
+        if (!node) return;
+        std::int32_t number = 0;
+        const bool shaped = parse(std::string_view(create->path).substr(prefix.size()), number);
+        const auto [it, isFirst] = m_parents.try_emplace(parentPath, Parent{node->znode.czxid, number});
+        Parent& parent = it->second;
+        const bool sameLife = !isFirst && parent.czxid == node->znode.czxid;
+        evaluated(sameLife);
+        if (!shaped) {
+            violated(r, say<Phrase::SequenceNotWritten>(create->path));
+        } else if (sameLife && !isAfter(number, parent.last)) {
+            violated(r, say<Phrase::SequenceNotNext>(create->path, parent.last));
+        }
+        parent = {node->znode.czxid, number};
+    }
+
+    static bool parse(std::string_view suffix, std::int32_t& number) {
+        const auto [end, error] = std::from_chars(suffix.data(), suffix.data() + suffix.size(), number);
+        std::array<char, 16> text{};
+        std::snprintf(text.data(), text.size(), "%010d", number);
+        return error == std::errc{} && end == suffix.data() + suffix.size() && suffix == text.data();
+    }
+    /// Compares modulo 2^32, because the numbers overflow from 2147483647 to the lowest negative one.
+    static bool isAfter(std::int32_t number, std::int32_t last) {
+        return static_cast<std::int32_t>(static_cast<std::uint32_t>(number) - static_cast<std::uint32_t>(last)) > 0;
+    }
+
+    /// Paths of the creates that are not committed, by session and xid. Empty: the client used the xid again, so
+    /// neither create is judged.
+    std::map<std::pair<SessionId, std::int32_t>, std::string> m_asked;
+    std::map<std::string, Parent> m_parents;
+};
+
+}  // namespace
+
+std::unique_ptr<Check> sequentialNames(SharedTree tree) {
+    return std::make_unique<SequentialNames>(std::move(tree));
+}
+
+}  // namespace qs::check

@@ -1,0 +1,55 @@
+#include <map>
+#include <set>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/log_check.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+class ServeAfterQuorum : public LogCheck {
+public:
+    explicit ServeAfterQuorum(const Membership& membership)
+        : LogCheck("Z-19", "Serve after a quorum",
+                   "Nobody serves in an epoch before a quorum of the voters acknowledged its leader.",
+                   trace::Kinds::of<trace::MessageSent, trace::ServingStarted>()),
+          m_membership(membership) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<ServeAfterQuorum>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (m_disks->observe(r, tables)) return;
+        if (const auto* sent = trace::as<trace::MessageSent>(r)) {
+            const bool ofNewLeader = sent->kind == trace::MessageKind::Ack && sent->zxid().counter() == 0;
+            if (ofNewLeader) m_acks[sent->zxid().epoch()].insert(r.node);
+        } else if (const auto* serving = trace::as<trace::ServingStarted>(r)) {
+            onServing(r, serving->epoch);
+        }
+    }
+
+private:
+    /// The leader sends itself no ack; its durable currentEpoch counts as one.
+    void onServing(const trace::Record& r, Epoch epoch) {
+        evaluated(true);
+        NodeSet& acks = m_acks[epoch];
+        const bool leader = !m_served.contains(epoch);  // the leader is the first node that serves in an epoch
+        if (leader && m_disks->of(r.node).currentEpoch == epoch) acks.insert(r.node);
+        m_served.insert(epoch);
+        if (m_membership.isQuorum(acks)) return;
+        violated(r, say<Phrase::ServesWithoutAcks>(r.node, epoch, acks.intersect(m_membership.voters).size(),
+                                                   m_membership.voters.size()));
+    }
+
+    Membership m_membership;
+    std::map<Epoch, NodeSet> m_acks;
+    std::set<Epoch> m_served;
+};
+
+}  // namespace
+
+std::unique_ptr<Check> serveAfterQuorum(const Membership& membership) {
+    return std::make_unique<ServeAfterQuorum>(membership);
+}
+
+}  // namespace qs::check

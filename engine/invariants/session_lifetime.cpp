@@ -1,0 +1,52 @@
+#include <set>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/committed_order.h"
+#include "engine/invariants/properties.h"
+#include "engine/invariants/range_set.h"
+
+namespace qs::check {
+
+namespace {
+
+class SessionLifetime : public Check {
+public:
+    SessionLifetime()
+        : Check("S-08", "Session lifetime",
+                "A session begins once, and nothing of it is committed after it was closed or expired.",
+                CommittedOrder::kinds()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<SessionLifetime>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        for (const trace::TxnRef ref : m_order.advance(r, tables))
+            judge(r, *tables.txn(ref));
+    }
+
+private:
+    void judge(const trace::Record& r, const tree::Txn& txn) {
+        if (!txn.session || std::holds_alternative<tree::ErrorTxn>(txn.body)) return;
+        const bool begins = std::holds_alternative<tree::CreateSessionTxn>(txn.body);
+        const bool isClosed = m_closed.contains(txn.session.value);
+        evaluated(!m_closed.empty());
+        if (begins && (isClosed || !m_open.insert(txn.session).second)) {
+            violated(r, say<Phrase::SessionBeginsAgain>(txn.session, txn.zxid));
+        } else if (isClosed) {
+            violated(r, say<Phrase::CommittedAfterClose>(txn.session, txn.zxid, txnName(txn.body)));
+        }
+        if (!std::holds_alternative<tree::CloseSessionTxn>(txn.body)) return;
+        m_closed.insert(txn.session.value);
+        m_open.erase(txn.session);
+    }
+
+    CommittedOrder m_order;
+    std::set<SessionId> m_open;
+    RangeSet<std::int64_t> m_closed;  ///< each server numbers its sessions one after the other
+};
+
+}  // namespace
+
+std::unique_ptr<Check> sessionLifetime() {
+    return std::make_unique<SessionLifetime>();
+}
+
+}  // namespace qs::check

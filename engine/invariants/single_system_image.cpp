@@ -1,0 +1,66 @@
+#include <algorithm>
+#include <map>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+/// The client itself says what it has seen when it connects. So the check knows which answers were lost on the way, and
+/// also judges clients of other programs.
+class SingleSystemImage : public Check {
+public:
+    SingleSystemImage()
+        : Check("S-02", "Single system image",
+                "No answer to a client shows an older state than one it had before, whichever server it moved to.",
+                trace::Kinds::of<trace::SessionOpened, trace::ClientReturn, trace::ClientDisconnected,
+                                 trace::NodeKilled>()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<SingleSystemImage>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables&) override {
+        if (const auto* opened = trace::as<trace::SessionOpened>(r)) {
+            m_seen[opened->session] = {r.node, opened->connection, opened->seen, opened->resumed};
+            return;
+        }
+        if (trace::as<trace::NodeKilled>(r)) {
+            std::erase_if(m_seen, [&](const auto& each) { return each.second.server == r.node; });
+            return;
+        }
+        if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
+            const auto left = m_seen.find(gone->session);
+            if (left != m_seen.end() && left->second.connection == gone->connection) m_seen.erase(left);
+            return;
+        }
+        const auto* e = trace::as<trace::ClientReturn>(r);
+        if (!e || e->zxid == Zxid{} || e->zxid == Zxid{UINT64_MAX}) return;  // a reply that names no state
+        const auto it = m_seen.find(e->session);
+        if (it == m_seen.end() || it->second.connection != e->connection) return;
+        Seen& seen = it->second;
+        evaluated(seen.moved && seen.zxid > Zxid{});
+        if (e->zxid < seen.zxid) {
+            violated(r, say<Phrase::SeesOlderState>(e->session, e->zxid, seen.zxid));
+        }
+        seen.zxid = std::max(seen.zxid, e->zxid);
+        seen.moved = false;
+    }
+
+private:
+    /// Newest state that the client of a connected session has seen.
+    struct Seen {
+        NodeId server;
+        ConnectionId connection;  ///< newest connection of the session; its client reads no other
+        Zxid zxid;                ///< highest zxid that the client has seen
+        bool moved = false;       ///< the next reply is the first one on a new connection
+    };
+    std::map<SessionId, Seen> m_seen;
+};
+
+}  // namespace
+
+std::unique_ptr<Check> singleSystemImage() {
+    return std::make_unique<SingleSystemImage>();
+}
+
+}  // namespace qs::check

@@ -1,0 +1,371 @@
+// Checks of the AP store that compare the answers of a server with its disk, and with those of the others,
+//
+#include <algorithm>
+#include <set>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/healthy_core.h"
+#include "engine/invariants/opcodes.h"
+#include "engine/invariants/properties.h"
+#include "engine/invariants/store_ghost.h"
+#include "engine/zookeeper/tree/content_hash.h"
+
+namespace qs::check {
+
+namespace {
+
+bool changesZnode(std::int32_t code) {
+    return code == opcode::Create || code == opcode::Create2 || code == opcode::SetData || code == opcode::Delete;
+}
+
+class AnsweredIsOnDisk : public Check {
+public:
+    AnsweredIsOnDisk()
+        : Check("A-05", "Answered is on disk",
+                "A write that was answered ok is on the disk of its server. It stays there until a later one replaces "
+                "it.",
+                StoreGhost::kinds() | trace::Kinds::of<trace::ClientReturn, trace::VersionsRead, trace::NodeKilled>()) {
+    }
+    std::unique_ptr<Check> clone() const override { return std::make_unique<AnsweredIsOnDisk>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        m_ghost.observe(r, tables);
+        if (const auto* kept = trace::as<trace::VersionKept>(r)) {
+            const tree::Txn& txn = *tables.txn(kept->txn);
+            if (txn.zxid.epoch().value == r.node.value) m_written.insert({r.node, txn.session, txn.cxid});
+        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
+            if (answer->error == tree::ErrorCode::Ok && changesZnode(answer->opcode)) judge(r, *answer);
+        } else if (const auto* read = trace::as<trace::VersionsRead>(r)) {
+            evaluated(read->count > 0);
+            if (read->digest != m_ghost.of(r.node).digest) violated(r, say<Phrase::RestartLosesVersions>(r.node));
+        } else if (trace::as<trace::NodeKilled>(r)) {
+            std::erase_if(m_written, [&](const Request& request) { return std::get<NodeId>(request) == r.node; });
+        }
+    }
+
+private:
+    /// Server, session and xid.
+    using Request = std::tuple<NodeId, SessionId, std::int32_t>;
+
+    void judge(const trace::Record& r, const trace::ClientReturn& answer) {
+        evaluated(true);
+        if (m_written.erase({r.node, answer.session, answer.xid}) > 0) return;
+        violated(r, say<Phrase::AnsweredUnwritten>(r.node, trace::opcodeName(answer.opcode), answer.session));
+    }
+
+    StoreGhost m_ghost;
+    std::set<Request> m_written;  ///< writes on the disk of their server, and not answered yet
+};
+
+/// Znodes with others below them are left out: they may exist without a version of their own.
+class ReadsTheNewest : public Check {
+public:
+    ReadsTheNewest()
+        : Check(
+              "A-06", "Reads show the newest",
+              "A read returns the version with the latest timestamp on its server's disk. For a client that stays with "
+              "its server, timestamps never decrease.",
+              StoreGhost::kinds() |
+                  trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<ReadsTheNewest>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        m_ghost.observe(r, tables);
+        if (const auto* call = trace::as<trace::ClientCall>(r)) {
+            if (call->opcode == opcode::GetData) m_asked[call->connection][call->xid] = call->path;
+        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
+            const auto asked = m_asked.find(answer->connection);
+            if (asked == m_asked.end() || answer->opcode != opcode::GetData) return;
+            if (const auto path = asked->second.extract(answer->xid))
+                judge(r, *answer, tables.text(path.mapped()), tables);
+        } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
+            m_asked.erase(gone->connection);
+        }
+    }
+
+private:
+    /// Siblings are shown together, the newest first, a line each. `shown`: not empty, and none is a deletion.
+    static std::uint64_t contentOf(const StoreGhost::Versions& shown, const trace::Tables& tables) {
+        const tree::Txn& version = *tables.txn(shown.back().txn);
+        tree::Data data = tree::dataOf(version.body);
+        if (shown.size() > 1) {
+            std::string lines;
+            for (std::size_t i = shown.size(); i-- > 0;)
+                lines += std::string(*tree::dataOf(tables.txn(shown[i].txn)->body)) + (i > 0 ? "\n" : "");
+            data = tree::Data(lines);
+        }
+        tree::Stat stat;
+        stat.czxid = stat.mzxid = stat.pzxid = version.zxid;
+        stat.ctimeMs = stat.mtimeMs = version.timeMs;
+        stat.dataLength = static_cast<std::int32_t>(data.length());
+        tree::ContentHash hash;
+        hash.data(data);
+        hash.stat(stat);
+        return hash.value();
+    }
+
+    void judge(const trace::Record& r, const trace::ClientReturn& answer, const std::string& path,
+               const trace::Tables& tables) {
+        if (answer.error != tree::ErrorCode::Ok && answer.error != tree::ErrorCode::NoNode) return;
+        const auto& znodes = m_ghost.of(r.node).znodes;
+        const auto below = znodes.lower_bound(path + "/");
+        const bool isAlone = below == znodes.end() || !below->first.starts_with(path + "/");
+        const StoreGhost::Version* newest = m_ghost.find(r.node, path);
+        evaluated(isAlone && newest);
+        if (!isAlone || !newest) return;
+        StoreGhost::Versions shown = m_ghost.versions(r.node, path);
+        std::erase_if(shown, [](const StoreGhost::Version& version) { return version.isDeletion; });
+        const bool exists = answer.error == tree::ErrorCode::Ok;
+        const bool right = exists ? !shown.empty() && answer.content == contentOf(shown, tables) : shown.empty();
+        if (!right) violated(r, say<Phrase::ReadsAnotherVersion>(r.node, path, newest->zxid));
+    }
+
+    StoreGhost m_ghost;
+    std::map<ConnectionId, std::map<std::int32_t, trace::TextRef>> m_asked;  ///< paths of the reads without an answer
+};
+
+class EveryServerAnswers : public Check {
+public:
+    explicit EveryServerAnswers(const trace::Setting& setting)
+        : Check("A-07", "Every server answers",
+                "A server that runs answers each request at once, whomever it reaches."),
+          m_faults(setting.membership),
+          m_patience{10 * setting.limits.connectTimeout.us} {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<EveryServerAnswers>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        m_faults.observe(r, tables);
+        if (const auto* call = trace::as<trace::ClientCall>(r)) {
+            m_open[r.node][{call->connection, call->xid}] = r.at;
+        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
+            if (m_open[r.node].erase({answer->connection, answer->xid}) > 0) evaluated(m_faults.isHealthy(r.node));
+        } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
+            std::erase_if(m_open[r.node], [&](const auto& c) { return c.first.first == gone->connection; });
+        } else if (trace::as<trace::NodeKilled>(r)) {
+            m_open.erase(r.node);
+        }
+        judge(r);
+    }
+
+private:
+    /// The time limits of a server that something disturbs begin anew.
+    void judge(const trace::Record& r) {
+        const auto open = m_open.find(r.node);
+        if (open == m_open.end()) return;
+        if (!m_faults.isHealthy(r.node)) m_healthySince[r.node] = r.at;
+        for (auto it = open->second.begin(); it != open->second.end();) {
+            const VirtualTime since = std::max(it->second, m_healthySince[r.node]);
+            if (r.at - since <= m_patience) {
+                ++it;
+                continue;
+            }
+            violated(r, say<Phrase::AnswersTooLate>(r.node, toString(it->second)));
+            it = open->second.erase(it);
+        }
+    }
+
+    HealthyCore m_faults;
+    VirtualTime m_patience;
+    std::map<NodeId, std::map<std::pair<ConnectionId, std::int32_t>, VirtualTime>> m_open;  ///< requests, by their time
+    std::map<NodeId, VirtualTime> m_healthySince;
+};
+
+class EnoughTakePart : public Check {
+public:
+    explicit EnoughTakePart(const trace::Setting& setting)
+        : Check(
+              "A-09", "Enough servers take part",
+              "A write that was answered ok is on the disks of as many servers as the ensemble asks for. A read shows "
+              "nothing that was already out of date on so many of them.",
+              StoreGhost::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected,
+                                                     trace::NodeKilled>()),
+          m_rules(setting.store),
+          m_servers(setting.membership.all().nodes()) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<EnoughTakePart>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        m_ghost.observe(r, tables);
+        if (const auto* kept = trace::as<trace::VersionKept>(r)) {
+            const tree::Txn& txn = *tables.txn(kept->txn);
+            if (m_rules.writes > 1 && txn.zxid.epoch().value == r.node.value)
+                m_written[{r.node, txn.session, txn.cxid}] = {std::string(tree::pathOf(txn.body)),
+                                                              StoreGhost::versionOf(kept->txn, tables)};
+        } else if (trace::as<trace::DiskLost>(r)) {
+            m_lost.insert(r.node);
+        } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
+            if (m_rules.reads > 1 && isRead(call->opcode)) onRead(*call, tables);
+        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
+            if (changesZnode(answer->opcode)) judgeWrite(r, *answer);
+            if (isRead(answer->opcode)) judgeRead(r, *answer);
+        } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
+            m_asked.erase(gone->connection);
+            forget(r.node, gone->session);
+        } else if (trace::as<trace::NodeKilled>(r)) {
+            forget(r.node, {});
+        }
+    }
+
+private:
+    struct Written {
+        std::string path;
+        StoreGhost::Version version;
+    };
+    struct Asked {
+        std::string path;
+        std::map<NodeId, StoreGhost::Version> newest;  ///< when the read began, of the servers that had one
+    };
+
+    static bool isRead(std::int32_t code) { return code == opcode::GetData || code == opcode::Exists; }
+
+    /// `session`: none: all sessions of the server.
+    void forget(NodeId server, SessionId session) {
+        std::erase_if(m_written, [&](const auto& w) {
+            const auto& [node, of, xid] = w.first;
+            return node == server && (!session || of == session);
+        });
+    }
+
+    void onRead(const trace::ClientCall& call, const trace::Tables& tables) {
+        Asked& asked = m_asked[call.connection][call.xid];
+        asked.path = tables.text(call.path);
+        for (const NodeId server : m_servers)
+            if (const StoreGhost::Version* version = m_ghost.find(server, asked.path))
+                asked.newest.emplace(server, *version);
+    }
+
+    /// A disk that is lost takes its part with it, which is no fault of the servers.
+    void judgeWrite(const trace::Record& r, const trace::ClientReturn& answer) {
+        const auto written = m_written.extract({r.node, answer.session, answer.xid});
+        evaluated(!written.empty() && answer.error == tree::ErrorCode::Ok);
+        if (written.empty() || answer.error != tree::ErrorCode::Ok) return;
+        const auto& [path, version] = written.mapped();
+        const auto covers = [&v = version](const StoreGhost::Version* own) { return own && !own->isBefore(v); };
+        const auto holders = std::ranges::count_if(m_servers, [&, &p = path](NodeId server) {
+            return m_lost.contains(server) || covers(m_ghost.find(server, p)) || covers(m_ghost.forgotten(server, p));
+        });
+        if (holders < m_rules.writes)
+            violated(r, say<Phrase::AnsweredByTooFew>(r.node, version.zxid, path, static_cast<int>(holders)));
+    }
+
+    void judgeRead(const trace::Record& r, const trace::ClientReturn& answer) {
+        const auto connection = m_asked.find(answer.connection);
+        if (connection == m_asked.end()) return;
+        const auto asked = connection->second.extract(answer.xid);
+        if (asked.empty()) return;
+        const auto& [path, newest] = asked.mapped();
+        const StoreGhost::Version* shown = m_ghost.find(r.node, path);
+        if (!shown) shown = m_ghost.forgotten(r.node, path);
+        evaluated(!newest.empty());
+        const auto newer = std::ranges::count_if(newest, [&, &p = path](const auto& had) {
+            const StoreGhost::Version* forgotten = m_ghost.forgotten(had.first, p);
+            const bool isForgotten = forgotten && !forgotten->isBefore(had.second);
+            return !isForgotten && (!shown || shown->isBefore(had.second));
+        });
+        const auto others = std::ssize(m_servers) - newer;
+        if (others < m_rules.reads && m_lost.empty())
+            violated(r, say<Phrase::ReadByTooFew>(r.node, path, static_cast<int>(others)));
+    }
+
+    StoreRules m_rules;
+    std::vector<NodeId> m_servers;
+    StoreGhost m_ghost;
+    NodeSet m_lost;                                                            ///< servers whose disks were lost
+    std::map<std::tuple<NodeId, SessionId, std::int32_t>, Written> m_written;  ///< own writes that are not answered yet
+    std::map<ConnectionId, std::map<std::int32_t, Asked>> m_asked;             ///< reads without an answer, by xid
+};
+
+class UnreadStays : public Check {
+public:
+    explicit UnreadStays(const trace::Setting& setting)
+        : Check(
+              "A-10", "What nobody has read stays",
+              "Where concurrent writes stand beside each other, a version goes only once a client that has read it has "
+              "written one in its place.",
+              StoreGhost::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn>()),
+          m_keepsSiblings(setting.store.keepsSiblings) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<UnreadStays>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        if (!m_keepsSiblings) return;  // the newest wins
+        const auto* kept = trace::as<trace::VersionKept>(r);
+        if (kept) noteWrite(r, *tables.txn(kept->txn));
+        const bool replaces = kept && replacesData(r.node, *kept, tables);
+        m_ghost.observe(r, tables);
+        if (replaces) {
+            const std::string path(tree::pathOf(tables.txn(kept->txn)->body));
+            const auto isReplacement = [&](const StoreGhost::Version& v) { return isAbove(v.zxid, kept->replaced); };
+            evaluated(true);
+            if (std::ranges::none_of(m_ghost.versions(r.node, path), isReplacement))
+                violated(r, say<Phrase::DropsUnread>(r.node, kept->replaced, path));
+        } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
+            if (call->opcode == opcode::GetData) m_asked[{call->connection, call->xid}] = tables.text(call->path);
+        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
+            const auto asked = m_asked.extract({answer->connection, answer->xid});
+            if (asked && answer->error == tree::ErrorCode::Ok)
+                m_read[{r.node, answer->session, asked.mapped()}] = zxidsAt(r.node, asked.mapped());
+        }
+    }
+
+private:
+    /// Whether data goes. A deletion beside other versions may be forgotten at any time.
+    bool replacesData(NodeId server, const trace::VersionKept& kept, const trace::Tables& tables) const {
+        const StoreGhost::Versions& own = m_ghost.versions(server, tree::pathOf(tables.txn(kept.txn)->body));
+        const auto gone = std::ranges::find(own, kept.replaced, &StoreGhost::Version::zxid);
+        return gone != own.end() && !gone->isDeletion;
+    }
+    std::set<Zxid> zxidsAt(NodeId server, const std::string& path) const {
+        std::set<Zxid> out;
+        for (const StoreGhost::Version& version : m_ghost.versions(server, path))
+            out.insert(version.zxid);
+        return out;
+    }
+
+    /// Notes what the writer had read. A create and a delete take what their server has for read.
+    void noteWrite(const trace::Record& r, const tree::Txn& write) {
+        const bool isOwn = write.zxid.epoch().value == r.node.value;
+        if (!isOwn || m_below.contains(write.zxid)) return;
+        const std::string path(tree::pathOf(write.body));
+        const bool isSet = std::holds_alternative<tree::SetDataTxn>(write.body);
+        m_below[write.zxid] = isSet ? m_read[{r.node, write.session, path}] : zxidsAt(r.node, path);
+    }
+
+    /// Whether the upper write was made with knowledge of the lower one.
+    bool isAbove(Zxid upper, Zxid lower) const {
+        std::set<Zxid> seen{upper};
+        for (std::vector<Zxid> next{upper}; !next.empty();) {
+            const auto below = m_below.find(next.back());
+            next.pop_back();
+            if (below == m_below.end()) continue;
+            if (below->second.contains(lower)) return true;
+            for (const Zxid each : below->second)
+                if (seen.insert(each).second) next.push_back(each);
+        }
+        return false;
+    }
+
+    bool m_keepsSiblings;
+    StoreGhost m_ghost;
+    std::map<std::pair<ConnectionId, std::int32_t>, std::string> m_asked;         ///< paths of reads, by xid
+    std::map<std::tuple<NodeId, SessionId, std::string>, std::set<Zxid>> m_read;  ///< what a client has read last
+    std::map<Zxid, std::set<Zxid>> m_below;  ///< for each write, the versions that its client had read
+};
+
+}  // namespace
+
+std::unique_ptr<Check> answeredIsOnDisk() {
+    return std::make_unique<AnsweredIsOnDisk>();
+}
+std::unique_ptr<Check> readsTheNewest() {
+    return std::make_unique<ReadsTheNewest>();
+}
+std::unique_ptr<Check> everyServerAnswers(const trace::Setting& setting) {
+    return std::make_unique<EveryServerAnswers>(setting);
+}
+std::unique_ptr<Check> unreadStays(const trace::Setting& setting) {
+    return std::make_unique<UnreadStays>(setting);
+}
+std::unique_ptr<Check> enoughTakePart(const trace::Setting& setting) {
+    return std::make_unique<EnoughTakePart>(setting);
+}
+
+}  // namespace qs::check

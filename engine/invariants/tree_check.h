@@ -1,0 +1,45 @@
+// Base class of the checks that use the committed tree. The checks of one Suite share one tree, because building it is
+// most of their work.
+#pragma once
+
+#include "engine/invariants/check.h"
+#include "engine/invariants/committed_tree.h"
+
+namespace qs::check {
+
+class TreeCheck : public Check {
+public:
+    void share(const Shared& shared) override { m_tree = shared.tree; }
+
+protected:
+    /// `kinds`: the event types that the check reads in addition to those of the committed tree.
+    TreeCheck(std::string_view id, std::string_view name, std::string_view words, SharedTree tree,
+              const trace::Kinds& kinds)
+        : Check(id, name, words, kinds | CommittedTree::kinds()), m_tree(std::move(tree)) {}
+
+    /// Calls f(step) for each transaction committed by `record` or earlier that this check has not visited yet.
+    template <class F>
+    void forEachFresh(const trace::Record& record, F&& f) {
+        m_next = m_tree->forEachFrom(m_next, [&](const CommittedTree::Step& step) {
+            const bool isFresh = step.record <= record.seq;
+            if (isFresh) f(step);
+            return isFresh;
+        });
+    }
+    /// True if the transaction with `zxid` was committed when `record` was written. Counter 0 marks the start of an
+    /// epoch, which has no transaction, and always gives true.
+    bool committedBy(const trace::Record& record, Zxid zxid) const {
+        if (zxid.counter() == 0) return true;
+        const CommittedTree::Step* step = m_tree->step(zxid);
+        return step && step->record <= record.seq;
+    }
+    /// True for /zookeeper and below, where servers change znodes without a transaction (configuration, quota usage).
+    static bool isSystem(std::string_view path) { return path == "/zookeeper" || path.starts_with("/zookeeper/"); }
+
+    SharedTree m_tree;
+
+private:
+    std::size_t m_next = 0;
+};
+
+}  // namespace qs::check

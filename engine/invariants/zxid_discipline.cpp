@@ -1,0 +1,68 @@
+#include <map>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+class ZxidDiscipline : public Check {
+public:
+    explicit ZxidDiscipline(std::uint32_t start)
+        : Check("Z-16", "zxid discipline",
+                "Within an epoch the zxids grow by one from its start, never wrap, and no zxid names two transactions.",
+                trace::Kinds::of<trace::Proposed>()),
+          m_start(start) {}
+    std::unique_ptr<Check> clone() const override { return std::make_unique<ZxidDiscipline>(*this); }
+
+    void observe(const trace::Record& r, const trace::Tables&) override {
+        const auto* e = trace::as<trace::Proposed>(r);
+        if (!e) return;
+        std::uint32_t& last = m_last.try_emplace(e->zxid.epoch(), m_start).first->second;
+        evaluated(last > m_start);
+        if (name(e->zxid, e->txn) != e->txn) {
+            violated(r, say<Phrase::ZxidOfTwo>(e->zxid));
+        } else if (e->zxid.counter() == UINT32_MAX) {
+            violated(r, say<Phrase::ProposesLastCounter>(r.node, e->zxid));
+        } else if (e->zxid.counter() != last + 1) {
+            violated(r, say<Phrase::ProposesWithHole>(r.node, e->zxid, last));
+        }
+        last = e->zxid.counter();
+    }
+
+private:
+    /// Transactions with ascending zxids and numbers. A leader's are one such run.
+    struct Run {
+        trace::TxnRef first;
+        std::uint32_t size = 1;
+    };
+
+    /// Notes that `zxid` names `txn`, unless it names another one already. Returns the transaction that it names.
+    trace::TxnRef name(Zxid zxid, trace::TxnRef txn) {
+        const auto behind = m_named.upper_bound(zxid);
+        if (behind != m_named.begin()) {
+            const auto& [first, run] = *std::prev(behind);
+            const std::uint64_t place = zxid.value - first.value;
+            if (place < run.size) return {run.first.index + static_cast<std::uint32_t>(place)};
+            if (place == run.size && run.first.index + run.size == txn.index) {
+                ++std::prev(behind)->second.size;
+                return txn;
+            }
+        }
+        m_named.emplace_hint(behind, zxid, Run{txn});
+        return txn;
+    }
+
+    std::uint32_t m_start;
+    std::map<Epoch, std::uint32_t> m_last;
+    std::map<Zxid, Run> m_named;  ///< by the zxid of the first transaction
+};
+
+}  // namespace
+
+std::unique_ptr<Check> zxidDiscipline(std::uint32_t startCounter) {
+    return std::make_unique<ZxidDiscipline>(startCounter);
+}
+
+}  // namespace qs::check

@@ -1,0 +1,193 @@
+#include "engine/protocols/eventual/log_file.h"
+
+#include <optional>
+
+#include "engine/trace/stream/stream_writer.h"
+#include "engine/zookeeper/codec/txn_record.h"
+
+namespace qs::eventual {
+
+namespace {
+
+constexpr std::string_view LogMagic = "QSSTORE1";
+
+template <class T>
+void put(std::string& out, T value) {
+    for (std::size_t i = 0; i < sizeof value; ++i)
+        out += static_cast<char>(static_cast<std::uint64_t>(value) >> (8 * i));
+}
+
+/// Reads values from the front of a view. Once a value lies beyond the end, `ok` is false.
+struct Bytes {
+    std::string_view left;
+    bool ok = true;
+
+    template <class T>
+    T number() {
+        const std::string_view raw = take(sizeof(T));
+        std::uint64_t out = 0;
+        for (std::size_t i = 0; i < raw.size(); ++i)
+            out |= std::uint64_t{static_cast<unsigned char>(raw[i])} << (8 * i);
+        return static_cast<T>(out);
+    }
+    std::string_view take(std::size_t count) {
+        ok = ok && count <= left.size();
+        if (!ok) return {};
+        const std::string_view out = left.substr(0, count);
+        left.remove_prefix(count);
+        return out;
+    }
+    Stamp stamp() {
+        Stamp out;
+        out.timeMs = number<std::int64_t>();
+        out.counter = number<std::uint32_t>();
+        out.node = NodeId{number<std::uint16_t>()};
+        return out;
+    }
+};
+
+void put(std::string& out, const Stamp& stamp) {
+    put(out, stamp.timeMs);
+    put(out, stamp.counter);
+    put(out, stamp.node.value);
+}
+
+std::string record(const std::string& content) {
+    std::string out;
+    put(out, static_cast<std::uint32_t>(content.size()));
+    return out + content;
+}
+
+constexpr std::size_t HeadBytes = 8;  ///< length and seal of a write
+
+/// The records of the write that begins at that byte; empty: there is none, or it is damaged.
+std::string_view writeAt(std::string_view bytes, std::size_t at) {
+    Bytes in{bytes.substr(at)};
+    const auto length = in.number<std::uint32_t>();
+    const auto seal = in.number<std::uint32_t>();
+    const std::string_view records = in.take(length);
+    return in.ok && !records.empty() && trace::sealOf(records) == seal ? records : std::string_view();
+}
+
+/// Reads siblings; nullopt: they cannot be read.
+std::optional<Known> readSiblings(Bytes& in) {
+    Known out;
+    for (auto left = in.number<std::uint16_t>(); left > 0 && in.ok; --left) {
+        const NodeId server{in.number<std::uint16_t>()};
+        out.seen[server] = in.number<std::uint32_t>();
+    }
+    while (in.ok && !in.left.empty()) {
+        auto txn = codec::decodeTxn(in.take(in.number<std::uint32_t>()));
+        if (!in.ok || !txn || tree::pathOf(txn->body).empty()) return std::nullopt;
+        const bool isOther = !out.versions.empty() && tree::pathOf(txn->body) != tree::pathOf(out.newest()->body);
+        if (isOther) return std::nullopt;
+        out.versions.push_back(std::make_shared<const tree::Txn>(std::move(txn).value()));
+    }
+    return in.ok && !out.seen.empty() && !out.versions.empty() ? std::optional(out) : std::nullopt;
+}
+
+/// Applies the content of one record. Returns false if it cannot be read.
+bool applyRecord(std::string_view content, Durable& state) {
+    Bytes in{content};
+    switch (in.number<char>()) {
+        case 'V': {
+            auto txn = codec::decodeTxn(in.left);
+            if (!txn || tree::pathOf(txn->body).empty()) return false;
+            eventual::apply(KeepVersion{std::make_shared<const tree::Txn>(std::move(txn).value())}, state);
+            return true;
+        }
+        case 'B': {
+            const std::optional<Known> known = readSiblings(in);
+            if (known) eventual::apply(KeepVersion{*known}, state);
+            return known.has_value();
+        }
+        case 'F': {
+            const Stamp upTo = in.stamp();
+            const bool everywhere = in.number<std::uint8_t>() != 0;
+            if (in.ok) eventual::apply(ForgetDeletions{upTo, everywhere}, state);
+            return in.ok;
+        }
+        case 'S': {
+            const Stamp settled = in.stamp();
+            const Stamp newest = in.stamp();
+            const auto counter = in.number<std::uint32_t>();
+            if (!in.ok) return false;
+            state.settled = settled;
+            state.newest = std::max(state.newest, newest);
+            state.counter = std::max(state.counter, counter);
+            return true;
+        }
+        default:
+            return false;
+    }
+}
+
+bool applyRecords(std::string_view records, Durable& state) {
+    Bytes in{records};
+    while (!in.left.empty()) {
+        const std::string_view content = in.take(in.number<std::uint32_t>());
+        if (!in.ok || !applyRecord(content, state)) return false;
+    }
+    return true;
+}
+
+}  // namespace
+
+std::string encodeRecord(const DurableOp& op) {
+    if (const auto* kept = std::get_if<KeepVersion>(&op)) {
+        const Known& known = kept->known;
+        if (known.seen.empty()) return record('V' + codec::encodeTxn(*known.newest()));
+        std::string content = "B";
+        put(content, static_cast<std::uint16_t>(known.seen.size()));
+        for (const auto& [server, counter] : known.seen) {
+            put(content, server.value);
+            put(content, counter);
+        }
+        for (const tree::TxnPtr& version : known.versions)
+            content += record(codec::encodeTxn(*version));
+        return record(content);
+    }
+    const auto& forget = std::get<ForgetDeletions>(op);
+    std::string content = "F";
+    put(content, forget.upTo);
+    put(content, static_cast<std::uint8_t>(forget.everywhere ? 1 : 0));
+    return record(content);
+}
+
+std::string encodeWrite(const std::string& records) {
+    std::string out;
+    put(out, static_cast<std::uint32_t>(records.size()));
+    put(out, trace::sealOf(records));
+    return out + records;
+}
+
+std::string encodeState(const Durable& state) {
+    std::string stamps = "S";
+    put(stamps, state.settled);
+    put(stamps, state.newest);
+    put(stamps, state.counter);
+    std::string records = record(stamps);
+    state.versions.forEach([&](const Known& known) { records += encodeRecord(KeepVersion{known}); });
+    return std::string(LogMagic) + encodeWrite(records);
+}
+
+Result<ReadLog> decodeLog(std::string_view bytes) {
+    if (!bytes.starts_with(LogMagic)) return Error{StoreFile, "not a file of the AP store"};
+    ReadLog out;
+    out.size = LogMagic.size();
+    bool isRot = false;
+    for (std::string_view records = writeAt(bytes, out.size); !records.empty(); records = writeAt(bytes, out.size)) {
+        isRot = !applyRecords(records, out.state);
+        if (isRot) break;
+        out.size += HeadBytes + records.size();
+    }
+    isRot = isRot || out.size == LogMagic.size();
+    for (std::size_t at = out.size + 1; at < bytes.size() && !isRot; ++at)
+        isRot = !writeAt(bytes, at).empty();
+    if (isRot)
+        return Error{std::string(StoreFile) + ", byte " + std::to_string(out.size),
+                     "damaged, and not by a write that was cut short"};
+    return out;
+}
+
+}  // namespace qs::eventual

@@ -1,0 +1,40 @@
+// The file in which a server of the AP store keeps its versions: a log, which is written anew from time to time.
+//
+//   file    = "QSSTORE1" write+
+//   write   = u32 length of the records, u32 seal, record+     the seal is the CRC-32 of the records
+//   record  = u32 length of the content, content
+//   content = 'V' entry                                        a version, as codec/txn_record.h writes it
+//           | 'B' u16 count, seen, (u32 length, entry)+        siblings: what known.h says of a znode
+//             seen = (u16 node, u32 counter) for each count
+//           | 'F' stamp u8 everywhere                          ForgetDeletions
+//           | 'S' stamp stamp u32                              Durable::settled, newest and counter
+//   stamp   = i64 ms, u32 counter, u16 node                    node 256: none
+//
+// All numbers are little-endian. The first write is the whole state, and replaces the file at once. A crash may spoil
+// the last of the others, which was confirmed to nobody, so the log ends before it. Any other damage is rot.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "engine/base/result.h"
+#include "engine/protocols/eventual/effects.h"
+
+namespace qs::eventual {
+
+inline constexpr const char* StoreFile = "store.log";
+
+std::string encodeRecord(const DurableOp& op);
+/// The bytes that append these records with one write. Requires: there is a record.
+std::string encodeWrite(const std::string& records);
+/// A whole file with this state.
+std::string encodeState(const Durable& state);
+
+struct ReadLog {
+    Durable state;
+    std::size_t size = 0;  ///< length of the readable part in bytes
+};
+/// Errors: the file does not begin as such a file does, or has rotted.
+Result<ReadLog> decodeLog(std::string_view bytes);
+
+}  // namespace qs::eventual

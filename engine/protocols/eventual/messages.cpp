@@ -1,0 +1,31 @@
+#include "engine/protocols/eventual/messages.h"
+
+#include "engine/base/overload.h"
+
+namespace qs::eventual {
+
+namespace {
+
+trace::Emitted sent(MessageKind kind, Zxid zxid, const std::string& path = {}, tree::TxnPtr version = nullptr) {
+    trace::MessageSent event{};
+    event.channel = trace::Channel::Datagram;
+    event.kind = kind;
+    event.content = trace::SentVersion{zxid, {}, {}};
+    return {event, std::move(version), path};
+}
+
+}  // namespace
+
+trace::Emitted describe(const Message& message) {
+    return std::visit(
+        overload{
+            [](const Write& m) { return sent(MessageKind::Write, m.known.newest()->zxid, {}, m.known.newest()); },
+            [](const Kept& m) { return sent(MessageKind::Kept, zxidOf(m.known.newest), m.path); },
+            [](const Read& m) { return sent(MessageKind::Read, zxidOf(m.known.newest), m.path); },
+            [](const Digest&) { return sent(MessageKind::Digest, {}); },
+            [](const List& m) { return sent(MessageKind::List, zxidOf(m.known.newest), m.path); },
+        },
+        message);
+}
+
+}  // namespace qs::eventual

@@ -1,0 +1,173 @@
+// A server of the AP store: registers under the paths of znodes, without a leader. It answers its clients from its own
+// disk, whomever it reaches, and tells the others afterwards. Of two writes to one znode the later stamp wins. With
+// other StoreRules it answers once other servers have taken part, and one that reaches too few answers nothing; or it
+// keeps both writes (known.h) until a client that has read them writes one in their place.
+// Source: DeCandia et al., "Dynamo" (SOSP'07). Departs: time stamps in place of vector clocks, unless siblings are
+// kept; every server holds every znode; what a server keeps for another one counts for nobody; and clients speak the
+// protocol of ZooKeeper.
+//
+// Ways by which a write reaches the other servers:
+// - WRITE, repeated until it is answered. For a server that does not answer, the last write of each znode is kept, and
+//   handed over once that server is heard again (hinted handoff).
+// - A read asks one other server in turn for a newer version (read repair).
+// - Servers tell each other the digest of their data. Where it differs, they look for the difference part by part
+//   (anti-entropy).
+#pragma once
+
+#include <deque>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "engine/base/store_rules.h"
+#include "engine/protocols/eventual/effects.h"
+#include "engine/zookeeper/codec/client_protocol.h"
+
+namespace qs::eventual {
+
+struct Config {
+    NodeId self;
+    NodeSet servers;                                ///< all servers, this one included
+    std::int64_t clockOriginMs = 0;                 ///< wall clock at virtual time 0, in ms since 1970
+    VirtualTime entropy = VirtualTime::ofMs(1000);  ///< time between two digests
+    VirtualTime retry = VirtualTime::ofMs(200);     ///< time until an unanswered WRITE is repeated
+    /// Time after which a server forgets a deletion, by its own clock. 0: once every server has it.
+    VirtualTime grace;
+    bool handoff = true;                        ///< keep writes for servers that do not answer
+    VirtualTime tick = VirtualTime::ofMs(500);  ///< unit of the session timeouts
+    /// Requires: no number is above that of the servers. The names of children, and errors such as NodeExists, are the
+    /// opinion of one server whatever the rules say.
+    StoreRules rules = {};
+};
+
+class Store {
+public:
+    Store(const Config& config, const Durable& disk, VirtualTime now);
+
+    void start(Effects& out);
+    void step(const Input& input, VirtualTime now, Effects& out);
+    /// Sets the wall clock. `ms`: its value at virtual time 0, in ms since 1970.
+    void setClockOrigin(std::int64_t ms) { m_config.clockOriginMs = ms; }
+
+    const Config& config() const { return m_config; }
+    /// The versions on disk, which clients can read.
+    const Versions& versions() const { return m_disk.versions; }
+
+private:
+    /// Another server, as this one knows it.
+    struct Peer {
+        /// The last own write of each znode that the other server has not confirmed.
+        std::map<std::string, Known> owed;
+        bool answers = true;  ///< a KEPT has come since the owed writes were last repeated
+        bool away = false;    ///< the other server does not answer, and is sent no writes
+        std::uint64_t digest = 0;
+        Stamp settled;
+        bool differed = false;  ///< its last digest was another than that of this server
+        VirtualTime comparedAt;
+        std::map<std::string, std::string> comparedUpTo;  ///< by path: last name below it that was compared
+    };
+    struct Waiting {
+        codec::ClientFrame frame;
+        std::uint64_t persist = 0;  ///< the answer to a write waits until this persist is durable; 0: it does not wait
+        std::optional<tree::ErrorCode> error = {};  ///< outcome; none: a read that is still to be done
+        codec::ReplyBody body = {};
+        std::optional<Stamp> spreads = {};  ///< a write that other servers must have, too: see m_spreading
+        std::uint64_t question = 0;         ///< the question of a read to other servers; 0: it has asked none
+    };
+    struct Connection {
+        codec::FrameReader frames;
+        SessionId session;
+        bool open = false;  ///< the session is established
+        std::deque<Waiting> queue;
+        /// Time since which the first request waits for other servers; never(): it does not.
+        VirtualTime waitsSince = VirtualTime::never();
+        /// Where siblings are kept: of some znodes, what their data showed when the client last read them here.
+        std::map<std::string, Seen> read;
+    };
+    /// An own write that is not answered yet.
+    struct Spreading {
+        ConnectionId connection;
+        NodeSet holders;  ///< other servers that have it on disk, or a later version
+    };
+    /// What a read has asked the other servers.
+    struct Question {
+        ConnectionId connection;
+        std::string path;
+        NodeSet answered;
+        std::uint64_t persist = 0;  ///< the versions that came as answers are durable with this persist
+    };
+
+    // store.cpp: versions, and the other servers
+    std::uint64_t save(DurableOp op, Effects& out);
+    void onPersisted(std::uint64_t id, Effects& out);
+    /// Takes a write of a client that has read so much. Returns the persist that makes it durable.
+    std::uint64_t take(SessionId session, std::int32_t xid, tree::TxnBody body, const Seen& read, Effects& out);
+    Known withoutSettled(const Known& known) const;
+    void receive(NodeId from, const Message& message, Effects& out);
+    void onWrite(NodeId from, const Write& m, Effects& out);
+    void onDigest(NodeId from, const Digest& m, Effects& out);
+    void onList(NodeId from, const List& m, Effects& out);
+    void settle(NodeId with, const std::string& path, const Mark& theirs, std::uint64_t question, Effects& out);
+    void onTimer(TimerKind timer, Effects& out);
+    void tellDigest(Effects& out);
+    void repeatLater(Effects& out);
+    void repeatOwed(Effects& out);
+    void sendOwed(NodeId to, Peer& peer, Effects& out);
+    void sendList(NodeId to, const std::string& path, Effects& out);
+    void forgetDeletions(Effects& out);
+    void repair(const std::string& path, Effects& out);
+    bool isObsolete(const std::string& path, const Stamp& stamp) const;
+    std::int64_t wallMs() const { return m_config.clockOriginMs + m_now.ms(); }
+    void send(NodeId to, Message message, Effects& out, std::uint64_t after = 0) const {
+        out.push_back(Send{to, 0, after, std::move(message)});
+    }
+    static void emitEvent(Effects& out, trace::Event event, Text text = {}) {
+        out.push_back(Emit{{event, nullptr, std::move(text)}});
+    }
+
+    // store_clients.cpp: connections, sessions and requests
+    void onOpened(const ClientOpened& m, Effects& out);
+    void onBytes(ConnectionId id, const std::string& bytes, Effects& out);
+    bool onFrame(ConnectionId id, const std::string& payload, Effects& out);
+    void openSession(ConnectionId id, const std::string& payload, Effects& out);
+    void enqueue(ConnectionId id, codec::ClientFrame frame, Effects& out);
+    void write(Waiting& request, const Connection& from, Effects& out);
+    void read(Waiting& request, Effects& out);
+    void noteRead(Connection& by, const Waiting& request);
+    void pump(ConnectionId id, Effects& out);
+    void answer(ConnectionId id, Waiting request, Effects& out);
+    static std::pair<std::string, Stamp> spreadingOf(const Waiting& write) {
+        return {std::string(codec::pathOf(write.frame.request)), *write.spreads};
+    }
+    bool isBackedByOthers(ConnectionId id, Waiting& request, Effects& out);
+    void ask(std::uint64_t number, Effects& out);
+    void onAnswer(NodeId from, std::uint64_t question, Effects& out);
+    void onKept(NodeId from, const std::string& path, const Stamp& version, Effects& out);
+    bool repeatQuestions(Effects& out);
+    void close(ConnectionId id, Text why, Effects& out);
+    void forget(ConnectionId id, Text why, Effects& out);
+
+    Config m_config;
+    VirtualTime m_now;
+    Durable m_disk;    ///< what is durable
+    Versions m_taken;  ///< the same with the versions that are still being written
+    HybridClock m_clock;
+    std::uint64_t m_lastPersist = 0;
+    std::uint64_t m_durable = 0;  ///< id of the last persist that is durable
+    std::deque<Persist> m_saving;
+    bool m_forgetting = false;  ///< a ForgetDeletions is being written
+    bool m_repeats = false;     ///< the timer Repeat runs
+    std::map<NodeId, Peer> m_peers;
+    std::size_t m_reads = 0;  ///< number of reads so far, which chooses the server for the next repair
+    std::map<ConnectionId, Connection> m_connections;
+    std::set<ConnectionId> m_waitForDisk;  ///< connections whose next answer waits for a persist; some may be closed
+    std::int64_t m_nextSession = 0;
+    /// Own writes that wait for other servers, by path and stamp. Empty unless StoreRules::writes is above 1.
+    std::map<std::pair<std::string, Stamp>, Spreading> m_spreading;
+    std::map<std::uint64_t, Question> m_questions;
+    /// Invariant: no earlier process of this server has used a number above it.
+    std::uint64_t m_lastQuestion;
+};
+
+}  // namespace qs::eventual

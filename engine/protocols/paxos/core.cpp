@@ -1,0 +1,25 @@
+#include "engine/protocols/paxos/core.h"
+
+namespace qs::paxos {
+
+void Core::send(NodeId to, std::uint64_t after, Message message, Effects& out) {
+    Send sent{to, 0, after, std::move(message)};
+    if (to != m_config.self) {
+        out.push_back(std::move(sent));
+    } else {
+        m_waiting.send(std::move(sent), [this](Send& own) { m_own.push_back(std::move(own.message)); });
+    }
+}
+
+void Core::onPersisted(std::uint64_t id) {
+    m_waiting.onPersisted(id, [this](Send& own) { m_own.push_back(std::move(own.message)); });
+}
+
+std::optional<Message> Core::takeOwn() {
+    if (m_own.empty()) return std::nullopt;
+    Message out = std::move(m_own.front());
+    m_own.pop_front();
+    return out;
+}
+
+}  // namespace qs::paxos

@@ -1,0 +1,79 @@
+#include "engine/protocols/paxos/node.h"
+
+#include "engine/base/overload.h"
+
+namespace qs::paxos {
+
+Node::Node(const Config& config, const Durable& disk) : m_core(config) {
+    if (config.rules.proposers.contains(config.self)) m_proposer.emplace(disk);
+    if (config.rules.acceptors.contains(config.self)) m_acceptor.emplace(disk);
+    if (config.rules.learners.contains(config.self)) m_learner.emplace();
+}
+
+void Node::start(bool again, Effects& out) {
+    if (m_acceptor) m_acceptor->start(m_core, out);
+    if (m_learner) m_learner->start(m_core, again, out);
+    takeOwnMessages(out);
+}
+
+void Node::step(const Input& input, Effects& out) {
+    std::visit(overload{
+                   [&](const Received& i) { take(i.from, i.message, out); },
+                   [&](const TimerFired& i) { onTimer(i.timer, out); },
+                   [&](const Persisted& i) { m_core.onPersisted(i.id); },
+                   [&](const Propose& i) {
+                       QS_CHECK(m_proposer);
+                       m_proposer->propose(m_core, i.value, out);
+                   },
+               },
+               input);
+    takeOwnMessages(out);
+}
+
+void Node::takeOwnMessages(Effects& out) {
+    while (const auto message = m_core.takeOwn())
+        take(m_core.config().self, *message, out);
+}
+
+/// Hands the message to each role that it concerns. A message for a role that this node does not play has no effect.
+void Node::take(NodeId from, const Message& message, Effects& out) {
+    const bool knew = m_learner && m_learner->learned();
+    std::visit(overload{
+                   [&](const Prepare& m) {
+                       if (m_acceptor) m_acceptor->onPrepare(m_core, from, m, out);
+                   },
+                   [&](const Promise& m) {
+                       if (m_proposer) m_proposer->onPromise(m_core, from, m, out);
+                   },
+                   [&](const Reject& m) {
+                       if (m_proposer) m_proposer->onReject(m_core, from, m, out);
+                   },
+                   [&](const Accept& m) {
+                       if (m_acceptor) m_acceptor->onAccept(m_core, from, m, out);
+                   },
+                   [&](const Accepted& m) {
+                       if (m_proposer) m_proposer->onAccepted(m_core, from, m, out);
+                       if (m_learner) m_learner->onAccepted(m_core, from, m, out);
+                   },
+                   [&](const Chosen& m) {
+                       if (m_acceptor) m_acceptor->onChosen(m_core, m, out);
+                       if (m_learner) m_learner->onChosen(m_core, from, m, out);
+                       if (m_proposer) m_proposer->onKnows(from, out);
+                       if (!m.isAnswer) m_core.send(from, m_core.lastPersist(), Chosen{m.proposal, true}, out);
+                   },
+                   [&](const Ask& m) {
+                       if (m.newBallot && m_proposer) m_proposer->onAsk(m_core, out);
+                       if (!m.newBallot && m_acceptor) m_acceptor->onAsk(m_core, from, out);
+                   },
+               },
+               message);
+    if (m_proposer && m_learner && m_learner->learned() && !knew) m_proposer->stop(m_core, out);
+}
+
+void Node::onTimer(TimerKind timer, Effects& out) {
+    if (timer == TimerKind::Repeat && m_proposer) m_proposer->onRepeat(m_core, out);
+    if (timer == TimerKind::Backoff && m_proposer) m_proposer->begin(m_core, out);
+    if (timer == TimerKind::Ask && m_learner) m_learner->onAskTimer(m_core, out);
+}
+
+}  // namespace qs::paxos

@@ -1,0 +1,36 @@
+// A Paxos node: a value that holds the roles which the node plays. One node may play all three.
+// Source: Lamport, "Paxos Made Simple" (2001), section 2.1: "a single process may act as more than one agent".
+#pragma once
+
+#include "engine/protocols/paxos/acceptor.h"
+#include "engine/protocols/paxos/learner.h"
+#include "engine/protocols/paxos/proposer.h"
+
+namespace qs::paxos {
+
+class Node {
+public:
+    Node(const Config& config, const Durable& disk);
+
+    /// `again`: the node ran before.
+    void start(bool again, Effects& out);
+    /// Requires for Propose: the node is a proposer.
+    void step(const Input& input, Effects& out);
+
+    const Config& config() const { return m_core.config(); }
+    const std::optional<Proposer>& proposer() const { return m_proposer; }
+    const std::optional<Acceptor>& acceptor() const { return m_acceptor; }
+    const std::optional<Learner>& learner() const { return m_learner; }
+
+private:
+    void take(NodeId from, const Message& message, Effects& out);
+    void onTimer(TimerKind timer, Effects& out);
+    void takeOwnMessages(Effects& out);
+
+    Core m_core;
+    std::optional<Proposer> m_proposer;
+    std::optional<Acceptor> m_acceptor;
+    std::optional<Learner> m_learner;
+};
+
+}  // namespace qs::paxos

@@ -1,0 +1,137 @@
+#include "engine/protocols/paxos/proposer.h"
+
+#include <algorithm>
+
+#include "engine/base/mutant.h"
+#include "engine/base/rng.h"
+
+namespace qs::paxos {
+
+void Proposer::propose(Core& core, Value value, Effects& out) {
+    core.emitEvent(trace::ValueOffered{}, out, value);
+    m_own = std::move(value);
+    if (m_phase == Phase::Idle) return begin(core, out);
+    if (m_phase == Phase::Prepare) offerWhenReady(core, out);
+}
+
+void Proposer::onAsk(Core& core, Effects& out) {
+    // A ballot whose quorum of promises reports nothing ends here, for the proposer has no value. Later promises may
+    // report more.
+    const bool hasNoValue = m_phase == Phase::Prepare && core.rules().isQuorum(m_answered);
+    if (m_phase == Phase::Idle || hasNoValue) begin(core, out);
+}
+
+/// Phase 1 (a).
+void Proposer::begin(Core& core, Effects& out) {
+    m_phase = Phase::Prepare;
+    m_ballot = Ballot::of(++m_round, core.config().self);
+    core.emitEvent(trace::BallotBegun{m_ballot}, out);
+    m_saved = core.save(SaveRound{m_round}, out);
+    m_highest.reset();
+    m_reporter = {};
+    m_answered.clear();
+    send(core, out);
+}
+
+void Proposer::onPromise(Core& core, NodeId acceptor, const Promise& m, Effects& out) {
+    if (m_phase != Phase::Prepare || m.isFaulty) return;
+    if (m.ballot != m_ballot && !QS_MUTANT(OldPromisesCount)) return;
+    m_answered.insert(acceptor);
+    if (m.accepted && (!m_highest || m.accepted->ballot > m_highest->ballot || QS_MUTANT(AnyReportWins))) {
+        m_highest = m.accepted;
+        m_reporter = acceptor;
+    }
+    offerWhenReady(core, out);
+}
+
+/// Phase 2 (a). The value is that of the highest-numbered proposal in the promises. Only if they report none may the
+/// proposer choose.
+void Proposer::offerWhenReady(Core& core, Effects& out) {
+    if (!core.rules().isQuorum(m_answered)) return;
+    if (!m_highest && !m_own) {
+        out.push_back(CancelTimer{TimerKind::Repeat});
+        return;
+    }
+    m_phase = Phase::Accept;
+    if (QS_MUTANT(ReportsIgnored) && m_own) m_highest.reset();
+    m_value = m_highest ? m_highest->value : *m_own;
+    if (QS_MUTANT(ValueAltered)) m_value = m_value.substr(0, 1);
+    m_answered.clear();
+    core.emitEvent(trace::ValueProposed{m_ballot, {}, m_highest ? m_highest->ballot : Ballot{}, m_reporter}, out,
+                   m_value);
+    send(core, out);
+}
+
+/// The acceptor has promised a higher ballot, so this one is abandoned. The next is above both. A ballot that only a
+/// learner has asked for has no next: the other proposer's ballot will tell as well. Nor has one of a proposer that
+/// knows what is chosen.
+void Proposer::onReject(Core& core, NodeId acceptor, const Reject& m, Effects& out) {
+    if ((m_phase != Phase::Prepare && m_phase != Phase::Accept) || m.ballot != m_ballot) return;
+    core.emitEvent(trace::BallotAbandoned{m_ballot, m.promised, acceptor}, out);
+    m_round = std::max(m_round, m.promised.round());
+    if (!m_own || m_knows) return rest(core, out);
+    const Config& config = core.config();
+    if (config.backoff == Backoff::None && !QS_MUTANT(RejectEndsAll)) return begin(core, out);
+    m_phase = Phase::Backoff;
+    VirtualTime wait = config.retry;
+    if (config.backoff == Backoff::Random) {
+        Rng rng(mixHash(mixHash(config.seed, config.self.value), m_round));
+        wait.us = rng.between(0, 2 * config.retry.us);
+    }
+    out.push_back(CancelTimer{TimerKind::Repeat});
+    if (!QS_MUTANT(RejectEndsAll)) out.push_back(SetTimer{TimerKind::Backoff, wait});
+}
+
+void Proposer::onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effects& out) {
+    if (m_phase != Phase::Accept || !m.proposal || m.proposal->ballot != m_ballot) return;
+    m_answered.insert(acceptor);
+    if (!core.rules().isQuorum(m_answered)) return;
+    m_knows = true;
+    if (!core.rules().learners.contains(core.config().self)) {  // else the learner tells, both the trace and the others
+        core.emitEvent(trace::ValueLearned{m_ballot, {}}, out, m_value);
+        m_teller.begin(core, {m_ballot, m_value}, core.rules().learners, out);
+    }
+    rest(core, out);
+}
+
+/// During a ballot the timer is that of the ballot. A node that answers then is told once more afterwards.
+void Proposer::onKnows(NodeId node, Effects& out) {
+    if (m_phase == Phase::Idle) m_teller.onKnows(node, out);
+}
+
+void Proposer::stop(Core& core, Effects& out) {
+    m_knows = true;
+    if (m_phase == Phase::Backoff) out.push_back(CancelTimer{TimerKind::Backoff});
+    if (m_phase != Phase::Idle) rest(core, out);
+}
+
+/// Leaves the timer to what there may still be to tell.
+void Proposer::rest(const Core& core, Effects& out) {
+    m_phase = Phase::Idle;
+    m_own.reset();
+    m_teller.wait(core, out);
+}
+
+void Proposer::onRepeat(Core& core, Effects& out) {
+    if (m_phase == Phase::Idle) return m_teller.onTimer(core, out);
+    if (m_phase == Phase::Prepare || m_phase == Phase::Accept) send(core, out);
+}
+
+void Proposer::send(Core& core, Effects& out) {
+    const Message message =
+        m_phase == Phase::Prepare ? Message(Prepare{m_ballot}) : Message(Accept{{m_ballot, m_value}});
+    core.send(core.rules().acceptors.without(m_answered), m_saved, message, out);
+    out.push_back(SetTimer{TimerKind::Repeat, core.config().retry});
+}
+
+void Proposer::appendState(StateWords& out) const {
+    out.add(m_phase);
+    out.add(m_round);
+    out.add(m_ballot);
+    out.addText(m_own.value_or(Value()));
+    out.add(m_knows);
+    paxos::appendState(m_highest, out);
+    out.addText(aim());
+}
+
+}  // namespace qs::paxos

@@ -1,0 +1,89 @@
+#include "engine/protocols/paxos/state_file.h"
+
+#include "engine/trace/stream/stream_writer.h"
+
+namespace qs::paxos {
+
+namespace {
+
+constexpr std::size_t SectorBytes = 512;
+constexpr std::size_t SealBytes = 4;
+enum class Held : std::uint8_t { Nothing, Proposal, Unreadable };
+
+template <class T>
+void put(std::string& out, T value) {
+    for (std::size_t i = 0; i < sizeof value; ++i)
+        out += static_cast<char>(static_cast<std::uint64_t>(value) >> (8 * i));
+}
+
+template <class T>
+T get(std::string_view& in) {
+    std::uint64_t out = 0;
+    for (std::size_t i = 0; i < sizeof(T); ++i)
+        out |= std::uint64_t{static_cast<unsigned char>(in[i])} << (8 * i);
+    in.remove_prefix(sizeof(T));
+    return static_cast<T>(out);
+}
+
+void putSector(std::string& out, std::string content) {
+    QS_CHECK(content.size() <= SectorBytes - SealBytes);
+    content.resize(SectorBytes - SealBytes);
+    put(out, trace::sealOf(content));
+    out += content;
+}
+
+/// The content of a sector without its letter; nullopt: it cannot be read.
+std::optional<std::string_view> sector(std::string_view bytes, std::size_t number, char letter) {
+    if (bytes.size() != 3 * SectorBytes) return std::nullopt;
+    std::string_view out = bytes.substr(number * SectorBytes, SectorBytes);
+    const auto seal = get<std::uint32_t>(out);
+    if (trace::sealOf(out) != seal || out.front() != letter) return std::nullopt;
+    return out.substr(1);
+}
+
+std::string encode(char letter, const std::optional<Proposal>& proposal, bool isFaulty) {
+    std::string out(1, letter);
+    put(out, static_cast<std::uint8_t>(isFaulty ? Held::Unreadable : proposal ? Held::Proposal : Held::Nothing));
+    if (isFaulty || !proposal) return out;
+    put(out, proposal->ballot.value);
+    put(out, static_cast<std::uint16_t>(proposal->value.size()));
+    return out + proposal->value;
+}
+
+/// Reads what encode() wrote. Returns false if it cannot be read.
+bool decode(std::optional<std::string_view> in, std::optional<Proposal>& out) {
+    if (!in) return false;
+    const auto held = static_cast<Held>(get<std::uint8_t>(*in));
+    if (held != Held::Proposal) return held == Held::Nothing;
+    const Ballot ballot{get<std::uint64_t>(*in)};
+    const auto length = get<std::uint16_t>(*in);
+    if (length > LongestValue) return false;
+    out = Proposal{ballot, std::string(in->substr(0, length))};
+    return true;
+}
+
+}  // namespace
+
+std::string encodeState(const Durable& state) {
+    std::string promise = "P";
+    put(promise, state.round);
+    put(promise, state.promised.value);
+    std::string out;
+    putSector(out, promise);
+    putSector(out, encode('A', state.accepted, state.isFaulty));
+    putSector(out, encode('C', state.chosen, false));
+    return out;
+}
+
+Result<Durable> decodeState(std::string_view bytes) {
+    auto promise = sector(bytes, 0, 'P');
+    if (!promise) return Error{StateFile, "the promise of this node cannot be read"};
+    Durable out;
+    out.round = get<std::uint32_t>(*promise);
+    out.promised.value = get<std::uint64_t>(*promise);
+    out.isFaulty = !decode(sector(bytes, 1, 'A'), out.accepted);
+    decode(sector(bytes, 2, 'C'), out.chosen);  // a node that has forgotten what is chosen may be told again
+    return out;
+}
+
+}  // namespace qs::paxos

@@ -1,0 +1,29 @@
+// The file in which a Paxos node keeps its durable state. Each part is sealed and has a sector of its own, so that rot
+// in one part does not touch another. The file is always written as a whole, beside the old one.
+//
+//   file   = sector 'P' round promised                    u8, u32, u64
+//            sector 'A' held [ballot value]               u8, u8: 0 nothing, 1 a proposal, 2 one that cannot be read
+//            sector 'C' held [ballot value]               the chosen proposal, in the same form
+//   sector = u32 seal, the bytes above, zeros             512 bytes; the seal is the CRC-32 of the rest
+//   value  = u16 length, bytes
+//
+// All numbers are little-endian.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "engine/base/result.h"
+#include "engine/protocols/paxos/effects.h"
+
+namespace qs::paxos {
+
+inline constexpr const char* StateFile = "paxos.state";
+
+/// Requires: no value is longer than LongestValue.
+std::string encodeState(const Durable& state);
+/// An accepted proposal that cannot be read makes Durable::isFaulty true. Errors: the round or the promise cannot be
+/// read; a node without them must not start, since it could break its promise.
+Result<Durable> decodeState(std::string_view bytes);
+
+}  // namespace qs::paxos

@@ -1,0 +1,33 @@
+// A configuration of the ensemble: its servers, their roles and addresses, and a version. Reconfiguration replaces it
+// at run time. Source: ZooKeeper 3.8.6 QuorumVerifier, QuorumPeer.processReconfig; Shraer et al., Dynamic
+// Reconfiguration of Primary/Backup Clusters, USENIX ATC'12.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "engine/zookeeper/config/server_list.h"
+#include "engine/zookeeper/tree/txn.h"
+
+namespace qs::zab {
+
+struct Ensemble {
+    explicit Ensemble(config::ServerList servers);
+
+    /// The same configuration with another version.
+    Ensemble as(std::uint64_t version) const;
+
+    std::uint64_t version() const { return list.version; }
+    const config::ServerList list;
+    const Membership membership;
+    const std::string text;
+};
+using EnsemblePtr = std::shared_ptr<const Ensemble>;
+
+/// Parses a configuration text (zookeeper-protocol.md 4.4). Null: the text is invalid.
+EnsemblePtr readEnsemble(std::string_view text);
+/// The configuration that `txn` introduces. Null: `txn` is no reconfiguration, or its text is invalid.
+EnsemblePtr readEnsemble(const tree::Txn& txn);
+
+}  // namespace qs::zab

@@ -1,0 +1,44 @@
+#include "engine/protocols/zab/history.h"
+
+namespace qs::zab {
+
+History::History() : m_base(std::make_shared<const Snapshot>()) {}
+
+std::size_t History::indexAfter(Zxid zxid) const {
+    std::size_t low = 0;
+    std::size_t high = m_log.size();
+    // Within an epoch zxids count up by one, so the distance from the last one is a good guess.
+    const std::uint64_t behind = lastZxid().value - zxid.value;
+    if (behind < high && m_log[high - 1 - behind]->zxid == zxid) return high - behind;
+    while (low < high) {
+        const std::size_t middle = low + (high - low) / 2;
+        if (m_log[middle]->zxid <= zxid) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+tree::TxnPtr History::find(Zxid zxid) const {
+    const std::size_t after = indexAfter(zxid);
+    if (after == 0 || m_log[after - 1]->zxid != zxid) return nullptr;
+    return m_log[after - 1];
+}
+
+void History::rebase(SnapshotPtr snapshot) {
+    // dropFront() would keep up to a chunk of the dropped transactions alive, and each may take megabytes.
+    PersistentVector<tree::TxnPtr> rest;
+    for (std::size_t i = indexAfter(snapshot->zxid()); i < m_log.size(); ++i)
+        rest.push_back(m_log[i]);
+    m_log = std::move(rest);
+    m_base = std::move(snapshot);
+}
+
+void History::reset(SnapshotPtr snapshot) {
+    m_base = std::move(snapshot);
+    m_log.clear();
+}
+
+}  // namespace qs::zab

@@ -1,0 +1,339 @@
+#include "engine/protocols/zab/learner.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/mutant.h"
+#include "engine/base/overload.h"
+#include "engine/base/phrases.h"
+
+namespace qs::zab {
+
+using trace::Phase;
+using trace::Role;
+using trace::TimerKind;
+
+namespace {
+
+void announce(const Core& core, Phase phase, NodeId leader, Epoch epoch, Effects& out) {
+    const Role role = core.isObserver() ? Role::Observing : Role::Following;
+    emitEvent(out, trace::RoleChanged{role, phase, leader, epoch, core.history().lastZxid()});
+}
+
+/// The transaction with its time changed, for the mutant that logs altered transactions.
+tree::TxnPtr laterByOne(tree::Txn txn) {
+    ++txn.timeMs;
+    return std::make_shared<const tree::Txn>(std::move(txn));
+}
+
+}  // namespace
+
+void Learner::start(Core& core, Effects& out) {
+    announce(core, Phase::Discovery, m_leader, core.acceptedEpoch(), out);
+    if (!QS_MUTANT(NoInitLimit)) out.push_back(SetTimer{TimerKind::Init, core.config.initTimeout()});
+    ++m_dials;
+    out.push_back(Dial{m_leader});
+}
+
+void Learner::onConnection(Core& core, const ConnectionUp& up, Effects& out) {
+    if (m_stage != Stage::Dialing || up.peer != m_leader) {
+        out.push_back(CloseConnection{up.peer, up.connection});
+        return;
+    }
+    m_connection = up.connection;
+    m_stage = Stage::Discovery;
+    // The configuration of an ensemble that was founded without data does not count in the one that has some.
+    const bool founded = core.isBlank() && core.id().agreed;
+    const std::uint64_t version = core.mayChange() && !founded ? core.ensemble()->version() : 0;
+    send(LearnerInfo{core.acceptedEpoch(), core.isObserver(), version, core.currentEpoch(), core.idToTell()}, out);
+}
+
+void Learner::onConnectionDown(Core&, const ConnectionDown& down, Effects& out) {
+    if (m_stage == Stage::Dialing && down.peer == m_leader && down.connection == 0) {
+        if (m_dials >= MaxDials) {
+            m_failure = say<Phrase::LeaderAcceptsNoConnection>();
+        } else {
+            out.push_back(SetTimer{TimerKind::Redial, RedialDelay});
+        }
+    } else if (down.connection == m_connection && m_connection != 0) {
+        m_failure = say<Phrase::LeaderConnectionLost>();
+    }
+}
+
+void Learner::onTimer(Core&, TimerKind timer, Effects& out) {
+    if (timer == TimerKind::Redial && m_stage == Stage::Dialing) {
+        ++m_dials;
+        out.push_back(Dial{m_leader});
+    } else if (timer == TimerKind::Init && m_stage < Stage::AwaitUpToDate) {
+        m_failure = say<Phrase::NotSynchronised>();
+    } else if (timer == TimerKind::LearnerSilence) {
+        m_failure = say<Phrase::LeaderNotHeard>();
+    }
+}
+
+void Learner::send(const QuorumPacket& packet, Effects& out) {
+    sendAfter(0, packet, out);
+}
+
+void Learner::sendAfter(std::uint64_t persist, QuorumPacket packet, Effects& out) {
+    if (m_connection != 0) out.push_back(Send{m_leader, m_connection, persist, std::move(packet)});
+}
+
+void Learner::unexpected(Text what, trace::Refusal reason) {
+    m_failure = std::move(what);
+    m_refusal = reason;
+}
+
+void Learner::armSilence(const Core& core, Effects& out) const {
+    if (m_stage >= Stage::AwaitUpToDate) out.push_back(SetTimer{TimerKind::LearnerSilence, core.config.syncTimeout()});
+}
+
+void Learner::onPacket(Core& core, std::uint32_t connection, const QuorumPacket& packet, Effects& out) {
+    if (connection != m_connection || m_connection == 0) {  // left over from an earlier connection
+        refuse(m_leader, packet, trace::Refusal::Stale, out);
+        return;
+    }
+    armSilence(core, out);
+    std::visit(overload{
+                   [&](const LeaderInfo& m) { onLeaderInfo(core, m, out); },
+                   [&](const Diff& m) { onDiff(core, m, out); },
+                   [&](const Trunc& m) { onTrunc(core, m, out); },
+                   [&](const Snap& m) { onSnap(core, m, out); },
+                   [&](const SnapData& m) { onSnapData(core, m, out); },
+                   [&](const NewLeader& m) { onNewLeader(core, m, out); },
+                   [&](const UpToDate& m) { onUpToDate(core, m, out); },
+                   [&](const Proposal& m) { onTxn(core, m.txn, out); },
+                   [&](const Inform& m) { onInform(core, m, out); },
+                   [&](const Commit& m) { onCommit(core, m, out); },
+                   [&](const Ping& m) {
+                       // Apache's leader sends PINGs from NEWLEADER on. Until UPTODATE they only show that it lives:
+                       // an answer before the ACK of NEWLEADER makes a leader drop the learner.
+                       const bool synchronises = m_stage >= Stage::Synchronization && !serving();
+                       if (!synchronises) forReplica(m, out);
+                   },
+                   [&](const Revalidate& m) { forReplica(m, out); },
+                   [&](const Sync& m) { forReplica(m, out); },
+                   [&](const LearnerInfo&) { unexpected(say<Phrase::PacketFromLeader>("FOLLOWERINFO")); },
+                   [&](const AckEpoch&) { unexpected(say<Phrase::PacketFromLeader>("ACKEPOCH")); },
+                   [&](const Ack&) { unexpected(say<Phrase::PacketFromLeader>("ACK")); },
+                   [&](const Request&) { unexpected(say<Phrase::PacketFromLeader>("REQUEST")); },
+               },
+               packet);
+    if (m_refusal) refuse(m_leader, packet, *m_refusal, out);
+}
+
+void Learner::forReplica(const QuorumPacket& packet, Effects& out) {
+    if (!serving()) return unexpected(say<Phrase::PacketBeforeService>());
+    out.push_back(PacketForReplica{m_leader, packet});
+}
+
+void Learner::onLeaderInfo(Core& core, const LeaderInfo& m, Effects& out) {
+    if (m_stage != Stage::Discovery) return unexpected(say<Phrase::PacketOutOfTurn>("LEADERINFO"));
+    const Epoch promised = core.isObserver() ? core.currentEpoch() : core.acceptedEpoch();
+    if (m.newEpoch < promised && !QS_MUTANT(AcceptsLowerEpoch)) {
+        m_isStranger = m.newEpoch < core.currentEpoch();
+        return unexpected(m_isStranger ? say<Phrase::LeaderEpochBelowDisk>() : say<Phrase::LeaderEpochBelowAccepted>(),
+                          trace::Refusal::LowEpoch);
+    }
+    m_stage = Stage::Promised;
+    m_epoch = m.newEpoch;
+    AckEpoch ack{core.history().lastZxid(), std::nullopt};
+    std::uint64_t persist = 0;
+    const bool anew = QS_MUTANT(AcceptsLowerEpoch) && m.newEpoch != core.acceptedEpoch();
+    if (m.newEpoch > core.acceptedEpoch() || QS_MUTANT(EpochNotIncremented) || anew) {
+        ack.currentEpoch = core.currentEpoch();
+        persist = core.saveAcceptedEpoch(m.newEpoch, out);
+        if (QS_MUTANT(EpochBeforeHistory)) core.saveCurrentEpoch(m.newEpoch, out);
+    }
+    if (core.fit.asksForSnapshot()) {
+        // A leader sends its snapshot to a learner that has nothing. This ack may say so only if it does not count for
+        // the quorum of the epoch, which has to tell the leader of everything that was acknowledged.
+        m_hidesHistory = !ack.currentEpoch;
+        if (m_hidesHistory) ack.lastZxid = {};
+        core.fit.endAsking();
+    }
+    sendAfter(persist, ack, out);
+}
+
+/// Returns false, and stops following, if the leader belongs to another ensemble. To be called before the learner
+/// changes its history.
+bool Learner::heedId(Core& core, const EnsembleId& id, Effects& out) {
+    m_id = id;
+    if (core.isStranger(id.agreedValue())) {
+        unexpected(say<Phrase::LeaderOfAnotherEnsemble>(), trace::Refusal::Impossible);
+        return false;
+    }
+    core.join(id, out);
+    return true;
+}
+
+/// Stops following if this server holds other data than the leader, to come back for the leader's snapshot.
+void Learner::heedFit(Core& core) {
+    if (!core.fit.shouldAsk()) return;
+    core.fit.askForSnapshot();
+    m_failure = say<Phrase::OtherDataThanLeader>();
+}
+
+void Learner::beginSync(Core& core, Zxid committed, Effects& out) {
+    if (QS_MUTANT(SyncLoggedAfterUpToDate) || QS_MUTANT(SyncInMemoryOnly)) core.mutant.holdBack();
+    m_stage = Stage::Synchronization;
+    m_committed = committed;
+    announce(core, Phase::Synchronization, m_leader, m_epoch, out);
+}
+
+void Learner::onDiff(Core& core, const Diff& m, Effects& out) {
+    if (m_stage != Stage::Promised) return unexpected(say<Phrase::PacketOutOfTurn>("DIFF"));
+    if (m_hidesHistory) return unexpected(say<Phrase::DiffInPlaceOfSnap>(), trace::Refusal::Impossible);
+    if (!heedId(core, m.id, out)) return;
+    beginSync(core, m.zxid, out);
+}
+
+void Learner::onTrunc(Core& core, const Trunc& m, Effects& out) {
+    if (m_stage != Stage::Promised) return unexpected(say<Phrase::PacketOutOfTurn>("TRUNC"));
+    if (!heedId(core, m.id, out)) return;
+    if (!QS_MUTANT(SyncKeepsTail)) {
+        // Everything up to the base of the history counts as committed, so a leader that cuts below it has lost data
+        // (disks were lost) and is not followed. Only a base that came from a leader before it served may be replaced.
+        // If recovery left part of the log out of memory, the replica first reads the whole log again.
+        if (core.canReadAgain(m.zxid)) out.push_back(StartAgain{StartAgain::With::WholeHistory});
+        if (m.zxid < core.history().base().zxid()) {
+            if (!core.fit.isCommitted()) core.fit.askForSnapshot();
+            return unexpected(say<Phrase::TruncBelowSnapshot>(), trace::Refusal::Impossible);
+        }
+        core.truncate(m.zxid, out);
+        if (core.history().lastZxid() != m.zxid)
+            return unexpected(say<Phrase::TruncToUnknownZxid>(), trace::Refusal::Impossible);
+    }
+    beginSync(core, m.zxid, out);
+}
+
+void Learner::onSnap(Core& core, const Snap& m, Effects& out) {
+    if (m_stage != Stage::Promised) return unexpected(say<Phrase::PacketOutOfTurn>("SNAP"));
+    if (!heedId(core, m.id, out)) return;
+    m_incoming = m.snapshot;
+    m_piecesLeft = m.pieces;
+    beginSync(core, m.snapshot->zxid(), out);
+}
+
+/// Installs the snapshot when its last piece arrives. Until then the history stays as it is, so a broken transfer costs
+/// nothing.
+void Learner::onSnapData(Core& core, const SnapData& m, Effects& out) {
+    if (!m_incoming || m.zxid != m_incoming->zxid()) return unexpected(say<Phrase::SnapshotPieceOutOfTurn>());
+    if (--m_piecesLeft > 0) return;
+    if (QS_MUTANT(SnapInMemoryOnly)) core.mutant.holdBack();
+    core.installSnapshot(std::exchange(m_incoming, nullptr), out);
+}
+
+void Learner::onNewLeader(Core& core, const NewLeader& m, Effects& out) {
+    if (m_incoming) return unexpected(say<Phrase::NewLeaderInSnapshot>());
+    if (m_stage != Stage::Synchronization || m.epoch != m_epoch)
+        return unexpected(say<Phrase::PacketOutOfTurn>("NEWLEADER"));
+    if (!QS_MUTANT(SyncLoggedAfterUpToDate)) core.mutant.release(core, out);
+    core.proposeEnsemble(m.ensemble, out);
+    m_announced = m.ensemble;
+    // The disk works in order: the id and everything logged or cut so far are durable before currentEpoch is.
+    core.saveId(m_id, out);
+    const auto persist = core.saveCurrentEpoch(m.epoch, out);
+    m_stage = Stage::AwaitUpToDate;
+    out.push_back(CancelTimer{TimerKind::Init});
+    // The leader may wait up to initLimit for its quorum of acks before it says UPTODATE.
+    out.push_back(SetTimer{TimerKind::LearnerSilence, core.config.initTimeout()});
+    sendAfter(QS_MUTANT(NewLeaderAckBeforeFsync) ? 0 : persist, Ack{Zxid::of(m.epoch, 0)}, out);
+}
+
+void Learner::onUpToDate(Core& core, const UpToDate& m, Effects& out) {
+    if (m_stage != Stage::AwaitUpToDate) return unexpected(say<Phrase::PacketOutOfTurn>("UPTODATE"));
+    m_id.agreed = m_id.agreed || m.isAgreed;
+    const std::uint64_t idSaved = core.saveId(m_id, out);
+    m_stage = Stage::Broadcast;
+    core.mutant.release(core, out);
+    if (!QS_MUTANT(ServesStaleTree)) core.fastForward(m_committed, true, out);
+    core.fit.serves();
+    heedFit(core);
+    if (m_failure) return;
+    send(Ack{Zxid::of(m_epoch, 0)}, out);
+    for (const auto& [zxid, persist] : m_unacked) {
+        if (!core.isObserver()) sendAfter(std::max(persist, idSaved), Ack{zxid}, out);
+    }
+    m_unacked.clear();
+    announce(core, Phase::Broadcast, m_leader, m_epoch, out);
+    emitEvent(out, trace::ServingStarted{m_epoch, {}, core.appliedZxid(), core.tree().digest()}, core.applied());
+    out.push_back(ServiceUp{false});
+    armSilence(core, out);
+    become(core, m_announced, m_leader, out);
+}
+
+void Learner::onInform(Core& core, const Inform& m, Effects& out) {
+    onTxn(core, QS_MUTANT(ObserverRewritesTxn) ? laterByOne(*m.txn) : m.txn, out);
+    if (!m_failure) onCommit(core, {m.txn->zxid, m.designated}, out);
+}
+
+void Learner::onTxn(Core& core, const tree::TxnPtr& txn, Effects& out) {
+    if (m_stage < Stage::Synchronization || m_incoming) return unexpected(say<Phrase::TxnBeforeSynchronisation>());
+    if (txn->zxid <= core.history().lastZxid()) {
+        if (QS_MUTANT(SyncKeepsTail)) return;
+        return unexpected(say<Phrase::TxnPassedAlready>(), trace::Refusal::Impossible);
+    }
+    if (core.mayChange() && std::holds_alternative<tree::ReconfigTxn>(txn->body) && !readEnsemble(*txn))
+        return unexpected(say<Phrase::ConfigurationUnreadable>(), trace::Refusal::Impossible);
+    if (QS_MUTANT(HistoryNotAdopted) && m_stage == Stage::Synchronization) return;
+    const auto persist = core.append(txn, out);
+    m_uncommitted.push_back(txn->zxid);
+    if (QS_MUTANT(CommittedWindowHole) && m_stage == Stage::AwaitUpToDate) core.mutant.leaveOutOfWindow(txn->zxid);
+    if (m_stage != Stage::Broadcast && !(QS_MUTANT(AckOvertakesNewLeaderAck) && m_stage == Stage::Synchronization)) {
+        m_unacked.push_back({txn->zxid, persist});
+    } else if (!core.isObserver()) {
+        sendAfter(core.config.acksEarly ? 0 : persist, Ack{txn->zxid}, out);
+    }
+}
+
+void Learner::onCommit(Core& core, const Commit& m, Effects& out) {
+    const Zxid zxid = m.zxid;
+    if (m_stage < Stage::Synchronization) return unexpected(say<Phrase::CommitBeforeSynchronisation>());
+    if (QS_MUTANT(CommitBeforeUpToDateFails) && m_stage == Stage::AwaitUpToDate)
+        return unexpected(say<Phrase::CommitBeforeUpToDate>());
+    if ((m_uncommitted.empty() || m_uncommitted.front() != zxid) && !QS_MUTANT(SyncKeepsTail)) {
+        return unexpected(say<Phrase::CommitOfAnother>(), trace::Refusal::Impossible);
+    }
+    if (!m_uncommitted.empty()) m_uncommitted.pop_front();
+    m_committed = std::max(m_committed, zxid);
+    if (serving()) deliverCommitted(core, out);
+    if (m.designated) become(core, core.ensembleAt(zxid), m.designated, out);
+}
+
+/// Activates `ensemble`, if it is not null. The learner stops following if this makes it an observer, or if it was one
+/// and no longer is, or if `leader`, the leader of the new configuration, is not the leader that the learner follows.
+void Learner::become(Core& core, const EnsemblePtr& ensemble, NodeId leader, Effects& out) {
+    const bool observed = core.isObserver();
+    core.activateEnsemble(ensemble, out);
+    if (core.mayChange() && (observed != core.isObserver() || leader != m_leader))
+        m_failure = say<Phrase::ConfigurationChanged>();
+}
+
+void Learner::deliverCommitted(Core& core, Effects& out) {
+    for (auto next = core.nextToApply(); next && next->zxid <= m_committed; next = core.nextToApply()) {
+        core.deliver(next, out);
+    }
+    heedFit(core);
+}
+
+void Learner::appendState(const Core& core, StateWords& out) const {
+    out.add(m_leader);
+    out.add(m_dials);
+    out.add(m_stage);
+    out.add(m_epoch);
+    out.add(m_committed);
+    out.add(m_unacked.size());
+    for (const auto& [zxid, persist] : m_unacked) {
+        out.add(zxid);
+        out.add(core.behind(persist));
+    }
+    out.add(m_incoming != nullptr);
+    out.add(m_piecesLeft);
+    out.add(m_uncommitted.size());
+    for (const Zxid zxid : m_uncommitted)
+        out.add(zxid);
+    out.add(m_failure.has_value());
+}
+
+}  // namespace qs::zab

@@ -1,0 +1,89 @@
+// A follower or observer: the learner's side of discovery, synchronisation and broadcast.
+// Source: ZooKeeper 3.8.6 Learner, Follower, Observer; zookeeper-protocol.md 3.2 to 3.8. The history is durable before
+// currentEpoch, and currentEpoch before ACK(NEWLEADER) leaves: that ACK waits for the persist (Send::afterPersist).
+#pragma once
+
+#include <deque>
+#include <optional>
+#include <vector>
+
+#include "engine/protocols/zab/core.h"
+
+namespace qs::zab {
+
+class Learner {
+public:
+    static constexpr int MaxDials = 5;
+    static constexpr VirtualTime RedialDelay = VirtualTime::ofMs(100);
+
+    explicit Learner(NodeId leader) : m_leader(leader) {}
+
+    void start(Core& core, Effects& out);
+    void onConnection(Core& core, const ConnectionUp& up, Effects& out);
+    void onConnectionDown(Core& core, const ConnectionDown& down, Effects& out);
+    void onPacket(Core& core, std::uint32_t connection, const QuorumPacket& packet, Effects& out);
+    void onTimer(Core& core, trace::TimerKind timer, Effects& out);
+    void send(const QuorumPacket& packet, Effects& out);
+
+    NodeId leader() const { return m_leader; }
+    std::uint32_t connection() const { return m_connection; }
+    /// The reason why this role is over and the peer must look for a leader again; nullopt: it is not over.
+    const std::optional<Text>& failure() const { return m_failure; }
+    /// Whether the role is over because the leader serves in an epoch below currentEpoch.
+    bool isStranger() const { return m_isStranger; }
+    bool serving() const { return m_stage == Stage::Broadcast; }
+    Epoch epoch() const { return m_epoch; }
+
+    /// Appends the state to `out`, for tools that compare states (StateWords). Leaves out the number of the connection:
+    /// a learner has at most one, and the stage tells whether it has one. Leaves out m_hidesHistory, the reason of a
+    /// failure, and ids and configurations of ensembles, too.
+    void appendState(const Core& core, StateWords& out) const;
+
+private:
+    enum class Stage : std::uint8_t { Dialing, Discovery, Promised, Synchronization, AwaitUpToDate, Broadcast };
+
+    void onLeaderInfo(Core& core, const LeaderInfo& m, Effects& out);
+    void onDiff(Core& core, const Diff& m, Effects& out);
+    void onTrunc(Core& core, const Trunc& m, Effects& out);
+    void onSnap(Core& core, const Snap& m, Effects& out);
+    void onSnapData(Core& core, const SnapData& m, Effects& out);
+    void onNewLeader(Core& core, const NewLeader& m, Effects& out);
+    void onUpToDate(Core& core, const UpToDate& m, Effects& out);
+    bool heedId(Core& core, const EnsembleId& id, Effects& out);
+    void heedFit(Core& core);
+    void onTxn(Core& core, const tree::TxnPtr& txn, Effects& out);
+    void onInform(Core& core, const Inform& m, Effects& out);
+    void onCommit(Core& core, const Commit& m, Effects& out);
+    void become(Core& core, const EnsemblePtr& ensemble, NodeId leader, Effects& out);
+    void forReplica(const QuorumPacket& packet, Effects& out);
+    void deliverCommitted(Core& core, Effects& out);
+    void beginSync(Core& core, Zxid committed, Effects& out);
+    void sendAfter(std::uint64_t persist, QuorumPacket packet, Effects& out);
+    void armSilence(const Core& core, Effects& out) const;
+    /// Refuses the packet that is being handled, and stops following this leader.
+    void unexpected(Text what, trace::Refusal reason = trace::Refusal::OutOfTurn);
+
+    struct Unacked {
+        Zxid zxid;
+        std::uint64_t persist = 0;
+    };
+
+    NodeId m_leader;
+    std::uint32_t m_connection = 0;
+    int m_dials = 0;
+    Stage m_stage = Stage::Dialing;
+    Epoch m_epoch;
+    bool m_hidesHistory = false;  ///< the leader was told that this learner has no history
+    EnsembleId m_id;              ///< id of the leader's ensemble, which came with DIFF, TRUNC or SNAP
+    EnsemblePtr m_announced;      ///< configuration announced by NEWLEADER
+    SnapshotPtr m_incoming;       ///< snapshot whose pieces are arriving; null: none
+    std::uint32_t m_piecesLeft = 0;
+    Zxid m_committed;                ///< highest zxid in a DIFF, TRUNC, SNAP, COMMIT or INFORM; applied once serving
+    std::deque<Zxid> m_uncommitted;  ///< zxids proposed on this connection and not committed yet, in zxid order
+    std::vector<Unacked> m_unacked;  ///< proposals logged before UPTODATE, to be acknowledged after it
+    std::optional<trace::Refusal> m_refusal;
+    std::optional<Text> m_failure;  ///< see failure()
+    bool m_isStranger = false;
+};
+
+}  // namespace qs::zab

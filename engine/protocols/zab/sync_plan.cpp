@@ -1,0 +1,38 @@
+#include "engine/protocols/zab/sync_plan.h"
+
+#include <algorithm>
+
+namespace qs::zab {
+
+SyncPlan planSync(const History& leader, Zxid committed, Zxid learnerLast, std::size_t window) {
+    using trace::SyncMode;
+    const std::size_t end = leader.indexAfter(committed);
+    const std::size_t start = end - std::min(end, window);
+    const auto& log = leader.log();
+    // The last zxid before the window. A learner that ends there can still get a DIFF.
+    const Zxid before = start > 0 ? log[start - 1]->zxid : leader.base().zxid();
+    const SyncPlan snap{SyncMode::Snap, committed, end, end};
+
+    if (learnerLast == committed) return {SyncMode::Diff, committed, end, end};
+    if (learnerLast > committed) {
+        // An empty epoch's zxid (e,0) names no transaction: nothing to cut, and nothing known to be common.
+        return learnerLast.counter() != 0 ? SyncPlan{SyncMode::Trunc, committed, end, end} : snap;
+    }
+    if (learnerLast < before) return snap;
+    // A learner without any transaction (zxid 0) gets a SNAP, as in ZooKeeper.
+    if (learnerLast == before && before != Zxid{}) return {SyncMode::Diff, committed, start, end};
+    if (learnerLast < log[start]->zxid) return snap;
+
+    const std::size_t next = leader.indexAfter(learnerLast);
+    if (next > start && log[next - 1]->zxid == learnerLast) return {SyncMode::Diff, committed, next, end};
+    if (learnerLast.counter() == 0) return {SyncMode::Diff, committed, next, end};
+    // The learner's last entry is not in our history. A TRUNC to `previous` removes that entry, but is possible only
+    // within one epoch.
+    const Zxid previous = next > 0 ? log[next - 1]->zxid : leader.base().zxid();
+    if (next < end && log[next]->zxid.epoch() == learnerLast.epoch() && next > start) {
+        return {SyncMode::Trunc, previous, next, end};
+    }
+    return snap;
+}
+
+}  // namespace qs::zab

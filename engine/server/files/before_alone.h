@@ -1,0 +1,62 @@
+// The files of a member of an ensemble from before it ran alone. Only the server itself has the transactions that it
+// writes as a standalone server, and the ensemble may go on meanwhile. If it has, the server returns to the earlier
+// files when it is a member again, and keeps the others beside them. ZooKeeper mixes both histories, because equal
+// zxids then name different transactions.
+//
+// Apache's server does not know these files. It finds those of the member as they were until somebody writes to the
+// standalone server. From then on it refuses to start as a member: the last transaction is above currentEpoch.
+//
+// Files in version-2 of dataDir and of dataLogDir:
+//   ensemble/  links to the files as they were before the first standalone start; empty if the server was no member
+//   alone      only in dataDir; three numbers: currentEpoch and last zxid before that start, and the lowest epoch in
+//              which the standalone server writes (0: the server was no member before)
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/base/result.h"
+#include "engine/protocols/zab/core.h"
+
+namespace qs::host {
+
+class BeforeAlone {
+public:
+    BeforeAlone(const std::string& dataDir, const std::string& dataLogDir);
+
+    /// Completes a takeBack() that a crash has interrupted. To be called before the disk is read. Returns the path and
+    /// the system's error message; empty: success.
+    std::string finish() const;
+    /// Whether the server has ever been a member of an ensemble.
+    bool wasMember() const;
+    /// Sets the files of a member aside, unless that was done at an earlier start. To be called by a standalone server
+    /// before it writes. `found`: what the disk holds. Returns the same as finish().
+    std::string setAside(const zab::DurableState& found) const;
+    /// The end of the history that the server held before it ran alone: zero if it ran alone from the beginning, as
+    /// Apache's standalone servers do. nullopt: it has written nothing alone, or has led the ensemble since, so that
+    /// what it wrote alone belongs to the ensemble. Errors name the file.
+    Result<std::optional<zab::HistoryEnd>> end(const zab::DurableState& found) const;
+    /// Notes that the server is a member now. To be called before it writes, with DurableState::beforeAlone as end()
+    /// returned it. Removes what was set aside if nothing needs it any more. Returns the same as finish().
+    std::string join(const zab::DurableState& found) const;
+    /// Puts the files that were set aside in the place of those in version-2, which go to version-2.alone. Requires: no
+    /// server uses the directories. Returns the same as finish().
+    std::string takeBack() const;
+
+private:
+    struct Alone {
+        zab::HistoryEnd before;
+        Epoch first;  ///< lowest epoch in which the standalone server writes; 0: the server was no member before
+    };
+    std::string abandon() const;
+    bool wentOn(const Alone& alone) const;
+    Result<std::optional<Alone>> read() const;
+    std::string write(const Alone& alone) const;
+    Epoch currentEpoch() const;
+
+    std::vector<std::filesystem::path> m_directories;
+};
+
+}  // namespace qs::host

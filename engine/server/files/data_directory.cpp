@@ -1,0 +1,390 @@
+#include "engine/server/files/data_directory.h"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <iterator>
+#include <optional>
+#include <sstream>
+#include <thread>
+#include <utility>
+
+#include "engine/base/mutant.h"
+#include "engine/base/overload.h"
+#include "engine/server/files/growing_file.h"
+#include "engine/server/files/inventory.h"
+#include "engine/server/files/log.h"
+#include "engine/server/files/other_writers.h"
+#include "engine/server/files/whole_file.h"
+#include "engine/server/storage/names.h"
+
+namespace qs::host {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr std::chrono::milliseconds LockEvery{10};
+constexpr std::string_view InventoryName = "inventory";  ///< in the directory of the snapshots
+/// File in the directory of the snapshots, if the logs are in another one: the name of that directory, and the number
+/// of the last start with these logs.
+constexpr std::string_view LogsName = "logsAreIn";
+/// File in such a directory of the logs, with the same number.
+constexpr std::string_view StartsName = "starts";
+
+bool isLog(const std::string& name) {
+    return name.starts_with(storage::LogPrefix) || name.starts_with(storage::InstallLogPrefix);
+}
+
+bool belongsToStore(const std::string& name) {
+    return isLog(name) || name.starts_with(storage::SnapshotPrefix) ||
+           name.starts_with(storage::InstallSnapshotPrefix) || name.starts_with(storage::TruncatePrefix) ||
+           name == storage::AcceptedEpochName || name == storage::CurrentEpochName || name == storage::AloneEpochName ||
+           name == storage::EnsembleIdName || name.ends_with(storage::TemporarySuffix);
+}
+
+/// Whether a file marks a truncation or replacement of the history that is under way.
+bool isMark(const std::string& name) {
+    return (name.starts_with(storage::InstallSnapshotPrefix) || name.starts_with(storage::TruncatePrefix)) &&
+           !name.ends_with(storage::TemporarySuffix);
+}
+
+/// Whether the operation creates such a file.
+bool marks(const storage::FileOp& op) {
+    const auto* create = std::get_if<storage::Create>(&op);
+    const auto* rename = std::get_if<storage::Rename>(&op);
+    return (create && create->name.starts_with(storage::TruncatePrefix)) || (rename && isMark(rename->to));
+}
+
+/// Makes a directory, and its parents where they are missing. Also syncs the directory in which it stands, or a loss of
+/// power could take it with all its files. Does so even if the directory exists, because the process that made it may
+/// have died before its sync. Requires: an absolute path.
+void makeDirectory(const fs::path& path, std::error_code& error) {
+    const fs::path parent = path.parent_path();
+    if (!fs::is_directory(parent, error)) makeDirectory(parent, error);
+    if (!error) fs::create_directory(path, error);
+    if (error || QS_MUTANT(NewDirectoryNotSynced)) return;
+    const Descriptor names(::open(parent.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    if (!names.ok() || ::fsync(names.get()) != 0) error.assign(errno, std::generic_category());
+}
+
+bool holdsLogs(const fs::path& directory) {
+    std::error_code error;
+    const fs::directory_iterator files(directory, error);
+    return std::any_of(begin(files), end(files),
+                       [](const auto& file) { return isLog(file.path().filename().string()); });
+}
+
+/// Whether a directory holds files of a server, but none of its logs.
+bool hasItsLogsElsewhere(const fs::path& directory) {
+    std::error_code error;
+    const fs::directory_iterator files(directory, error);
+    return !holdsLogs(directory) && std::any_of(begin(files), end(files), [](const auto& file) {
+        return belongsToStore(file.path().filename().string());
+    });
+}
+
+/// The number of the last start with the logs in a directory; 0: unknown.
+std::uint64_t lastStartOf(const fs::path& logs) {
+    std::uint64_t out = 0;
+    std::istringstream(textOf(logs / StartsName)) >> out;
+    return out;
+}
+
+struct LogsNote {
+    std::string directory;     ///< empty: none
+    std::uint64_t starts = 0;  ///< 0: unknown
+};
+
+LogsNote noteIn(const fs::path& data) {
+    std::istringstream lines(textOf(data / LogsName));
+    LogsNote out;
+    std::getline(lines, out.directory);
+    lines >> out.starts;
+    return out;
+}
+
+/// Notes a start in both directories, first in that of the logs: if the power fails in between, they are not taken for
+/// earlier ones. Returns the same as DataDirectory::carryOut().
+std::string noteStart(const fs::path& data, const fs::path& logs) {
+    const std::string number = std::to_string(std::max(lastStartOf(logs), noteIn(data).starts) + 1);
+    const std::string problem = replaceFile(logs / StartsName, number);
+    return problem.empty() ? replaceFile(data / LogsName, fs::absolute(logs).string() + '\n' + number) : problem;
+}
+
+/// The error if the logs are missing. A start without them would forget what was acknowledged. Apache's servers do not
+/// note where their logs are.
+std::optional<Error> missLogs(const fs::path& data, const fs::path& logs) {
+    std::error_code error;
+    const LogsNote note = noteIn(data);
+    const fs::path noted = note.directory;
+    const bool elsewhere = !noted.empty() && noted != fs::absolute(logs) && !holdsLogs(logs);
+    if (elsewhere && (!fs::exists(noted, error) || holdsLogs(noted)))
+        return Error{logs.string(), "the logs are missing. They were in " + noted.string() +
+                                        ": set dataLogDir to its parent directory in zoo.cfg, or move the logs here. "
+                                        "To start without them, remove " +
+                                        (data / LogsName).string()};
+    // The two directories are made together. If only that of the logs is gone, its disk may not be mounted.
+    if (!fs::exists(logs, error) && hasItsLogsElsewhere(data))
+        return Error{logs.string(), "is missing, but " + data.string() + " is in use: is a disk not mounted?"};
+    // The mount point may hold logs of an earlier time. Logs that somebody has moved need not have their number.
+    const std::uint64_t starts = lastStartOf(logs);
+    const bool moved = noted != fs::absolute(logs) && starts == 0;
+    if (starts < note.starts && !moved)
+        return Error{logs.string(),
+                     "holds earlier logs than those of the last start: is a disk not mounted? To start "
+                     "with them, remove " +
+                         (data / LogsName).string()};
+    return std::nullopt;
+}
+
+/// Makes the system read a log from the disk again. After a sync that failed, its page cache may hold what the disk
+/// does not, and the next sync succeeds without writing it.
+void forgetPages(const fs::path& path) {
+    const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    ::fdatasync(file.get());  // pages that wait to be written stay; whether this fails shows in what the disk has
+    ::posix_fadvise(file.get(), 0, 0, POSIX_FADV_DONTNEED);
+}
+
+/// Frees the disk space that a killed process had reserved behind the end of a log.
+void giveRoomBack(const fs::path& path) {
+    struct stat is {};
+    constexpr std::uint64_t BlockBytes = 512;  // unit of st_blocks
+    if (::stat(path.c_str(), &is) != 0) return;
+    const auto size = static_cast<std::uint64_t>(is.st_size);
+    const auto taken = static_cast<std::uint64_t>(is.st_blocks) * BlockBytes;
+    if (taken <= size + static_cast<std::uint64_t>(is.st_blksize)) return;
+    if (::truncate(path.c_str(), is.st_size) != 0) return;  // the space stays reserved, and no data is lost
+}
+
+Error systemError(const std::string& path, const char* what) {
+    return {path, std::string(what) + ": " + std::strerror(errno)};
+}
+
+}  // namespace
+
+fs::path versionDirectory(const std::string& directory) {
+    return fs::path(directory) / "version-2";
+}
+
+struct DataDirectory::Open {
+    fs::path data;
+    fs::path logs;
+    bool forceSync = true;
+    std::uint64_t setAside = 0;
+    Descriptor dataFd;
+    Descriptor logsFd;  ///< descriptor of `logs`; none if that is the same directory as `data`
+    GrowingFile log;    ///< the current transaction log
+    GrowingFile other;  ///< the file written last, transaction logs aside
+    std::vector<std::string> voidMarks;
+
+    fs::path pathOf(const std::string& name) const { return (isLog(name) ? logs : data) / name; }
+    static bool grows(const std::string& name) { return name.starts_with(storage::LogPrefix); }
+    GrowingFile& placeOf(const std::string& name) { return grows(name) ? log : other; }
+
+    /// Opens the file `name`, unless it is open already. Returns null with errno set after an error.
+    GrowingFile* use(const std::string& name, int flags = 0) {
+        GrowingFile& file = placeOf(name);
+        if (file.name() == name && (flags & O_TRUNC) == 0) return &file;
+        const bool past = grows(name) && forceSync;
+        const auto way = past ? GrowingFile::Way::PastIt : GrowingFile::Way::PageCache;
+        return file.open(name, pathOf(name), flags, way) ? &file : nullptr;
+    }
+    void forget(const std::string& name) {
+        GrowingFile& file = placeOf(name);
+        if (file.name() == name) file.close();
+    }
+    bool append(const storage::Append& op) {
+        GrowingFile* file = use(op.name);
+        return file && file->append(op.bytes, grows(op.name) ? setAside : 0);
+    }
+    bool sync(const storage::Fsync& op) {
+        if (!forceSync && isLog(op.name)) return true;
+        GrowingFile* file = use(op.name);
+        return file && file->sync();
+    }
+    /// Writes down which files there are, before one of them gets a mark that removes others. Returns the same as
+    /// DataDirectory::carryOut().
+    std::string takeInventory() const { return replaceFile(data / InventoryName, inventoryOf({data, logs})); }
+    /// Whether the marks of an interrupted truncation or replacement of the history are void: a server that does not
+    /// know them, such as Apache's, has used the disk since (inventory.h).
+    bool marksAreVoid() const { return hasMore(inventoryOf({data, logs}), textOf(data / InventoryName)); }
+    bool syncDirectories() const { return ::fsync(dataFd.get()) == 0 && (!logsFd.ok() || ::fsync(logsFd.get()) == 0); }
+};
+
+DataDirectory::DataDirectory(std::unique_ptr<Open> open) : m_open(std::move(open)) {}
+DataDirectory::DataDirectory(DataDirectory&&) noexcept = default;
+DataDirectory& DataDirectory::operator=(DataDirectory&&) noexcept = default;
+DataDirectory::~DataDirectory() = default;
+
+Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std::string& dataLogDir, bool forceSync,
+                                          std::uint64_t setAside, std::chrono::milliseconds patience) {
+    auto out = std::make_unique<Open>();
+    out->data = versionDirectory(dataDir);
+    out->logs = dataLogDir.empty() ? out->data : versionDirectory(dataLogDir);
+    out->forceSync = forceSync;
+    out->setAside = setAside;
+    std::error_code error;
+    if (auto problem = missLogs(out->data, out->logs)) return *problem;
+    for (const fs::path& each : {out->data, out->logs}) {
+        makeDirectory(fs::absolute(each), error);
+        if (error) return Error{each.string(), "cannot be made: " + error.message()};
+    }
+    if (fs::equivalent(out->data, out->logs, error)) out->logs = out->data;  // two names of one directory
+    const auto until = std::chrono::steady_clock::now() + patience;
+    const auto take = [until](const fs::path& path, Descriptor& place) -> std::optional<Error> {
+        place = Descriptor(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+        if (!place.ok()) return systemError(path.string(), "cannot be opened");
+        while (::flock(place.get(), LOCK_EX | LOCK_NB) != 0) {
+            if (errno != EWOULDBLOCK) return systemError(path.string(), "cannot be locked");
+            if (std::chrono::steady_clock::now() >= until)
+                return Error{path.string(), "another server uses this directory"};
+            std::this_thread::sleep_for(LockEvery);
+        }
+        return std::nullopt;
+    };
+    if (auto problem = take(out->data, out->dataFd)) return *problem;
+    if (out->logs != out->data) {
+        if (auto problem = take(out->logs, out->logsFd)) return *problem;
+    }
+    DataDirectory opened(std::move(out));
+    const auto names = opened.names();  // recover() calls names() again and reports its error
+    for (const std::string& name : names ? *names : std::vector<std::string>()) {
+        const fs::path path = opened.m_open->pathOf(name);
+        while (hasWriter(path)) {
+            if (std::chrono::steady_clock::now() >= until)
+                return Error{path.string(), "is open in another process" + numberOfWriter(path)};
+            std::this_thread::sleep_for(LockEvery);
+        }
+        if (isLog(name) && forceSync) forgetPages(path);
+    }
+    if (names && std::ranges::any_of(*names, isMark) && opened.m_open->marksAreVoid())
+        std::ranges::copy_if(*names, std::back_inserter(opened.m_open->voidMarks), isMark);
+    return opened;
+}
+
+std::string DataDirectory::settle() {
+    Open& o = *m_open;
+    for (const std::string& name : std::exchange(o.voidMarks, {})) {
+        logLine(Level::Warn, o.pathOf(name).string() + " is void, because another server has used the disk since");
+        if (const std::string problem = carryOut(storage::Remove{name}); !problem.empty()) return problem;
+    }
+    const fs::path note = o.data / LogsName;
+    if (o.logs != o.data) {
+        if (const std::string problem = noteStart(o.data, o.logs); !problem.empty()) return problem;
+    } else if (::unlink(note.c_str()) != 0 && errno != ENOENT) {
+        return note.string() + ": " + std::strerror(errno);
+    }
+    const auto found = names();
+    for (const std::string& name : found ? *found : std::vector<std::string>())
+        if (isLog(name)) giveRoomBack(o.pathOf(name));
+    return {};
+}
+
+Result<std::vector<std::string>> DataDirectory::names() const {
+    std::vector<std::string> out;
+    for (const bool logs : {false, true}) {
+        const fs::path& directory = logs ? m_open->logs : m_open->data;
+        std::error_code error;
+        for (const auto& entry : fs::directory_iterator(directory, error)) {
+            const std::string name = entry.path().filename().string();
+            if (!entry.is_regular_file() || !belongsToStore(name)) continue;
+            if (std::ranges::find(m_open->voidMarks, name) != m_open->voidMarks.end()) continue;
+            if (m_open->logs != m_open->data && isLog(name) != logs) {
+                return Error{entry.path().string(), logs ? "a snapshot or an epoch in the directory of the logs"
+                                                         : "a log in the directory of the snapshots"};
+            }
+            if (isLog(name) == logs) out.push_back(name);
+        }
+        if (error) return Error{directory.string(), "cannot be read: " + error.message()};
+    }
+    return out;
+}
+
+Result<std::size_t> DataDirectory::read(const std::string& name, std::uint64_t offset, std::span<char> into) const {
+    const std::string path = m_open->pathOf(name).string();
+    const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    if (!file.ok()) return systemError(path, "cannot be read");
+    std::size_t count = 0;
+    while (count < into.size()) {
+        const ssize_t n =
+            ::pread(file.get(), into.data() + count, into.size() - count, static_cast<off_t>(offset + count));
+        if (n < 0 && errno != EINTR) return systemError(path, "cannot be read");
+        if (n == 0) break;
+        if (n > 0) count += static_cast<std::size_t>(n);
+    }
+    return count;
+}
+
+bool DataDirectory::syncsLogs() const {
+    return m_open->forceSync;
+}
+
+std::uint64_t DataDirectory::largestSnapshot() const {
+    std::uint64_t largest = 0;
+    const auto found = names();
+    for (const std::string& name : found ? *found : std::vector<std::string>()) {
+        struct stat is {};
+        if (name.starts_with(storage::SnapshotPrefix) && ::stat(m_open->pathOf(name).c_str(), &is) == 0)
+            largest = std::max(largest, static_cast<std::uint64_t>(is.st_size));
+    }
+    return largest;
+}
+
+std::string DataDirectory::writeBeside(const std::string& name, const Fill& fill) const {
+    const std::string path = m_open->pathOf(name).string();
+    GrowingFile file;
+    bool good = file.open(name, path, O_CREAT | O_TRUNC, GrowingFile::Way::PageCache);
+    if (good) fill([&](std::string_view bytes) { return good = good && file.append(bytes, 0); });
+    if (good && file.sync()) return {};
+    return path + ": " + std::strerror(errno);
+}
+
+std::string DataDirectory::carryOut(const storage::FileOp& op) {
+    Open& o = *m_open;
+    if (marks(op))
+        if (const std::string problem = o.takeInventory(); !problem.empty()) return problem;
+    std::string name;
+    const bool done = std::visit(overload{
+                                     [&](const storage::Create& e) {
+                                         name = e.name;
+                                         return o.use(e.name, O_CREAT | O_TRUNC) != nullptr;
+                                     },
+                                     [&](const storage::Append& e) {
+                                         name = e.name;
+                                         return o.append(e);
+                                     },
+                                     [&](const storage::Truncate& e) {
+                                         name = e.name;
+                                         o.forget(e.name);
+                                         return ::truncate(o.pathOf(e.name).c_str(), static_cast<off_t>(e.size)) == 0;
+                                     },
+                                     [&](const storage::Fsync& e) {
+                                         name = e.name;
+                                         return o.sync(e);
+                                     },
+                                     [&](const storage::Rename& e) {
+                                         name = e.from;
+                                         o.forget(e.from);
+                                         o.forget(e.to);
+                                         return ::rename(o.pathOf(e.from).c_str(), o.pathOf(e.to).c_str()) == 0;
+                                     },
+                                     [&](const storage::Remove& e) {
+                                         name = e.name;
+                                         o.forget(e.name);
+                                         return ::unlink(o.pathOf(e.name).c_str()) == 0;
+                                     },
+                                     [&](const storage::SyncDirectory&) { return o.syncDirectories(); },
+                                 },
+                                 op);
+    if (done) return {};
+    const fs::path path = name.empty() ? o.data : o.pathOf(name);
+    return path.string() + ": " + std::strerror(errno);
+}
+
+}  // namespace qs::host

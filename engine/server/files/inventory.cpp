@@ -1,0 +1,68 @@
+#include "engine/server/files/inventory.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <sstream>
+
+#include "engine/server/files/whole_file.h"
+#include "engine/server/storage/names.h"
+
+namespace qs::host {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+using Sizes = std::map<std::string, std::uint64_t>;
+
+void note(Sizes& sizes, const std::string& name, std::uint64_t size) {
+    std::uint64_t& largest = sizes[name];
+    largest = std::max(largest, size);
+}
+
+Sizes read(const std::string& inventory) {
+    Sizes out;
+    std::istringstream lines(inventory);
+    std::string name;
+    std::uint64_t size = 0;
+    while (lines >> name >> size)
+        note(out, name, size);
+    return out;
+}
+
+}  // namespace
+
+std::string inventoryOf(const std::vector<fs::path>& directories) {
+    Sizes found;
+    for (const fs::path& directory : directories) {
+        std::error_code error;
+        for (const auto& entry : fs::directory_iterator(directory, error)) {
+            const std::string name = entry.path().filename().string();
+            const auto waits = storage::zxidOf(name, storage::InstallLogPrefix);
+            if (name == storage::CurrentEpochName) {
+                std::uint64_t epoch = 0;
+                std::istringstream(textOf(entry.path())) >> epoch;
+                note(found, name, epoch);
+            } else if (waits || storage::zxidOf(name, storage::LogPrefix) ||
+                       storage::zxidOf(name, storage::SnapshotPrefix)) {
+                const std::uint64_t size = entry.file_size(error);
+                if (!error) note(found, waits ? storage::nameOf(storage::LogPrefix, *waits) : name, size);
+            }
+        }
+    }
+    std::ostringstream out;
+    for (const auto& [name, size] : found)
+        out << name << ' ' << size << '\n';
+    return out.str();
+}
+
+bool hasMore(const std::string& now, const std::string& before) {
+    const Sizes known = read(before);
+    return !known.empty() && std::ranges::any_of(read(now), [&known](const auto& file) {
+        const auto it = known.find(file.first);
+        return it == known.end() || it->second < file.second;
+    });
+}
+
+}  // namespace qs::host

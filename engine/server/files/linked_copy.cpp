@@ -1,0 +1,48 @@
+#include "engine/server/files/linked_copy.h"
+
+#include "engine/base/io/output_file.h"
+#include "engine/server/files/data_directory.h"
+
+namespace qs::host {
+
+namespace fs = std::filesystem;
+
+std::vector<fs::path> versionDirectories(const std::string& dataDir, const std::string& dataLogDir) {
+    std::vector<fs::path> out;
+    std::error_code ignored;
+    if (!dataLogDir.empty() && !fs::equivalent(dataDir, dataLogDir, ignored))
+        out.push_back(versionDirectory(dataLogDir));
+    out.push_back(versionDirectory(dataDir));
+    return out;
+}
+
+std::string linkAll(const fs::path& directory, const fs::path& into, const std::string& but) {
+    const auto problem = [](const fs::path& path, const std::error_code& error) {
+        return path.string() + ": " + error.message();
+    };
+    std::error_code error;
+    fs::remove_all(into, error);
+    if (!error) fs::create_directory(into, error);
+    if (error) return problem(into, error);
+    for (const auto& entry : fs::directory_iterator(directory, error)) {
+        const fs::path name = entry.path().filename();
+        if (!entry.is_regular_file() || name == but) continue;
+        fs::create_hard_link(entry.path(), into / name, error);
+        if (error) fs::copy_file(entry.path(), into / name, error);
+        if (error) return problem(into / name, error);
+        if (!io::syncPath(into / name)) return into.string() + ": cannot be synced";
+    }
+    if (error) return problem(directory, error);
+    return io::syncPath(into) && io::syncPath(into.parent_path()) ? std::string()
+                                                                  : into.string() + ": cannot be synced";
+}
+
+fs::path freeNameBeside(const fs::path& directory, const std::string& ending) {
+    const std::string first = directory.string() + ending;
+    fs::path out = first;
+    for (int number = 2; fs::exists(out); ++number)
+        out = first + "." + std::to_string(number);
+    return out;
+}
+
+}  // namespace qs::host

@@ -1,0 +1,49 @@
+#include "engine/server/files/other_writers.h"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+
+#include <cerrno>
+#include <csignal>
+#include <fstream>
+
+#include "engine/server/files/growing_file.h"
+
+namespace qs::host {
+
+namespace fs = std::filesystem;
+
+bool hasWriter(const fs::path& file) {
+    const Descriptor fd(::open(file.c_str(), O_RDONLY | O_CLOEXEC));
+    if (!fd.ok()) return false;
+    // A process that opens the file for writing while the lease lasts makes the system send a signal, by default SIGIO,
+    // which would end this process. SIGURG is ignored.
+    ::fcntl(fd.get(), F_SETSIG, SIGURG);
+    if (::fcntl(fd.get(), F_SETLEASE, F_RDLCK) != 0) return errno == EAGAIN;
+    ::fcntl(fd.get(), F_SETLEASE, F_UNLCK);
+    return false;
+}
+
+std::string numberOfWriter(const fs::path& file) {
+    struct stat wanted {};
+    if (::stat(file.c_str(), &wanted) != 0) return {};
+    std::error_code error;
+    for (const auto& process : fs::directory_iterator("/proc", error)) {
+        const std::string number = process.path().filename().string();
+        if (number.find_first_not_of("0123456789") != std::string::npos) continue;
+        std::error_code denied;
+        for (const auto& open : fs::directory_iterator(process.path() / "fd", denied)) {
+            struct stat is {};
+            if (::stat(open.path().c_str(), &is) != 0) continue;
+            if (is.st_ino != wanted.st_ino || is.st_dev != wanted.st_dev) continue;
+            std::ifstream info(process.path() / "fdinfo" / open.path().filename());
+            int flags = 0;
+            for (std::string word; info >> word && word != "flags:";) {
+            }
+            if (info >> std::oct >> flags && (flags & O_ACCMODE) != O_RDONLY) return ", number " + number;
+        }
+    }
+    return {};
+}
+
+}  // namespace qs::host

@@ -1,0 +1,97 @@
+#include "engine/server/files/start_state.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/io/trusted_path.h"
+#include "engine/server/files/before_alone.h"
+#include "engine/server/files/ensemble_files.h"
+#include "engine/server/files/log.h"
+
+namespace qs::host {
+
+node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs) {
+    node::ReplicaConfig out;
+    out.zab.self = self;
+    out.zab.tick = config.tick;
+    out.zab.initLimit = std::max(config.initLimit, 1);
+    out.zab.syncLimit = std::max(config.syncLimit, 1);
+    out.zab.pausesInVain = true;
+    out.standalone = !config.isEnsemble();
+    out.clockOriginMs = nowMs;
+    if (out.standalone) {
+        out.zab.membership = Membership::ofSize(1, 0);
+        out.zab.finalizeWait = VirtualTime{};
+    } else {
+        if (config.finalizeWait) {
+            out.zab.finalizeWait = *config.finalizeWait;
+            // A vote that is repeated during the wait would begin it anew.
+            const VirtualTime behindWait{2 * config.finalizeWait->us};
+            out.zab.minNotificationInterval = std::max(out.zab.minNotificationInterval, behindWait);
+        }
+        const zab::EnsemblePtr kept = keptEnsemble(config);
+        out.zab.ensemble = kept ? kept : std::make_shared<const zab::Ensemble>(config.ensemble);
+        out.zab.membership = out.zab.ensemble->membership;
+        out.zab.ensembleTextMs = out.clockOriginMs;
+    }
+    out.zab.reconfigEnabled = config.reconfigEnabled;
+    out.leastVoters = config.standaloneEnabled ? 2 : 1;
+    out.rules.extendedTypes = config.extendedTypes;
+    out.rules.enforceQuota = config.enforceQuota;
+    out.rules.skipAcl = config.skipAcl;
+    out.superDigest = config.superDigest;
+    out.sessionSecret = config.sessionSecret;
+    out.passwordHash = config.passwordHash;
+    out.leaderServes = config.leaderServes;
+    out.readOnlyMode = config.readOnlyMode;
+    out.containerCheckInterval = config.containerCheckInterval;
+    out.minSessionTimeoutMs = config.minSessionTimeoutMs;
+    out.maxSessionTimeoutMs = config.maxSessionTimeoutMs;
+    out.maxFrame = config.maxBuffer;
+    out.words = config.fourLetterWords;
+    return out;
+}
+
+Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono::milliseconds patience) {
+    for (const std::string& directory : {config.dataDir, config.dataLogDir}) {
+        if (directory.empty()) continue;
+        if (const auto unsafe = io::checkLinkOwners(versionDirectory(directory))) return *unsafe;
+        std::error_code missing;
+        for (const auto& entry : std::filesystem::directory_iterator(versionDirectory(directory), missing))
+            if (const auto unsafe = io::checkLinkOwners(entry.path())) return *unsafe;
+    }
+    const std::string problem = BeforeAlone(config.dataDir, config.dataLogDir).finish();
+    if (!problem.empty()) return Error{{}, problem};
+    return DataDirectory::open(config.dataDir, config.dataLogDir, config.forceSync, config.preAllocBytes, patience);
+}
+
+Result<storage::Recovered> readDisk(const config::ZooConfig& config, DataDirectory& files, storage::Keep keep) {
+    auto recovered = storage::recover(files, keep, tree::Tree(),
+                                      config.readsLogsAlone ? storage::LogsAlone::Read : storage::LogsAlone::Refused,
+                                      config.extendedTypes);
+    if (!recovered) return Error{config.dataDir, recovered.error().message()};
+    storage::Recovered found = std::move(recovered).value();
+    if (found.replaced)
+        logLine(Level::Warn, "read again from an older snapshot and the logs: " + found.replaced->message());
+    found.store.keepSnapshots(config.snapshotsToKeep);
+    const BeforeAlone before(config.dataDir, config.dataLogDir);
+    const auto end = before.end(found.state);
+    if (!end) return end.error();
+    if (config.isEnsemble()) {
+        found.state.beforeAlone = *end;
+    } else {
+        found.state.acceptedEpoch = std::max(found.state.acceptedEpoch, found.aloneEpoch);
+        found.store.serveAlone(before.wasMember() && !*end);
+    }
+    return found;
+}
+
+std::string settleDisk(const config::ZooConfig& config, DataDirectory& files, storage::Recovered& found) {
+    if (const std::string problem = files.settle(); !problem.empty()) return problem;
+    for (const storage::Step& step : std::exchange(found.repairs, {}))
+        if (const std::string problem = files.carryOut(step.op); !problem.empty()) return problem;
+    const BeforeAlone before(config.dataDir, config.dataLogDir);
+    return config.isEnsemble() ? before.join(found.state) : before.setAside(found.state);
+}
+
+}  // namespace qs::host

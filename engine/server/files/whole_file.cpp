@@ -1,0 +1,40 @@
+#include "engine/server/files/whole_file.h"
+
+#include <unistd.h>
+
+#include <fstream>
+
+#include "engine/base/io/read_file.h"
+
+#include "engine/base/io/output_file.h"
+
+namespace qs::host {
+
+namespace fs = std::filesystem;
+
+std::string textOf(const fs::path& path) {
+    constexpr std::size_t MaxBytes = std::size_t{256} << 20U;
+    auto text = io::readFile(path.string(), MaxBytes);
+    return text ? std::move(text).value() : std::string();
+}
+
+std::string replaceFile(const fs::path& path, const std::string& text, const fs::path& like) {
+    std::error_code error;
+    if (fs::exists(path, error) && textOf(path) == text) return {};
+    const fs::path temporary = path.string() + ".tmp";
+    ::unlink(temporary.c_str());  // A crash may have left it behind.
+    const fs::file_status model = fs::status(like, error);
+    const auto mode = error ? std::nullopt : std::optional(static_cast<mode_t>(model.permissions()));
+    auto created = io::OutputFile::replace(path, temporary, mode);
+    if (!created) return created.error().message();
+    io::OutputFile file = std::move(created).value();
+    std::optional<Error> problem = file.write(text);
+    if (!problem) problem = file.commit();
+    return problem ? problem->message() : std::string();
+}
+
+std::string replaceFile(const fs::path& path, const std::string& text) {
+    return replaceFile(path, text, path);
+}
+
+}  // namespace qs::host

@@ -1,0 +1,279 @@
+#include "engine/server/net/election_links.h"
+
+#include <utility>
+
+#include "engine/base/mutant.h"
+#include "engine/server/files/log.h"
+
+namespace qs::host {
+
+namespace {
+
+constexpr std::size_t MostStrangers = 64;
+constexpr int MostProbes = 5;
+constexpr std::chrono::milliseconds ProbePause{10};
+/// Age below which a connection is kept when the peer asks for a new one. If two servers dial each other at once, the
+/// request of the smaller sid arrives when the connection already exists. Replacing the connection would make that
+/// server ask again.
+constexpr std::chrono::milliseconds FreshFor{100};
+
+std::int32_t lengthAt(std::string_view bytes) {
+    std::uint32_t out = 0;
+    for (int i = 0; i < 4; ++i)
+        out = out << 8U | static_cast<unsigned char>(bytes[static_cast<std::size_t>(i)]);
+    return static_cast<std::int32_t>(out);
+}
+
+}  // namespace
+
+ElectionLinks::ElectionLinks(Transport& transport, const config::ZooConfig& config, const wire::Speaker& speaker,
+                             const Members& members, const LinkFaults& faults, Reports reports)
+    : m_transport(transport),
+      m_config(config),
+      m_speaker(speaker),
+      m_members(members),
+      m_faults(faults),
+      m_self(speaker.self),
+      m_reports(std::move(reports)) {
+    heedMembers();
+}
+
+/// Peers that have left the ensemble stay in m_peers, because they may still ask for votes.
+void ElectionLinks::heedMembers() {
+    for (const auto& [id, line] : m_members.all())
+        if (id != m_self) m_peers[id].at = line.election;
+}
+
+void ElectionLinks::heedEnsemble(const zab::EnsemblePtr& inForce) {
+    heedMembers();
+    for (auto& [id, peer] : m_peers) {
+        if (peer.waiting) peer.waiting->vote.ensemble = inForce;
+        if (peer.last) peer.last->ensemble = inForce;
+    }
+}
+
+std::string ElectionLinks::listen() {
+    auto address = m_transport.listen(m_members.own().election, m_config.listenOnAllAddresses,
+                                      [this](const ConnectionPtr& stream) { onAccepted(stream); });
+    if (!address) return address.error().message();
+    m_ownAddress = std::move(address).value();
+    return {};
+}
+
+void ElectionLinks::send(NodeId to, const zab::Notification& vote) {
+    const auto it = m_peers.find(to);
+    if (it == m_peers.end()) return;
+    Peer& peer = it->second;
+    if (!peer.stream) {
+        wait(to, vote);
+        return dial(to);
+    }
+    if (peer.stream->unsent() > 0) return wait(to, vote);
+    m_reports.sent(to, vote, false);
+    write(to, vote);
+}
+
+/// Keeps a vote until it can leave, in place of an older one.
+void ElectionLinks::wait(NodeId to, const zab::Notification& vote) {
+    std::optional<Waiting>& waiting = m_peers.at(to).waiting;
+    if (waiting) giveUp(*waiting, trace::DropReason::Superseded);
+    waiting = Waiting{vote, m_reports.sent(to, vote, true)};
+}
+
+void ElectionLinks::giveUp(Waiting& waiting, trace::DropReason why) const {
+    if (waiting.name != 0) m_reports.lost(std::exchange(waiting.name, 0), why);
+}
+
+void ElectionLinks::writeWaiting(NodeId to) {
+    const auto waiting = std::exchange(m_peers.at(to).waiting, std::nullopt);
+    if (!waiting) return;
+    if (waiting->name != 0) {
+        m_reports.left(waiting->name);
+    } else {
+        m_reports.sent(to, waiting->vote, false);
+    }
+    write(to, waiting->vote);
+}
+
+void ElectionLinks::write(NodeId to, const zab::Notification& vote) {
+    Peer& peer = m_peers.at(to);
+    peer.stream->write(wire::encodeVote(vote, m_speaker));
+    peer.stream->flush();
+    peer.last = vote;
+}
+
+/// The name of a connection: the larger sid, whose server has dialled, and the port at that server's end.
+control::LinkName ElectionLinks::nameOf(NodeId peer, const Connection& stream) const {
+    return peer > m_self ? control::LinkName::of(peer, stream.port()) : control::LinkName::of(m_self, stream.ownPort());
+}
+
+void ElectionLinks::dial(NodeId to) {
+    Peer& peer = m_peers.at(to);
+    if (peer.dialer || m_faults.blocksDialing(to)) return;
+    peer.dialer = m_transport.dial(peer.at, [this, to](const ConnectionPtr& stream) { onDialed(to, stream); });
+}
+
+/// Also dials the peer if the link is no longer cut, so that a waiting vote can leave.
+void ElectionLinks::heedFaults(NodeId peer) {
+    const auto it = m_peers.find(peer);
+    if (it == m_peers.end()) return;
+    Peer& p = it->second;
+    if (p.stream) {
+        p.stream->hold(m_faults.isDeafTo(peer));
+        p.stream->delay(m_faults.lateness(peer));
+    }
+    if (m_faults.blocksDialing(peer)) {
+        p.dialer.reset();
+    } else if (!p.stream && (p.waiting || p.last)) {
+        dial(peer);
+    }
+}
+
+void ElectionLinks::onDialed(NodeId to, const ConnectionPtr& stream) {
+    Peer& peer = m_peers.at(to);
+    peer.dialer.reset();
+    if (!stream && !peer.stream) {
+        if (peer.waiting) giveUp(*peer.waiting, trace::DropReason::ReceiverDown);
+        m_reports.unreachable(to);
+    }
+    if (!stream) return;
+    if (m_self < to && peer.stream) return stream->close();  // the peer has dialled already
+    stream->write(codec::encodeGreeting({m_self.value, m_ownAddress}));
+    if (m_self < to) stream->finish();  // the peer dials back, because the larger sid must dial
+    if (m_self < to || !QS_MUTANT(GreetingWaits)) stream->flush();
+    if (m_self < to) {
+        probeLater(to);
+    } else {
+        use(to, stream, {});
+    }
+}
+
+void ElectionLinks::onAccepted(const ConnectionPtr& stream) {
+    if (m_strangers.size() >= MostStrangers) {
+        m_strangers.front()->close();
+        m_strangers.pop_front();
+    }
+    m_strangers.push_back(stream);
+    auto in = std::make_shared<std::string>();
+    stream->start(
+        [this, stream, in](std::string_view bytes) {
+            *in += bytes;
+            std::size_t used = 0;
+            const auto greeting = codec::readGreeting(*in, used);
+            if (!greeting) {
+                logLine(Level::Warn, "election port, " + stream->address() + ": " + greeting.error().message());
+                m_strangers.remove(stream);
+                stream->close();
+            } else if (*greeting) {
+                m_strangers.remove(stream);
+                onGreeting(stream, **greeting, std::string_view(*in).substr(used));
+            }
+        },
+        [this, stream](const std::string&) { m_strangers.remove(stream); });
+}
+
+/// Whether `peer` may connect. With reconfiguration enabled, a server outside the ensemble may connect, too, because it
+/// may be about to join. The function then stores the address from that server's greeting.
+bool ElectionLinks::knows(NodeId peer, const codec::ElectionGreeting& greeting) {
+    if (!peer || peer == m_self) return false;
+    if (m_members.find(peer)) return true;
+    if (!m_config.reconfigEnabled) return false;
+    const auto at = config::parseHostPort(std::string_view(greeting.addresses).substr(0, greeting.addresses.find('|')));
+    if (!at) return false;
+    m_peers[peer].at = *at;
+    return true;
+}
+
+void ElectionLinks::onGreeting(const ConnectionPtr& stream, const codec::ElectionGreeting& greeting,
+                               std::string_view rest) {
+    const bool inRange = greeting.sid >= 0 && greeting.sid <= NodeId::Max;
+    const NodeId peer = inRange ? NodeId{static_cast<std::uint8_t>(greeting.sid)} : NodeId{};
+    if (!knows(peer, greeting)) {
+        logLine(Level::Warn, "election port, " + stream->address() + ": server " + std::to_string(greeting.sid) +
+                                 (peer == m_self ? " has the id of this one" : " is not in the configuration"));
+        return stream->close();
+    }
+    if (peer > m_self) return use(peer, stream, rest);
+    stream->close();
+    Peer& p = m_peers.at(peer);
+    if (p.stream && m_transport.now() - p.since < FreshFor) return;
+    drop(peer);
+    if (!p.waiting && p.last) p.waiting = Waiting{*p.last};
+    dial(peer);
+}
+
+void ElectionLinks::drop(NodeId peer) {
+    Peer& p = m_peers.at(peer);
+    if (p.stream) p.stream->close();
+    p.stream = nullptr;
+    p.heard = false;
+    p.in.clear();
+}
+
+/// Dials the peer again after a connection has ended. A running peer then gets the last vote again, which may have been
+/// lost; the dial to a dead peer is refused, so that the peer is reported as unreachable. After connections on which
+/// the peer has sent no vote, it is dialled at most MostProbes times in a row.
+void ElectionLinks::onEnd(NodeId peer, const ConnectionPtr& stream) {
+    if (m_peers.at(peer).stream != stream) return;
+    const bool heard = m_peers.at(peer).heard;
+    drop(peer);
+    if (!heard) return probeLater(peer);
+    m_peers.at(peer).probes = MostProbes;
+    dial(peer);
+}
+
+/// Dials the peer after a pause, unless Peer::probes is 0. A dying process loses its connections before its port, so a
+/// dial may succeed in between although the process is gone.
+void ElectionLinks::probeLater(NodeId peer) {
+    Peer& p = m_peers.at(peer);
+    if (p.probes == 0) return;
+    --p.probes;
+    p.pause = m_transport.after(ProbePause, [this, peer] {
+        if (!m_peers.at(peer).stream) dial(peer);
+    });
+}
+
+void ElectionLinks::use(NodeId peer, const ConnectionPtr& stream, std::string_view already) {
+    drop(peer);
+    Peer& p = m_peers.at(peer);
+    p.stream = stream;
+    p.since = m_transport.now();
+    const std::string rest(already);  // a copy: start() replaces the function that may own the bytes
+    stream->start([this, peer, stream](std::string_view bytes) { onBytes(peer, stream, bytes); },
+                  [this, peer, stream](const std::string&) { onEnd(peer, stream); });
+    stream->hold(m_faults.isDeafTo(peer));
+    stream->delay(m_faults.lateness(peer));
+    stream->whenWritten([this, peer] { writeWaiting(peer); });
+    m_reports.connected(peer, nameOf(peer, *stream));
+    if (!p.waiting && p.last) p.waiting = Waiting{*p.last};
+    writeWaiting(peer);
+    if (!rest.empty()) onBytes(peer, stream, rest);
+}
+
+void ElectionLinks::onBytes(NodeId from, const ConnectionPtr& stream, std::string_view bytes) {
+    Peer& p = m_peers.at(from);
+    if (p.stream != stream) return;
+    p.in += bytes;
+    std::size_t at = 0;
+    while (p.in.size() - at >= 4) {
+        const std::string_view left = std::string_view(p.in).substr(at);
+        const std::int32_t length = lengthAt(left);
+        if (length < 1 || static_cast<std::size_t>(length) > codec::LongestNotification) {
+            logLine(Level::Warn, "election port, server " + toString(from) + ": a frame of impossible length");
+            return drop(from);
+        }
+        if (left.size() < 4 + static_cast<std::size_t>(length)) break;
+        const auto n = codec::decodeNotification(left.substr(4, static_cast<std::size_t>(length)));
+        at += 4 + static_cast<std::size_t>(length);
+        if (n) {
+            p.heard = true;
+            m_reports.received(from, *n);
+            if (p.stream != stream) return;
+        } else {
+            logLine(Level::Warn, "election port, server " + toString(from) + ": " + n.error().message());
+        }
+    }
+    p.in.erase(0, at);
+}
+
+}  // namespace qs::host

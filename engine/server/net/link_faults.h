@@ -1,0 +1,40 @@
+// Simulated faults of the links between a server and its peers, as its supervisor has ordered them.
+#pragma once
+
+#include <chrono>
+#include <map>
+#include <set>
+
+#include "engine/server/control/order.h"
+
+namespace qs::host {
+
+class LinkFaults {
+public:
+    void note(const control::CutLink& order) {
+        std::set<NodeId>& cut = order.incoming ? m_in : m_out;
+        if (order.cut) {
+            cut.insert(order.peer);
+        } else {
+            cut.erase(order.peer);
+        }
+    }
+    void note(const control::DelayLink& order) { m_late[order.peer] = std::chrono::microseconds(order.by.us); }
+
+    /// Whether everything that `peer` sends is held back.
+    bool isDeafTo(NodeId peer) const { return m_in.contains(peer); }
+    /// Whether no new connection with `peer` can form. On an existing connection each direction is cut separately.
+    bool blocksDialing(NodeId peer) const { return m_in.contains(peer) || m_out.contains(peer); }
+    /// The delay of everything that `peer` sends.
+    std::chrono::microseconds lateness(NodeId peer) const {
+        const auto it = m_late.find(peer);
+        return it == m_late.end() ? std::chrono::microseconds{} : it->second;
+    }
+
+private:
+    std::set<NodeId> m_in;
+    std::set<NodeId> m_out;
+    std::map<NodeId, std::chrono::microseconds> m_late;
+};
+
+}  // namespace qs::host

@@ -1,0 +1,36 @@
+// The addresses of the ensemble's servers, from the configuration in force and the proposed one.
+#pragma once
+
+#include <map>
+
+#include "engine/zookeeper/config/server_list.h"
+
+namespace qs::host {
+
+class Members {
+public:
+    /// `self`: this server. Its line is kept when a later configuration has none for it.
+    Members(NodeId self, const config::ServerList& list) : m_self(self), m_servers(list.servers) {}
+
+    void follow(const config::ServerList& inForce, const config::ServerList* proposed) {
+        std::map<NodeId, config::ServerLine> all = inForce.servers;
+        if (proposed) all.insert(proposed->servers.begin(), proposed->servers.end());
+        if (const auto own = m_servers.find(m_self); own != m_servers.end()) all.insert(*own);
+        m_servers = std::move(all);
+    }
+
+    const std::map<NodeId, config::ServerLine>& all() const { return m_servers; }
+    /// The line of `server`; null: neither configuration has one.
+    const config::ServerLine* find(NodeId server) const {
+        const auto it = m_servers.find(server);
+        return it == m_servers.end() ? nullptr : &it->second;
+    }
+    /// The line of this server. Requires: it belongs to an ensemble.
+    const config::ServerLine& own() const { return m_servers.at(m_self); }
+
+private:
+    NodeId m_self;
+    std::map<NodeId, config::ServerLine> m_servers;
+};
+
+}  // namespace qs::host

@@ -1,0 +1,313 @@
+#include "engine/server/net/quorum_links.h"
+
+#include <asio/post.hpp>
+#include <utility>
+
+#include "engine/server/files/log.h"
+
+namespace qs::host {
+
+namespace {
+
+constexpr std::chrono::milliseconds LeaderPatience{80};  ///< time that an elected leader gets to begin listening
+constexpr std::size_t MostLinks = 256;
+/// Limit for the bytes by which a learner falls behind once it is up to date. Beyond it, it synchronizes anew.
+constexpr std::size_t MostBehind = std::size_t{256} << 20U;
+
+}  // namespace
+
+QuorumLinks::QuorumLinks(asio::io_context& loop, const config::ZooConfig& config, const wire::Speaker& speaker,
+                         const Members& members, const LinkFaults& faults, Turns& turns, OnInput onInput)
+    : m_loop(loop),
+      m_config(config),
+      m_speaker(speaker),
+      m_members(members),
+      m_faults(faults),
+      m_turns(turns),
+      m_onInput(std::move(onInput)),
+      m_claims(loop) {}
+
+std::string QuorumLinks::resolveOwn() {
+    const auto at = resolve(m_loop, m_members.own().quorum, m_config.listenOnAllAddresses);
+    if (!at) return at.error().message();
+    m_own = *at;
+    m_listener.reset();  // a leader opens it again, at the new address
+    return {};
+}
+
+std::string QuorumLinks::setListening(bool on) {
+    if (on == (m_listener != nullptr)) return {};
+    if (!on) {
+        m_listener.reset();
+        return {};
+    }
+    return Listener::open(
+        m_loop, m_own, [this](const StreamPtr& stream) { onAccepted(stream); }, m_listener);
+}
+
+void QuorumLinks::dial(NodeId peer) {
+    const config::ServerLine* const line = m_members.find(peer);
+    if (!line) return;
+    if (m_faults.blocksDialing(peer)) {
+        m_parked.insert(peer);
+        return;
+    }
+    const config::HostPort& at = line->quorum;
+    m_dialers[peer] = std::make_unique<Dialer>(
+        m_loop, at.host, at.port, DialPatience, [this, peer](const StreamPtr& stream) { onDialed(peer, stream); },
+        LeaderPatience);
+}
+
+void QuorumLinks::abandon(NodeId peer) {
+    m_dialers.erase(peer);
+    m_parked.erase(peer);
+}
+
+void QuorumLinks::heedFaults(NodeId peer) {
+    for (const auto& [connection, link] : m_links)
+        if (link.peer == peer) heedFaults(link);
+    if (!m_paused.empty()) m_turns.soon();
+    if (!m_faults.blocksDialing(peer)) {
+        if (m_parked.erase(peer) > 0) dial(peer);
+    } else if (m_dialers.erase(peer) > 0) {
+        m_parked.insert(peer);
+    }
+}
+
+void QuorumLinks::heedFaults(const Link& link) const {
+    link.stream->hold(link.isPaused || m_faults.isDeafTo(link.peer));
+    link.stream->delay(m_faults.lateness(link.peer));
+}
+
+void QuorumLinks::reset(NodeId peer) {
+    std::vector<std::uint32_t> connections;
+    for (const auto& [connection, link] : m_links)
+        if (link.peer == peer) connections.push_back(connection);
+    for (const std::uint32_t connection : connections)
+        onEnd(connection, "reset");
+}
+
+void QuorumLinks::onDialed(NodeId peer, const StreamPtr& stream) {
+    m_dialers.erase(peer);
+    if (!stream) return m_onInput(zab::ConnectionDown{peer, 0});
+    const std::uint32_t connection = ++m_last;
+    m_links.emplace(connection, Link{peer, stream, true, wire::QuorumPackets(true, longest(), m_config.extendedTypes)});
+    begin(connection);
+    heedFaults(m_links.at(connection));
+    m_onInput(zab::ConnectionUp{peer, connection});
+}
+
+void QuorumLinks::onAccepted(const StreamPtr& stream) {
+    dropSilent();
+    if (m_links.size() >= MostLinks) return stream->close();
+    const std::uint32_t connection = ++m_last;
+    m_links.emplace(connection, Link{{}, stream, false, wire::QuorumPackets(false, longest())});
+    begin(connection);
+}
+
+/// Closes accepted connections whose learner has not sent its id within initLimit. If there is no room for another
+/// connection, also closes the oldest one without an id.
+void QuorumLinks::dropSilent() {
+    const auto longestWait = std::chrono::microseconds(m_config.tick.us * m_config.initLimit);
+    const auto now = std::chrono::steady_clock::now();
+    std::vector<std::uint32_t> silent;
+    for (const auto& [connection, link] : m_links) {
+        const bool makesRoom = m_links.size() >= MostLinks && silent.empty();
+        if (!link.peer && (makesRoom || now - link.since > longestWait)) silent.push_back(connection);
+    }
+    for (const std::uint32_t connection : silent)
+        close(connection);
+}
+
+void QuorumLinks::begin(std::uint32_t connection) {
+    m_links.at(connection)
+        .stream->start([this, connection](std::string_view bytes) { onBytes(connection, bytes); },
+                       [this, connection](const std::string& why) { onEnd(connection, why); });
+}
+
+void QuorumLinks::onBytes(std::uint32_t connection, std::string_view bytes) {
+    const auto found = m_links.find(connection);
+    if (found == m_links.end()) return;
+    found->second.heard = std::chrono::steady_clock::now();
+    found->second.packets.feed(bytes);
+    takePackets(connection);
+}
+
+void QuorumLinks::takePackets(std::uint32_t connection) {
+    for (;;) {
+        const auto it = m_links.find(connection);  // the last input may have closed the connection
+        if (it == m_links.end() || it->second.introduction) return;
+        Link& link = it->second;
+        if (link.peer && !m_turns.isOpen()) {
+            if (!std::exchange(link.isPaused, true)) m_paused.push_back(connection);
+            return heedFaults(link);
+        }
+        auto packet = link.packets.next();
+        if (!link.packets.problem().empty()) {
+            logLine(Level::Warn, "quorum connection with " + link.stream->address() + ": " + link.packets.problem());
+            return onEnd(connection, link.packets.problem());
+        }
+        if (!packet) return;
+        if (link.peer) {
+            m_onInput(zab::Received{link.peer, connection, std::move(*packet)});
+            continue;
+        }
+        const NodeId learner = link.packets.learner();
+        // With reconfiguration enabled, a server outside the ensemble may follow without a vote.
+        if (!learner || !(m_config.reconfigEnabled || m_members.find(learner))) {
+            logLine(Level::Warn,
+                    "quorum connection with " + link.stream->address() + ": not a server of this ensemble");
+            return close(connection);
+        }
+        if (hasLiveRival(learner)) {
+            logLine(Level::Warn, "quorum connection with " + link.stream->address() + ": waits, because server " +
+                                     toString(learner) + " has another one");
+            link.introduction = std::move(*packet);
+            link.stream->hold(true);
+            return reviewClaims();
+        }
+        admit(connection, std::move(*packet));
+    }
+}
+
+bool QuorumLinks::resume() {
+    for (std::size_t left = m_paused.size(); left > 0 && m_turns.isOpen(); --left) {
+        const std::uint32_t connection = m_paused.front();
+        m_paused.pop_front();
+        const auto it = m_links.find(connection);
+        if (it == m_links.end()) continue;
+        if (m_faults.isDeafTo(it->second.peer)) {
+            m_paused.push_back(connection);
+            continue;
+        }
+        it->second.isPaused = false;
+        it->second.heard = std::chrono::steady_clock::now();
+        heedFaults(it->second);
+        takePackets(connection);
+    }
+    return !m_paused.empty() && !m_turns.isOpen();
+}
+
+/// Whether the learner has a connection on which it was heard within the last tick. A learner that connects again has
+/// closed the old one, or has died. Without this rule anybody could end a follower's connection by using its id.
+bool QuorumLinks::hasLiveRival(NodeId learner) const {
+    const auto since = std::chrono::steady_clock::now() - std::chrono::microseconds(m_config.tick.us);
+    return std::ranges::any_of(m_links, [&](const auto& each) {
+        const Link& link = each.second;
+        return link.peer == learner && !link.fromLeader && link.heard > since;
+    });
+}
+
+/// Admits the learners that wait and no longer have a live rival, and looks again later if others still wait.
+void QuorumLinks::reviewClaims() {
+    std::vector<std::uint32_t> waiting;
+    for (const auto& [connection, link] : m_links)
+        if (link.introduction) waiting.push_back(connection);
+    bool wait = false;
+    for (const std::uint32_t connection : waiting) {
+        const auto it = m_links.find(connection);
+        if (it == m_links.end()) continue;
+        if (hasLiveRival(it->second.packets.learner())) {
+            wait = true;
+            continue;
+        }
+        admit(connection, *std::exchange(it->second.introduction, std::nullopt));
+        takePackets(connection);
+    }
+    if (!wait) return;
+    m_claims.expires_after(std::chrono::microseconds(m_config.tick.us / 4));
+    m_claims.async_wait([this](const asio::error_code& error) {
+        if (!error) reviewClaims();
+    });
+}
+
+void QuorumLinks::admit(std::uint32_t connection, zab::QuorumPacket introduction) {
+    Link& link = m_links.at(connection);
+    link.peer = link.packets.learner();
+    heedFaults(link);
+    m_onInput(zab::ConnectionUp{link.peer, connection});
+    if (const auto it = m_links.find(connection); it != m_links.end())
+        m_onInput(zab::Received{it->second.peer, connection, std::move(introduction)});
+}
+
+void QuorumLinks::onEnd(std::uint32_t connection, const std::string&) {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end()) return;
+    const NodeId peer = it->second.peer;
+    close(connection);
+    if (!peer) return;
+    m_onInput(zab::ConnectionDown{peer, connection});
+    reviewClaims();
+}
+
+void QuorumLinks::close(std::uint32_t connection) {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end()) return;
+    it->second.stream->finish();
+    m_links.erase(it);
+}
+
+void QuorumLinks::send(std::uint32_t connection, const zab::QuorumPacket& packet) {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end()) return;
+    Link& link = it->second;
+    if (std::holds_alternative<zab::UpToDate>(packet)) link.mostUnsent = link.stream->unsent() + MostBehind;
+    if (link.snapshot) {
+        if (link.behind.empty() || link.behind.back().size() > Stream::Piece) link.behind.emplace_back();
+        link.behind.back() += wire::encodeQuorumPacket(packet, !link.fromLeader, m_speaker);
+        return;
+    }
+    if (!link.stream->hasGathered()) m_unflushed.push_back(link.stream);
+    if (const auto* proposal = std::get_if<zab::Proposal>(&packet)) {
+        if (m_proposed != proposal->txn) {
+            m_proposed = proposal->txn;
+            m_proposal = wire::encodeQuorumPacket(packet, true, m_speaker);
+        }
+        return link.stream->write(m_proposal);
+    }
+    const auto* snap = std::get_if<zab::Snap>(&packet);
+    if (!snap) return link.stream->write(wire::encodeQuorumPacket(packet, !link.fromLeader, m_speaker));
+    link.stream->write(wire::encodeAnnouncement(*snap));
+    link.snapshot = std::make_unique<codec::SnapshotStream>(snap->snapshot->tree);
+    link.stream->whenWritten(
+        [this, connection] { asio::post(m_loop, [this, connection] { sendSnapshotOn(connection); }); });
+}
+
+/// Sends the next piece of a snapshot, and after the last one the packets behind it. Runs whenever the system has taken
+/// the piece before, so that a snapshot takes little memory and nobody waits for all of it.
+void QuorumLinks::sendSnapshotOn(std::uint32_t connection) {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end() || !it->second.snapshot) return;
+    Link& link = it->second;
+    if (const auto piece = link.snapshot->next()) {
+        link.stream->write(*piece);
+        return link.stream->flush();
+    }
+    link.snapshot.reset();
+    link.stream->whenWritten(nullptr);
+    for (std::string& packets : std::exchange(link.behind, {})) {
+        link.stream->hand(std::move(packets));
+        link.stream->flush();
+    }
+}
+
+std::optional<control::LinkName> QuorumLinks::nameOf(std::uint32_t connection) const {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end() || !it->second.peer) return std::nullopt;
+    const Link& link = it->second;
+    return link.fromLeader ? control::LinkName::of(m_speaker.self, link.stream->ownPort())
+                           : control::LinkName::of(link.peer, link.stream->port());
+}
+
+void QuorumLinks::flush() {
+    flushAll(m_unflushed);
+    m_proposed.reset();
+    const auto lags = [](const auto& each) { return each.second.stream->unsent() > each.second.mostUnsent; };
+    const auto slow = std::ranges::find_if(m_links, lags);
+    if (slow == m_links.end()) return;
+    logLine(Level::Warn, "server " + toString(slow->second.peer) + " has fallen too far behind: connection closed");
+    slow->second.stream->close();
+    onEnd(slow->first, {});
+}
+
+}  // namespace qs::host

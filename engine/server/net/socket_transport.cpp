@@ -1,0 +1,35 @@
+#include "engine/server/net/socket_transport.h"
+
+#include <utility>
+
+namespace qs::host {
+
+using asio::ip::tcp;
+
+Result<std::string> SocketTransport::listen(const config::HostPort& at, bool anyAddress, OnConnection onAccept) {
+    const auto resolved = resolve(m_loop, at, false);
+    if (!resolved) return resolved.error();
+    const tcp::endpoint where = anyAddress ? tcp::endpoint(tcp::v4(), at.port) : *resolved;
+    const std::string problem = Listener::open(m_loop, where, std::move(onAccept), m_listener);
+    if (!problem.empty()) return Error{{}, problem};
+    return config::withBrackets(resolved->address().to_string()) + ':' + std::to_string(at.port);
+}
+
+Transport::Pending SocketTransport::dial(const config::HostPort& to, OnConnection onDone) {
+    return std::make_shared<Dialer>(m_loop, to.host, to.port, DialPatience, std::move(onDone));
+}
+
+Transport::Pending SocketTransport::after(std::chrono::milliseconds pause, std::function<void()> then) {
+    auto timer = std::make_shared<asio::steady_timer>(m_loop, pause);
+    // A timer that has run out may be destroyed before its handler runs, and the handler then gets no error.
+    timer->async_wait([then = std::move(then), waits = std::weak_ptr(timer)](const asio::error_code& error) {
+        if (!error && !waits.expired()) then();
+    });
+    return timer;
+}
+
+std::chrono::microseconds SocketTransport::now() const {
+    return std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now().time_since_epoch());
+}
+
+}  // namespace qs::host

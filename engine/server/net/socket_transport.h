@@ -1,0 +1,22 @@
+// Transport over TCP, on the event loop of a server process.
+#pragma once
+
+#include "engine/server/net/stream.h"
+
+namespace qs::host {
+
+class SocketTransport : public Transport {
+public:
+    explicit SocketTransport(asio::io_context& loop) : m_loop(loop) {}
+    /// Blocks on the resolver.
+    Result<std::string> listen(const config::HostPort& at, bool anyAddress, OnConnection onAccept) override;
+    Pending dial(const config::HostPort& to, OnConnection onDone) override;
+    Pending after(std::chrono::milliseconds pause, std::function<void()> then) override;
+    std::chrono::microseconds now() const override;
+
+private:
+    asio::io_context& m_loop;
+    std::unique_ptr<Listener> m_listener;
+};
+
+}  // namespace qs::host

@@ -1,0 +1,31 @@
+// Divides the reports of the disk, so that one step of the replica commits little. A long transaction is not reported
+// together with those before it, because it is applied in advance. A transaction with several changes is not reported
+// together with those after it, because its watch events can only take turns until the next commit.
+#pragma once
+
+#include <deque>
+
+#include "engine/server/replica/replica.h"
+
+namespace qs::host {
+
+class CommitStops {
+public:
+    /// `turn`: see node::ReplicaConfig.
+    explicit CommitStops(std::size_t turn) : m_turn(turn) {}
+
+    /// Notes an operation that the replica has just ordered.
+    void note(const zab::Persist& persist, const node::Replica& replica);
+    /// The id of the persist with which the next report ends. Requires: `durable` is above the last result.
+    std::uint64_t next(std::uint64_t durable);
+
+private:
+    void stopAfter(std::uint64_t persist);
+
+    std::size_t m_turn;
+    std::uint64_t m_reported = 0;       ///< last result of next()
+    std::deque<std::uint64_t> m_stops;  ///< persists after which a report ends. Invariant: ascending, above m_reported
+    std::size_t m_sinceStop = 0;        ///< work for the transactions after the last stop, in the unit of m_turn
+};
+
+}  // namespace qs::host

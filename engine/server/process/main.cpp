@@ -1,0 +1,192 @@
+// quorumscope-replica: one server process, a drop-in replacement for a server of ZooKeeper 3.8. Exit codes: 0 after
+// SIGTERM, SIGINT or the end of its supervisor; 1 after a failure while it ran, for example of the disk; 2 if it could
+// not start, for example because of bad input.
+#include <sched.h>
+#include <sys/resource.h>
+
+#include <CLI/CLI.hpp>
+#include <asio/signal_set.hpp>
+#include <csignal>
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <optional>
+#include <variant>
+
+#include "engine/base/check.h"
+#include "engine/base/io/output_file.h"
+#include "engine/base/io/read_file.h"
+#include "engine/base/io/standard_streams.h"
+#include "engine/base/printable.h"
+#include "engine/server/files/before_alone.h"
+#include "engine/server/files/data_directory.h"
+#include "engine/server/files/log.h"
+#include "engine/server/process/control_link.h"
+#include "engine/server/process/server.h"
+
+namespace {
+
+using namespace qs;
+
+constexpr int Failed = 1;
+constexpr int BadInput = 2;
+
+int refuse(const Error& error) {
+    std::cerr << "quorumscope-replica: " << printable(error.message()) << "\n";
+    return BadInput;
+}
+
+Result<std::string> readText(const std::string& file) {
+    return io::readFile(file, io::MaxConfigBytes);
+}
+
+Result<NodeId> idOf(const config::ZooConfig& config) {
+    if (!config.isEnsemble()) return NodeId{1};
+    const std::string file = (std::filesystem::path(config.dataDir) / "myid").string();
+    const auto text = readText(file);
+    if (!text) return text.error();
+    const auto read = config::parseMyId(*text, file);
+    if (!read) return read.error();
+    if (read->warning) host::logLine(host::Level::Warn, read->warning->message());
+    if (!config.ensemble.servers.contains(read->id))
+        return Error{file, "there is no server." + toString(read->id) + " in zoo.cfg"};
+    return read->id;
+}
+
+/// Runs as SCHED_BATCH: a server that is woken does not preempt the one that woke it. That saves context switches when
+/// all cores are busy, and delays nothing when one is free. A process that was started in another scheduling class
+/// keeps it.
+void letOthersFinish() {
+    if (::sched_getscheduler(0) != SCHED_OTHER) return;
+    const sched_param none{};
+    ::sched_setscheduler(0, SCHED_BATCH, &none);  // a failure costs only context switches
+}
+
+/// Allows this process as many open files, and so as many clients, as the system lets it take. Java does the same; the
+/// usual soft limit is 1024.
+void takeAllFiles() {
+    rlimit limit{};
+    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
+    limit.rlim_cur = limit.rlim_max;
+    ::setrlimit(RLIMIT_NOFILE, &limit);  // a failure leaves the soft limit
+}
+
+using End = std::variant<int, zab::StartAgain::With>;
+
+/// Runs the server. Returns its exit code, or the history with which it must start again.
+End serve(const config::ZooConfig& config, NodeId self, const std::string& inputs, host::Server::Past past) {
+    asio::io_context loop(1);
+    asio::signal_set signals(loop, SIGTERM, SIGINT);
+    signals.async_wait([&loop](const asio::error_code& error, int) {
+        if (!error) loop.stop();
+    });
+    const auto control = host::ControlLink::open(loop, [&loop] {
+        host::logLine(host::Level::Warn, "whoever started this server is gone: it ends, too");
+        loop.stop();
+    });
+    if (!control) return refuse(control.error());
+    host::Server::Supervisor supervisor;
+    std::optional<io::OutputFile> log;
+    std::optional<Error> logError;
+    if (!inputs.empty()) {
+        // The log contains the session secret and the clients' credentials.
+        auto created = io::OutputFile::create(inputs, io::Access::OwnerOnly);
+        if (!created) return refuse(created.error());
+        log.emplace(std::move(created).value());
+        // The first frame replaces an existing log, so a server that fails to start leaves that log intact.
+        supervisor.inputs = [&log, &logError](const std::string& frame) {
+            if (logError) return;
+            logError = log->write(frame);
+            if (!logError) logError = log->commit();
+            if (logError) host::logLine(host::Level::Error, "inputs are no longer recorded: " + logError->message());
+        };
+    }
+    if (host::ControlLink* link = control->get()) {
+        const auto level = host::ControlLink::wantedTrace();
+        if (!level) return refuse(level.error());
+        auto orders = host::ControlLink::firstOrders();
+        if (!orders) return refuse(orders.error());
+        supervisor.orders = std::move(orders).value();
+        supervisor.level = *level;
+        supervisor.status = [link](const control::Status& status) { link->say(status); };
+        supervisor.trace = [link](const std::string& sections) { link->tell(sections); };
+    }
+    auto server = host::Server::start(loop, config, self, past, std::move(supervisor));
+    if (!server) return refuse(server.error());
+    if (*control) (*control)->whenOrdered([&](const control::Order& order) { (*server)->obey(order); });
+    try {
+        loop.run();
+    } catch (const CheckFailed& broken) {
+        host::logLine(host::Level::Error, broken.what());
+        return Failed;
+    }
+    if (const auto with = (*server)->startsAgain()) return *with;
+    const std::string& failure = (*server)->failure();
+    if (failure.empty()) return logError ? Failed : 0;
+    host::logLine(host::Level::Error, failure);
+    return Failed;
+}
+
+/// Puts back what the server held before it ran alone. Returns its exit code if that fails.
+std::optional<int> takeBackHistory(const config::ZooConfig& config) {
+    host::logLine(
+        host::Level::Warn,
+        "the ensemble has gone on without what this server wrote alone: it takes back what it held before, and "
+        "keeps the rest in " +
+            host::versionDirectory(config.dataDir).string() + ".alone");
+    const std::string problem = host::BeforeAlone(config.dataDir, config.dataLogDir).takeBack();
+    if (problem.empty()) return std::nullopt;
+    host::logLine(host::Level::Error, problem);
+    return Failed;
+}
+
+/// Reads the configuration file and runs the server, again with another history if it asks for one. Returns its exit
+/// code.
+int serve(const std::string& file, const std::string& inputs) {
+    if (std::error_code missing; std::filesystem::equivalent(file, inputs, missing))
+        return refuse({inputs, "--inputs would overwrite the configuration"});
+    auto past = host::Server::Past::Recent;
+    while (true) {
+        const auto text = readText(file);  // each time, because a reconfiguration changes the file
+        if (!text) return refuse(text.error());
+        const auto config = config::parseZooConfig(*text, file, readText);
+        if (!config) return refuse(config.error());
+        for (const config::Warning& warning : config->warnings)
+            host::logLine(host::Level::Warn, warning.message());
+        const auto self = idOf(*config);
+        if (!self) return refuse(self.error());
+        const End end = serve(*config, *self, inputs, past);
+        if (const int* code = std::get_if<int>(&end)) return *code;
+        if (std::get<zab::StartAgain::With>(end) == zab::StartAgain::With::HistoryBeforeAlone) {
+            if (const auto code = takeBackHistory(*config)) return *code;
+        } else {
+            host::logLine(host::Level::Warn,
+                          "the leader cuts more than was read: this server reads all of its log and starts again");
+            past = host::Server::Past::Whole;
+        }
+    }
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+    io::prepareStandardStreams();
+    CLI::App app("One server process of a ZooKeeper ensemble.", "quorumscope-replica");
+    app.set_version_flag("--version", QS_VERSION);
+    app.footer("Exit codes: 0 after SIGTERM or SIGINT, 1 after a failure, 2 bad input.");
+    std::string file;
+    app.add_option("CONFIG", file, "zoo.cfg; dataDir/myid says which of its servers this is")->required();
+    std::string inputs;
+    app.add_option("--inputs", inputs,
+                   "writes everything that reaches the replica there; quorumscope-sim replay plays it again");
+    try {
+        app.parse(argc, argv);
+    } catch (const CLI::ParseError& error) {
+        const PrintableFilter errors(std::cerr);  // The message quotes the arguments.
+        return io::finishStandardOutput(app.get_name(), app.exit(error) == 0 ? 0 : BadInput);
+    }
+    std::signal(SIGPIPE, SIG_IGN);
+    letOthersFinish();
+    takeAllFiles();
+    return serve(file, inputs);
+}

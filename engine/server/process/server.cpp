@@ -1,0 +1,503 @@
+#include "engine/server/process/server.h"
+
+#include <algorithm>
+#include <asio/post.hpp>
+#include <random>
+#include <utility>
+
+#include "engine/base/overload.h"
+#include "engine/server/files/ensemble_files.h"
+#include "engine/server/files/linked_copy.h"
+#include "engine/server/files/log.h"
+#include "engine/server/files/start_state.h"
+#include "engine/server/process/surroundings.h"
+#include "engine/server/process/tree_memory.h"
+
+namespace qs::host {
+
+namespace {
+
+/// Time to wait for the lock on the data directory. A killed server releases it a moment after its process seems to
+/// be gone.
+constexpr std::chrono::seconds EndPatience{2};
+
+std::int64_t wallMs() {
+    const auto since = std::chrono::system_clock::now().time_since_epoch();
+    return std::chrono::duration_cast<std::chrono::milliseconds>(since).count();
+}
+
+/// A random number that is not 0.
+std::uint64_t randomId() {
+    std::random_device noise;
+    return std::uniform_int_distribution<std::uint64_t>{1}(noise);
+}
+
+/// Time for which the chores may hold back the packets of other servers. Their PINGs come every half tick, and keep the
+/// quorum and the sessions of their clients alive.
+Turns::Clock::duration longestHold(const config::ZooConfig& config) {
+    return config.isEnsemble() ? std::chrono::microseconds(config.tick.us / 4) : Turns::Clock::duration::max();
+}
+
+trace::Setting settingOf(const zab::Config& config) {
+    trace::Setting out;
+    out.membership = config.membership;
+    out.limits.tick = config.tick;
+    out.limits.initLimit = config.initLimit;
+    out.limits.syncLimit = config.syncLimit;
+    out.limits.finalizeWait = config.finalizeWait;
+    out.limits.maxNotificationInterval = config.maxNotificationInterval;
+    return out;
+}
+
+}  // namespace
+
+Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::ZooConfig config, NodeId self, Past past,
+                                              Supervisor supervisor) {
+    if (supervisor.level != trace::Level::Off) {
+        if (config.reconfigEnabled) logLine(Level::Warn, "reconfigEnabled has no effect while this server is traced");
+        config.reconfigEnabled = false;
+        for (const auto& [id, line] : config.ensemble.servers)
+            if (!id.canBeTraced())
+                return Error{config.file,
+                             "a server that is traced has an id from 1 to " + std::to_string(NodeId::MaxTraced)};
+    }
+    // The sessions of server 255 begin like the owners of TTL znodes.
+    if (config.isEnsemble() && config.extendedTypes && self.value == NodeId::Max)
+        return Error{config.file, "with extendedTypesEnabled, the id of a server is at most 254"};
+    auto directory = openDirectory(config, EndPatience);
+    if (!directory) return directory.error();
+    DataDirectory files = std::move(directory).value();
+    node::ReplicaConfig replica = replicaConfig(config, self, wallMs());
+    replica.traced = supervisor.level;
+    replica.turn = ClientLinks::Turn;
+    if (config.isEnsemble()) replica.zab.newEnsembleId = randomId();
+    std::unique_ptr<Recorder> recorder;
+    if (supervisor.level != trace::Level::Off) {
+        recorder = std::make_unique<Recorder>(self, settingOf(replica.zab));
+        supervisor.trace(recorder->take());  // before reading the disk, which can take long
+    }
+    const storage::Keep recent{zab::Config{}.committedWindow};
+    // A trace contains every transaction above the snapshot.
+    const bool whole = past == Past::Whole || supervisor.level != trace::Level::Off;
+    const storage::Keep keep = whole ? storage::Keep{} : recent;
+    expectTree(files.largestSnapshot());
+    auto recovered = readDisk(config, files, keep);
+    if (!recovered) return recovered.error();
+    storage::Recovered found = std::move(recovered).value();
+    if (recorder) recorder->read(found);
+    std::unique_ptr<Server> out(new Server(loop, config, replica, found, std::move(supervisor), std::move(recorder)));
+    std::string problem = out->listen();
+    if (problem.empty()) problem = settleDisk(config, files, found);
+    if (!problem.empty()) return Error{{}, problem};
+    out->begin(std::move(files), std::move(found.store));
+    return out;
+}
+
+Server::Server(asio::io_context& loop, const config::ZooConfig& config, const node::ReplicaConfig& replica,
+               const storage::Recovered& found, Supervisor supervisor, std::unique_ptr<Recorder> recorder)
+    : m_loop(loop),
+      m_readiness(Readiness::of(loop.get_executor())),
+      m_config(config),
+      m_begin(Clock::now()),
+      m_speaker{replica.zab.self, replica.zab.ensemble ? replica.zab.ensemble->text : std::string()},
+      m_members(replica.zab.self, config.ensemble),
+      m_replica(replica, found.state, VirtualTime{}),
+      m_clients(
+          loop, m_config, [this](const node::Input& input) { feed(input); }, m_replica),
+      m_turns(loop, longestHold(config),
+              {[this] { m_clients.resume(); },
+               [this] { flush(); },
+               {[this] { return reportDurable(); }, [this] { return doChores(); },
+                [this] { return m_quorum && m_quorum->resume(); }}}),
+      m_electionPort(loop),
+      m_sinceSnapshot(found.sinceSnapshot),
+      m_supervisor(std::move(supervisor)),
+      m_recorder(std::move(recorder)) {
+    if (m_supervisor.inputs) m_beginning = std::make_unique<replay::Begin>(replay::Begin{replica, found.state, 0});
+    const zab::Core& core = m_replica.peer().core();
+    if (const zab::EnsemblePtr& inForce = core.ensemble()) {
+        const zab::EnsemblePtr& proposed = core.proposedEnsemble();
+        m_members.follow(inForce->list, proposed ? &proposed->list : nullptr);
+    }
+    for (Timer& each : m_timers)
+        each.timer = std::make_unique<asio::steady_timer>(loop);
+    if (!config.isEnsemble()) return;
+    ElectionLinks::Reports votes;
+    votes.received = [this](NodeId from, const codec::ElectionNotification& n) {
+        if (const auto vote = wire::decodeVote(n)) feed(zab::Input{zab::Received{from, 0, *vote}});
+    };
+    votes.connected = [this](NodeId peer, control::LinkName link) {
+        if (m_recorder) m_recorder->votesGoOver(peer, link);
+    };
+    votes.sent = [this](NodeId to, const zab::Notification& vote, bool waits) {
+        const std::uint64_t name = m_recorder ? m_recorder->voted(to, vote, waits) : 0;
+        flushTrace();
+        return name;
+    };
+    votes.left = [this](std::uint64_t vote) {
+        m_recorder->voteLeft(vote);
+        flushTrace();
+    };
+    votes.lost = [this](std::uint64_t vote, trace::DropReason why) { m_recorder->voteLost(vote, why); };
+    votes.unreachable = [this](NodeId peer) {
+        const bool isAwaited = m_config.finalizeWait || m_startupWait.isActive(now());
+        if (!isAwaited) feed(zab::Input{zab::Unreachable{peer}});
+    };
+    m_election =
+        std::make_unique<ElectionLinks>(m_electionPort, m_config, m_speaker, m_members, m_faults, std::move(votes));
+    m_quorum = std::make_unique<QuorumLinks>(loop, m_config, m_speaker, m_members, m_faults, m_turns,
+                                             [this](zab::Input input) { feed(node::Input{std::move(input)}); });
+}
+
+Server::~Server() = default;
+
+/// The address for clients: from this server's line in the configuration, else from clientPort. Port 0: there is none.
+config::HostPort Server::clientAddress() const {
+    const bool inList = m_election && m_members.own().client;
+    return inList ? *m_members.own().client : m_config.client.value_or(config::HostPort{});
+}
+
+std::string Server::listen() {
+    const auto at = [](const config::HostPort& where, const std::string& problem) {
+        return problem.empty() ? problem : where.host + ":" + std::to_string(where.port) + ": " + problem;
+    };
+    if (m_election) {
+        const config::ServerLine& own = m_members.own();
+        if (const std::string problem = at(own.election, m_election->listen()); !problem.empty()) return problem;
+        if (const std::string problem = at(own.quorum, m_quorum->resolveOwn()); !problem.empty()) return problem;
+    }
+    const config::HostPort client = clientAddress();
+    if (client.port == 0) return "clientPort is not set";
+    return at(client, m_clients.listen(client));
+}
+
+/// Applies a change of the configuration to members, ports and files. Connected clients stay connected even if the
+/// client port changes. The server fails if it cannot keep the configuration for its next start.
+void Server::follow(const zab::EnsembleChanged& ensemble) {
+    const config::ServerLine before = m_members.own();
+    const config::HostPort clientBefore = clientAddress();
+    m_members.follow(ensemble.inForce->list, ensemble.proposed ? &ensemble.proposed->list : nullptr);
+    m_election->heedEnsemble(ensemble.inForce);
+    const config::ServerLine& own = m_members.own();
+    const auto say = [](const char* what, const std::string& problem) {
+        if (!problem.empty()) logLine(Level::Error, std::string(what) + ": " + problem);
+    };
+    if (own.election != before.election) say("the new election port", m_election->listen());
+    if (own.quorum != before.quorum) say("the new quorum port", m_quorum->resolveOwn());
+    const config::HostPort client = clientAddress();
+    if (client.port != 0 && client != clientBefore) say("the new client port", m_clients.listen(client));
+    if (const std::string problem = saveEnsemble(m_config, m_speaker.self, ensemble); !problem.empty()) {
+        const std::string worse = keepEnsemble(m_config, *ensemble.inForce);
+        if (!worse.empty()) return fail("the configuration cannot be kept: " + worse);
+        logLine(Level::Warn, "the configuration is kept in dataDir, because zoo.cfg cannot name it: " + problem);
+    }
+    logLine(Level::Info,
+            "configuration " + toHex(Zxid{ensemble.inForce->version()}) + " is in force" +
+                (ensemble.proposed ? ", " + toHex(Zxid{ensemble.proposed->version()}) + " is proposed" : ""));
+}
+
+void Server::obey(const control::Order& order) {
+    const auto heed = [this](NodeId peer) {
+        if (m_election) m_election->heedFaults(peer);
+        if (m_quorum) m_quorum->heedFaults(peer);
+    };
+    std::visit(overload{
+                   [&](const control::CutLink& o) {
+                       m_faults.note(o);
+                       heed(o.peer);
+                   },
+                   [&](const control::DelayLink& o) {
+                       m_faults.note(o);
+                       heed(o.peer);
+                   },
+                   [&](const control::ResetLink& o) {
+                       if (m_quorum) m_quorum->reset(o.peer);
+                   },
+                   [&](const control::ExpireSession& o) { feed(node::ExpireSession{o.session}); },
+                   [&](const control::DropClient& o) { m_clients.drop(o.session); },
+                   [&](const control::ChangeClient& o) { m_clients.heed(o); },
+                   [&](const control::ChangeDisk& o) { m_disk->change(o.what); },
+               },
+               order);
+}
+
+void Server::begin(DataDirectory files, storage::Store store) {
+    DiskThread::Reports reports;
+    reports.durable = [this](std::uint64_t id) { asio::post(m_loop, [this, id] { onDurable(id); }); };
+    reports.failed = [this](const std::string& why) { asio::post(m_loop, [this, why] { fail(why); }); };
+    m_disk = std::make_unique<DiskThread>(std::move(files), std::move(store), std::move(reports));
+    for (const control::Order& order : m_supervisor.orders)
+        obey(order);
+    node::Effects effects;
+    m_replica.start(effects);
+    if (const auto beginning = std::exchange(m_beginning, nullptr)) {
+        beginning->fingerprint = replay::fingerprintOf(effects, beginning->config.zab);
+        m_supervisor.inputs(replay::encode(*beginning));
+    }
+    for (node::Effect& effect : effects)
+        carryOut(effect);
+    noteStatus();
+    flushSoon();
+}
+
+VirtualTime Server::now() const {
+    return VirtualTime{std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - m_begin).count()};
+}
+
+void Server::feed(const node::Input& input) {
+    if (!m_failure.empty()) return;
+    if (m_recorder) {
+        if (const auto* ofPeers = std::get_if<zab::Input>(&input)) {
+            record(*ofPeers);
+        } else {
+            m_recorder->clock();
+        }
+    }
+    const VirtualTime at = now();
+    if (std::exchange(m_originReadMs, at.ms()) != at.ms()) m_originMs = wallMs() - at.ms();
+    m_replica.setClockOrigin(m_originMs);
+    node::Effects effects =
+        std::exchange(m_effects, {});  // taken, because carrying out the effects may call feed() again
+    m_replica.step(input, at, effects);
+    m_clients.giveTurns(m_replica.turnsOver());
+    if (m_supervisor.inputs) {
+        const std::uint64_t done = replay::fingerprintOf(effects, m_replica.peer().core().config);
+        m_supervisor.inputs(replay::encode(replay::Step{at, m_originMs, input, done}));
+    }
+    for (node::Effect& effect : effects)
+        carryOut(effect);
+    effects.clear();
+    m_effects = std::move(effects);
+    // ClientLinks counts the time for clients. A long step for one of them delays the other work, too.
+    const std::chrono::microseconds taken((now() - at).us);
+    if (std::holds_alternative<zab::Input>(input) || taken > Slice) m_turns.spend(taken);
+    m_turns.hold(m_replica.preparesCommit());
+    m_turns.hurry(m_replica.delaysWrites());
+    if (m_replica.hasChores()) m_turns.soon();
+    noteStatus();
+    flushSoon();
+}
+
+void Server::record(const zab::Input& input) {
+    if (std::holds_alternative<zab::Persisted>(input)) return;  // onDurable() has recorded it
+    m_recorder->clock();
+    std::visit(overload{
+                   [&](const zab::ConnectionUp& e) {
+                       m_recorder->opened(e.peer, e.connection, *m_quorum->nameOf(e.connection));
+                   },
+                   [&](const zab::ConnectionDown& e) { m_recorder->closed(e.peer, e.connection); },
+                   [&](const zab::Received& e) { m_recorder->received(e.from, e.connection, e.message); },
+                   [&](const zab::TimerFired& e) { m_recorder->timerFired(e.timer); },
+                   [](const auto&) {},
+               },
+               input);
+}
+
+void Server::carryOut(node::Effect& effect) {
+    std::visit(
+        overload{
+            [&](zab::Send& e) { m_outbox.send(std::move(e), [this](const zab::Send& send) { transmit(send); }); },
+            [&](zab::Persist& e) { order(std::move(e)); },
+            [&](zab::SetTimer& e) {
+                if (m_recorder) m_recorder->timerSet(e);
+                setTimer(e);
+            },
+            [&](zab::CancelTimer& e) {
+                if (m_recorder) m_recorder->timerCancelled(e.timer);
+                m_timers.at(static_cast<std::size_t>(e.timer)).due.reset();
+            },
+            [&](zab::Dial& e) { m_quorum->dial(e.peer); },
+            [&](zab::CloseConnection& e) {
+                if (e.connection == 0) return m_quorum->abandon(e.peer);
+                m_outbox.onClosed(e.peer, e.connection);
+                if (m_recorder) m_recorder->closed(e.peer, e.connection);
+                m_quorum->close(e.connection);
+            },
+            [&](zab::Emit& e) {
+                // Why this server looks for a leader again.
+                if (std::holds_alternative<trace::Noted>(e.what.event)) logLine(Level::Info, e.what.text->english);
+                if (m_recorder) m_recorder->emitted(e.what);
+            },
+            [&](const zab::EnsembleChanged& e) { follow(e); },
+            [&](const zab::StartAgain& e) {
+                m_startsAgain = e.with;
+                m_loop.stop();
+            },
+            [&](node::ClientSend& e) { m_clients.send(std::move(e)); },
+            [&](node::ClientClose& e) { m_clients.close(e.connection); },
+            [&](const node::AskSurroundings& e) { tellSurroundings(e); },
+        },
+        effect);
+}
+
+void Server::tellSurroundings(const node::AskSurroundings& asked) {
+    node::Surroundings around = surroundings(m_config, m_election ? &m_members.own() : nullptr);
+    const DiskThread::Times times = m_disk->times();
+    around.logSyncs = times.logSyncs;
+    around.snapshots = times.snapshots;
+    around.connectionsRefused = m_clients.counts().refused;
+    around.connectionsDropped = m_clients.counts().dropped;
+    around.sessionlessExpired = m_clients.counts().sessionless;
+    std::string answer = m_replica.describe(asked.word, around);
+    if (!answer.empty()) m_clients.send({asked.connection, std::move(answer)});
+    if (asked.word != "srst") return;
+    m_disk->forgetTimes();
+    m_clients.forgetCounts();
+}
+
+void Server::transmit(const zab::Send& send) {
+    if (const auto* vote = std::get_if<zab::Notification>(&send.message)) {
+        if (m_election) m_election->send(send.to, *vote);
+    } else if (m_quorum) {
+        const auto& packet = std::get<zab::QuorumPacket>(send.message);
+        if (m_recorder) m_recorder->sent(send.to, send.connection, packet);
+        m_quorum->send(send.connection, packet);
+    }
+}
+
+void Server::order(zab::Persist&& persist) {
+    if (std::holds_alternative<zab::AppendTxn>(persist.op)) ++m_sinceSnapshot;
+    m_stops.note(persist, m_replica);
+    if (m_recorder) m_recorder->ordered(persist);
+    if (const auto* save = std::get_if<zab::SaveSnapshot>(&persist.op); save && save->isOther) keepOtherData();
+    m_ordered.push_back(std::move(persist));
+}
+
+void Server::onDurable(std::uint64_t id) {
+    m_durable = std::max(m_durable, id);
+    reportDurable();
+}
+
+/// Tells the replica what is durable, as far as the turn allows. Returns whether more is.
+bool Server::reportDurable() {
+    while (m_outbox.persisted() < m_durable && m_turns.isOpen()) {
+        const std::uint64_t id = m_stops.next(m_durable);
+        if (m_recorder) {
+            m_recorder->clock();
+            m_recorder->durable(id);
+        }
+        m_outbox.onPersisted(id, [this](const zab::Send& send) { transmit(send); });
+        feed(zab::Input{zab::Persisted{id}});
+        saveSnapshotWhenDue();
+    }
+    return m_outbox.persisted() < m_durable;
+}
+
+/// Lets the replica do one turn of its chores. Returns whether more are left.
+bool Server::doChores() {
+    if (m_replica.hasChores() && m_turns.hasTime()) feed(node::ClientTurn{});
+    return m_replica.hasChores();
+}
+
+void Server::saveSnapshotWhenDue() {
+    if (!m_replica.serving() || m_sinceSnapshot < m_config.snapCount) return;
+    m_sinceSnapshot = 0;
+    m_disk->order(m_ordered);
+    const zab::SnapshotPtr snapshot = m_replica.peer().core().snapshotNow();
+    if (m_recorder) m_recorder->snapshotBegun(snapshot->zxid());
+    m_disk->saveSnapshot(snapshot);
+}
+
+void Server::setTimer(const zab::SetTimer& set) {
+    Timer& timer = m_timers.at(static_cast<std::size_t>(set.timer));
+    timer.due = Clock::now() + std::chrono::microseconds(set.delay.us);
+    if (!timer.armed || *timer.armed > *timer.due) arm(set.timer);
+}
+
+void Server::arm(TimerKind kind) {
+    Timer& timer = m_timers.at(static_cast<std::size_t>(kind));
+    timer.armed = timer.due;
+    timer.timer->expires_at(*timer.due);
+    timer.timer->async_wait([this, kind](const asio::error_code& error) {
+        if (!error) onTimer(kind);
+    });
+}
+
+void Server::onTimer(TimerKind kind) {
+    Timer& timer = m_timers.at(static_cast<std::size_t>(kind));
+    timer.armed.reset();
+    if (!timer.due) return;
+    if (Clock::now() < *timer.due) return arm(kind);
+    timer.due.reset();
+    feed(zab::Input{zab::TimerFired{kind}});
+}
+
+/// Keeps a copy of the disk before the leader's snapshot replaces data that differs from the leader's: the leader may
+/// be the one that is wrong.
+void Server::keepOtherData() {
+    for (const std::filesystem::path& each : versionDirectories(m_config.dataDir, m_config.dataLogDir)) {
+        const std::filesystem::path copy = freeNameBeside(each, ".other");
+        if (const std::string problem = linkAll(each, copy, {}); !problem.empty()) return fail(problem);
+        logLine(Level::Warn,
+                "this server takes the leader's data, and keeps the other data that it had in " + copy.string());
+    }
+}
+
+void Server::noteStatus() {
+    const zab::Peer& peer = m_replica.peer();
+    m_startupWait.observe(peer);
+    if (m_quorum) {
+        const std::string problem = m_quorum->setListening(m_replica.acceptsLearners());
+        if (!problem.empty()) fail("the quorum port: " + problem);
+    }
+    if (peer.isStranger() && !std::exchange(m_saidStranger, true))
+        logLine(Level::Error, "the data in " + versionDirectory(m_config.dataDir).string() +
+                                  " belongs to another ensemble than that of the other servers. This server serves "
+                                  "again once it is started with its own data there, or with none. But if this is the "
+                                  "data to keep, because the others began without any: end all servers, move "
+                                  "version-2 of the others away, and start them again");
+    const bool holdsOther = peer.serving() && peer.core().fit.holdsOtherData();
+    if (holdsOther && !m_holdsOther)
+        logLine(Level::Error, "this server holds other data than the leader. While the others serve, end it, move " +
+                                  versionDirectory(m_config.dataDir).string() +
+                                  " and that of its logs away, and start it again: it then takes the leader's data");
+    m_holdsOther = holdsOther;
+    const control::Status now{
+        peer.role(), peer.phase(), peer.leader(), peer.epoch(), peer.core().history().lastZxid(), m_replica.serving()};
+    const bool sameRole = now.role == m_status.role && now.phase == m_status.phase;
+    if (sameRole && now.serving == m_status.serving) return;
+    m_status = now;
+    flushTrace();
+    if (m_supervisor.status) m_supervisor.status(now);
+    if (sameRole) return;
+    std::string line = std::string(trace::toString(now.role)) + ", " + std::string(trace::toString(now.phase));
+    if (now.leader) line += ", leader " + toString(now.leader) + ", epoch " + toString(now.epoch);
+    logLine(Level::Info, line + ", last zxid " + toHex(now.lastZxid));
+}
+
+/// Schedules one flush after all inputs that are waiting already, so that their output leaves together.
+void Server::flushSoon() {
+    if (std::exchange(m_flushing, true)) return;
+    const auto flushNow = [this] {
+        m_flushing = false;
+        flush();
+    };
+    if (!m_readiness.afterRound(flushNow)) asio::post(m_loop, flushNow);
+}
+
+void Server::flushTrace() {
+    if (!m_recorder) return;
+    if (m_replica.serving()) m_recorder->committed(m_replica.peer().core().appliedZxid());
+    if (const std::string sections = m_recorder->take(); !sections.empty()) m_supervisor.trace(sections);
+}
+
+void Server::flush() {
+    flushTrace();
+    if (!m_ordered.empty()) m_disk->order(m_ordered);
+    if (m_quorum) m_quorum->flush();
+    m_clients.flush();
+    m_turns.endRound();
+}
+
+void Server::fail(const std::string& why) {
+    if (!m_failure.empty()) return;
+    m_failure = why;
+    if (m_recorder) {
+        m_recorder->clock();
+        m_recorder->failed(why);
+        flushTrace();
+    }
+    m_loop.stop();
+}
+
+}  // namespace qs::host

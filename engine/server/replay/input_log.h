@@ -1,0 +1,41 @@
+// Input log: every input of one replica, with a fingerprint of its effects, written by the driver of the replica. A
+// replica is deterministic, so the same inputs have the same effects again on any computer.
+// The log consists of frames with an i32 length in front:
+//
+//   begin  ustring "quorumscope inputs 7", the configuration, the durable state at start, i64 fingerprint of the first
+//          effects
+//   step   i64 time in us, i64 wall clock at time 0 in ms, the input, i64 fingerprint of its effects
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "engine/base/result.h"
+#include "engine/server/replica/replica.h"
+
+namespace qs::replay {
+
+struct Begin {
+    node::ReplicaConfig config;
+    zab::DurableState durable;
+    std::uint64_t fingerprint = 0;
+};
+struct Step {
+    VirtualTime at;
+    std::int64_t clockOriginMs = 0;
+    node::Input input;
+    std::uint64_t fingerprint = 0;
+};
+
+/// Fingerprint of the effects that a driver carries out. Emit does not count, as it only reports.
+std::uint64_t fingerprintOf(const node::Effects& effects, const zab::Config& config);
+
+/// Encode whole frames. Requires: the step's input comes from a driver, so it is neither Propose nor SendPacket.
+std::string encode(const Begin& begin);
+std::string encode(const Step& step);
+
+/// Decode one frame without its length. Errors: the frame is cut short or holds something else.
+Result<Begin> decodeBegin(std::string_view frame);
+Result<Step> decodeStep(std::string_view frame);
+
+}  // namespace qs::replay

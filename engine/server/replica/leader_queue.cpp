@@ -1,0 +1,52 @@
+#include "engine/server/replica/leader_queue.h"
+
+namespace qs::node {
+
+namespace {
+
+SessionId sessionOf(const LeaderQueue::Entry& entry) {
+    return std::visit([](const auto& each) { return each.session; }, entry.packet);
+}
+
+/// The operation of a request, if it is an `Op`; else null.
+template <class Op>
+const Op* asksFor(const LeaderQueue::Entry& entry) {
+    const auto* request = std::get_if<zab::Request>(&entry.packet);
+    return request ? std::get_if<Op>(&request->op) : nullptr;
+}
+
+bool keepOrder(const LeaderQueue::Entry& a, const LeaderQueue::Entry& b) {
+    if (sessionOf(a) == sessionOf(b)) return true;
+    return a.from == b.from && asksFor<zab::SyncRequest>(a) && asksFor<zab::SyncRequest>(b);
+}
+
+}  // namespace
+
+void LeaderQueue::push(Entry next) {
+    constexpr std::size_t MostOvertaken = 4096;
+    auto place = m_entries.end();
+    for (auto it = place; it != m_entries.begin() && !next.isLong;) {
+        --it;
+        if (keepOrder(*it, next)) break;
+        if (!it->isLong) continue;
+        if (++it->overtaken > MostOvertaken) break;
+        place = it;
+    }
+    m_entries.insert(place, std::move(next));
+}
+
+LeaderQueue::Entry LeaderQueue::pop() {
+    Entry out = std::move(m_entries.front());
+    m_entries.pop_front();
+    return out;
+}
+
+void LeaderQueue::dropWrites(NodeId from, SessionId session) {
+    std::erase_if(m_entries, [&](const Entry& each) {
+        const auto* write = asksFor<tree::WriteRequest>(each);
+        return each.from == from && sessionOf(each) == session && write &&
+               !std::holds_alternative<tree::CloseSessionRequest>(*write);
+    });
+}
+
+}  // namespace qs::node

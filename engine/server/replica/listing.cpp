@@ -1,0 +1,138 @@
+#include "engine/server/replica/listing.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace qs::node {
+
+using tree::ErrorCode;
+
+namespace {
+
+/// Work for finding a znode by its path.
+constexpr std::size_t FindZnode = 4 * LookAtZnode;
+
+ErrorCode refusalOf(const Listing::Task& task, const tree::Znode* znode) {
+    if (!znode) return ErrorCode::NoNode;
+    return task.mayRead(znode->acl) ? ErrorCode::Ok : ErrorCode::NoAuth;
+}
+
+}  // namespace
+
+bool Listing::answers(const codec::Request& request) {
+    return std::holds_alternative<codec::GetChildrenRequest>(request) ||
+           std::holds_alternative<codec::GetAllChildrenNumberRequest>(request) ||
+           std::holds_alternative<codec::GetEphemeralsRequest>(request) ||
+           std::holds_alternative<codec::MultiReadRequest>(request);
+}
+
+void Listing::goOn(const Task& task, std::size_t most) {
+    m_most = m_worked + std::min(most, SIZE_MAX - m_worked);
+    if (const auto* list = std::get_if<codec::GetChildrenRequest>(&task.request)) {
+        m_isDone = children(task, *list);
+    } else if (const auto* count = std::get_if<codec::GetAllChildrenNumberRequest>(&task.request)) {
+        m_isDone = descendants(task, count->path);
+    } else if (const auto* own = std::get_if<codec::GetEphemeralsRequest>(&task.request)) {
+        m_isDone = ephemerals(task, own->path);
+    } else {
+        m_isDone = parts(task, std::get<codec::MultiReadRequest>(task.request));
+    }
+    if (!m_isDone) m_reply.cut();
+}
+
+bool Listing::children(const Task& task, const codec::GetChildrenRequest& request) {
+    const tree::Znode* znode = task.tree.find(request.path);
+    if (!m_next) m_error = refusalOf(task, znode);
+    if (m_error != ErrorCode::Ok) return true;
+    if (!names(task, request.path, 0)) return false;
+    if (request.withStat) m_reply.stat(tree::statOf(*znode));
+    return true;
+}
+
+bool Listing::descendants(const Task& task, const std::string& path) {
+    if (!m_next) m_error = refusalOf(task, task.tree.find(path));
+    if (m_error != ErrorCode::Ok) return true;
+    tree::Tree::Counted counted = task.tree.countDescendants(path, m_next.value_or(""), [this](std::string_view seen) {
+        m_worked += LookAtZnode + seen.size();
+        return hasTime();
+    });
+    m_count += counted.znodes;
+    m_next = std::move(counted.next);
+    if (m_next->empty()) m_reply.number(m_count);
+    return m_next->empty();
+}
+
+bool Listing::ephemerals(const Task& task, const std::string& prefix) {
+    if (!m_next) m_reply.beginNames();
+    const std::string from = std::exchange(m_next, std::nullopt).value_or(prefix);
+    task.tree.forEachEphemeral(task.session, from, [&](const std::string& path) {
+        return path.starts_with(prefix) && add(task, path, 0, LookAtZnode);
+    });
+    return endNames();
+}
+
+bool Listing::parts(const Task& task, const codec::MultiReadRequest& request) {
+    for (; m_parts < request.parts.size(); ++m_parts) {
+        if (!hasTime() || !part(task, request.parts[m_parts])) return false;
+        if (m_error != ErrorCode::Ok) return true;
+    }
+    m_reply.endResults();
+    return true;
+}
+
+bool Listing::part(const Task& task, const codec::MultiReadRequest::Part& request) {
+    constexpr std::size_t Name = 64;  // bytes that each name counts besides its own
+    const std::string& path = std::visit([](const auto& each) -> const std::string& { return each.path; }, request);
+    if (m_next) return names(task, path, Name);
+    m_worked += FindZnode + path.size();
+    const tree::Znode* znode = task.tree.find(path);
+    codec::ReplyBody::Part result;
+    result.error = refusalOf(task, znode);
+    result.failed = result.error != ErrorCode::Ok;
+    if (!result.failed && std::holds_alternative<codec::GetChildrenRequest>(request)) {
+        m_reply.beginChildrenResult();
+        return names(task, path, Name);
+    }
+    if (!result.failed) {
+        if (!fits(task, znode->data.size())) return true;
+        m_worked += znode->data.size();
+        result.opcode = static_cast<std::int32_t>(codec::Opcode::GetData);
+        result.body.data = znode->data;
+        result.body.stat = tree::statOf(*znode);
+    }
+    m_reply.result(result);
+    return true;
+}
+
+bool Listing::names(const Task& task, const std::string& parent, std::size_t extra) {
+    if (!m_next) m_reply.beginNames();
+    const std::string from = std::exchange(m_next, std::nullopt).value_or("");
+    task.tree.forEachChild(
+        parent,
+        [&](std::string_view name, const tree::Znode&) { return add(task, name, extra, lookAtChildOf(parent)); }, from);
+    return endNames();
+}
+
+/// Adds a name to the list, where it counts `extra` bytes and `work` besides its length. Returns false if there is no
+/// room, or no time: then the list goes on with this name.
+bool Listing::add(const Task& task, std::string_view name, std::size_t extra, std::size_t work) {
+    if (!hasTime()) m_next = name;
+    if (m_next || !fits(task, name.size() + extra)) return false;
+    m_reply.name(name);
+    m_worked += work + name.size();
+    return true;
+}
+
+bool Listing::fits(const Task& task, std::size_t bytes) {
+    m_size += bytes;
+    if (m_size > task.longest) m_error = ErrorCode::MarshallingError;
+    return m_error == ErrorCode::Ok;
+}
+
+/// Ends the list unless it goes on later. Returns whether it has ended.
+bool Listing::endNames() {
+    if (!m_next) m_reply.endNames();
+    return !m_next;
+}
+
+}  // namespace qs::node

@@ -1,0 +1,91 @@
+// Counters that a server keeps for its four-letter words. `srst` resets those of the server, `crst` those of its
+// connections. No decision depends on them. Source: ZooKeeper 3.8.0 ServerStats, ServerCnxn, BufferStats,
+// ServerMetrics.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "engine/base/ids.h"
+#include "engine/zookeeper/tree/watch_table.h"
+
+namespace qs::node {
+
+/// Summary of some numbers, such as latencies in milliseconds. All fields are 0 before the first add().
+struct Summary {
+    std::int64_t last = 0;
+    std::int64_t min = 0;
+    std::int64_t max = 0;
+    std::int64_t sum = 0;
+    std::int64_t count = 0;
+
+    void add(std::int64_t number) {
+        last = number;
+        min = count == 0 ? number : std::min(min, number);
+        max = std::max(max, number);
+        sum += number;
+        ++count;
+    }
+    /// The mean with at most four decimals, as ZooKeeper prints its doubles.
+    std::string meanText() const;
+};
+
+/// Sizes in bytes. All fields are -1 before the first add().
+struct LastMinMax {
+    std::int64_t last = -1;
+    std::int64_t min = -1;
+    std::int64_t max = -1;
+
+    void add(std::size_t bytes) {
+        last = static_cast<std::int64_t>(bytes);
+        min = min < 0 ? last : std::min(min, last);
+        max = std::max(max, last);
+    }
+};
+
+struct ConnectionStatistics {
+    std::uint64_t received = 0;
+    std::uint64_t sent = 0;
+    const char* lastOperation = "NA";  ///< ZooKeeper's abbreviation, for example GETD
+    std::int32_t lastCxid = -1;
+    Zxid lastZxid{UINT64_MAX};
+    std::int64_t lastResponseMs = 0;  ///< time of the last answer on the server's monotonic clock
+    Summary latency;                  ///< in ms
+};
+
+struct Statistics {
+    std::uint64_t received = 0;
+    std::uint64_t sent = 0;
+    Summary latency;  ///< in ms
+    LastMinMax responseSizes;
+    Summary reads;    ///< latencies in ms of requests that create no transaction
+    Summary updates;  ///< latencies in ms of requests that create a transaction
+
+    // Counters of mntr.
+    std::uint64_t bytesReceived = 0;
+    std::uint64_t connectionRequests = 0;
+    std::uint64_t connectionRevalidations = 0;  ///< connect requests that name a session
+    std::uint64_t revalidations = 0;            ///< leader: REVALIDATE packets from learners
+    std::uint64_t staleSessionsExpired = 0;
+    std::uint64_t authenticationsFailed = 0;
+    std::uint64_t digestMismatches = 0;  ///< transactions after which the tree's digest differed from the leader's
+    std::uint64_t lookings = 0;
+    std::uint64_t proposals = 0;       ///< leader: transactions proposed
+    std::uint64_t commits = 0;         ///< leader: transactions committed
+    std::uint64_t snaps = 0;           ///< leader: SNAP packets to learners
+    std::uint64_t diffs = 0;           ///< leader: DIFF and TRUNC packets to learners
+    std::uint64_t proposalsHeard = 0;  ///< learner: PROPOSAL packets
+    std::uint64_t commitsHeard = 0;    ///< learner: COMMIT and INFORM packets
+    std::uint64_t responseBytes = 0;
+    std::uint64_t watchBytes = 0;
+    Summary elections;    ///< time from the beginning of each search for a leader to its end, in ms
+    Summary outages;      ///< time from the beginning of each search for a leader to service, in ms
+    Summary propagation;  ///< time from the making of a transaction by the leader to its delivery here, in ms
+    /// Number of clients that heard of each change, by the kind of their event. A change that nobody heard of is left
+    /// out.
+    std::map<tree::WatchEventType, Summary> watchers;
+};
+
+}  // namespace qs::node

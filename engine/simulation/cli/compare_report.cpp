@@ -1,0 +1,211 @@
+#include "engine/simulation/cli/compare_report.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "engine/base/printable.h"
+#include "engine/simulation/compare/breach.h"
+#include "engine/simulation/compare/linearizable.h"
+#include "engine/trace/stream/stream_writer.h"
+
+namespace qs::campaign {
+
+namespace {
+
+/// All figures of one system.
+struct Figures {
+    explicit Figures(const compare::System& system, const compare::Plan& plan)
+        : available(compare::availabilityOf(system.history(), plan.load.deadline, {}, system.lab().now())),
+          consistency(compare::consistencyOf(system.history(), system.lineage())),
+          oldReads(compare::oldReadsIn(system.history())),
+          atRisk(system.atRisk()),
+          lost(compare::lostIn(system.history(), system.lineage(), system.cuts())),
+          writes(compare::latencyOf(system.history(), true)),
+          reads(compare::latencyOf(system.history(), false)) {
+        for (const trace::CheckStatus& check : system.checks())
+            violations += check.violations;
+    }
+    compare::Availability available;
+    compare::Consistency consistency;
+    compare::OldReads oldReads;
+    std::size_t atRisk;
+    compare::Lost lost;
+    compare::Latency writes;
+    compare::Latency reads;
+    std::uint64_t violations = 0;
+};
+
+nlohmann::json jsonOf(const compare::Share& share) {
+    return {{"due", share.due}, {"answered", share.answered}};
+}
+
+nlohmann::json jsonOf(const compare::Latency& latency) {
+    return {{"count", latency.count}, {"medianUs", latency.median.us}, {"most99Us", latency.most99.us}};
+}
+
+nlohmann::json jsonOf(const compare::Operation& op) {
+    return {{"server", toString(op.node)},
+            {"does", op.isWrite ? "write" : "read"},
+            {"register", compare::pathOf(op.key)},
+            {"value", op.value},
+            {"askedUs", op.asked.us},
+            {"endedUs", op.outcome == compare::Outcome::Ok ? nlohmann::json(op.ended.us) : nlohmann::json()}};
+}
+
+nlohmann::json jsonOf(const compare::Served& served) {
+    return {{"server", toString(served.node)},
+            {"roundTripUs", served.distance.us},
+            {"writes", jsonOf(served.writes)},
+            {"oldReads", {{"count", served.oldReads.count}, {"oldestUs", served.oldReads.oldest.us}}}};
+}
+
+nlohmann::json jsonOf(const compare::System& system, const compare::Plan& plan) {
+    const Figures f(system, plan);
+    nlohmann::json servers = nlohmann::json::object();
+    for (const auto& [node, share] : f.available.byServer)
+        servers[toString(node)] = jsonOf(share);
+    nlohmann::json breach = nlohmann::json::array();
+    for (const compare::Operation& op : compare::breachOf(system.history()))
+        breach.push_back(jsonOf(op));
+    nlohmann::json distances = nlohmann::json::array();
+    for (const compare::Served& served : compare::servedBy(system))
+        distances.push_back(jsonOf(served));
+    nlohmann::json refusals = nlohmann::json::array();
+    for (const auto& refusal : system.refusals())
+        refusals.push_back({{"atUs", refusal.at.us}, {"command", refusal.command}, {"reason", refusal.reason.english}});
+    return {{"system", compare::format(system.plan())},
+            {"available", jsonOf(f.available.together)},
+            {"excludedRequests", f.available.together.excluded},
+            {"servers", servers},
+            {"consistency", std::string(toString(f.consistency))},
+            {"notLinearizable", breach},
+            {"oldReads", {{"count", f.oldReads.count}, {"oldestUs", f.oldReads.oldest.us}}},
+            {"atRisk", f.atRisk},
+            {"lost",
+             {{"toOtherSide", f.lost.toOtherSide},
+              {"toEarlier", f.lost.toEarlier},
+              {"toOwnSide", f.lost.toOwnSide},
+              {"toNothing", f.lost.toNothing}}},
+            {"writes", jsonOf(f.writes)},
+            {"reads", jsonOf(f.reads)},
+            {"distances", distances},
+            {"violations", f.violations},
+            {"refusedCommands", refusals}};
+}
+
+std::string millis(VirtualTime t) {
+    return std::to_string((t.us + 500) / 1000) + " ms";
+}
+
+std::string answeredText(const compare::Share& share) {
+    const std::string excluded = share.excluded == 0 ? ""
+                                                     : "; " + std::to_string(share.excluded) +
+                                                           " requests to crashed or frozen nodes are not counted";
+    if (share.due == 0) return "no request was due" + excluded;
+    return std::to_string(share.percent()) + " % (" + std::to_string(share.answered) + " of " +
+           std::to_string(share.due) + " requests)" + excluded;
+}
+
+std::string lostText(const compare::Lost& lost) {
+    const auto n = [](std::size_t v) { return std::to_string(v); };
+    const std::string causes = " (" + n(lost.toOtherSide) + " overwritten across a partition, " + n(lost.toEarlier) +
+                               " overwritten by an earlier write, " + n(lost.toNothing) + " not overwritten)";
+    return n(lost.withoutCrossed()) + (lost.withoutCrossed() > 0 ? causes : "") +
+           "; overwritten by concurrent writes: " + n(lost.toOwnSide);
+}
+
+std::string latencyText(const compare::Latency& latency) {
+    return latency.count == 0 ? "none" : millis(latency.median) + ", 99 of 100 within " + millis(latency.most99);
+}
+
+/// The clients at each distance from a quorum, a line each; empty: it never changed.
+std::string distanceText(const compare::System& system) {
+    if (system.distances().size() < 2) return {};
+    std::string out = "  by the round trip to a quorum:\n";
+    for (const compare::Served& served : compare::servedBy(system))
+        out += "    node " + toString(served.node) + ", " + millis(served.distance) + ": a write takes " +
+               millis(served.writes.median) + ", the oldest read by " + millis(served.oldReads.oldest) + "\n";
+    return out;
+}
+
+}  // namespace
+
+std::string describe(const compare::Comparison& comparison) {
+    const auto n = [](std::uint64_t v) { return std::to_string(v); };
+    std::string out;
+    for (const compare::System& system : comparison.systems()) {
+        const Figures f(system, comparison.plan());
+        out += compare::format(system.plan()) + "\n  answered: " + answeredText(f.available.together) +
+               "\n  consistency: " + std::string(toString(f.consistency)) + "\n  old reads: " + n(f.oldReads.count) +
+               (f.oldReads.count > 0 ? ", the oldest by " + millis(f.oldReads.oldest) : "") +
+               "\n  writes at risk in the cut: " + n(f.atRisk) + "\n  lost writes: " + lostText(f.lost) +
+               "\n  a write takes " + latencyText(f.writes) + "\n  a read takes " + latencyText(f.reads) + "\n";
+        out += distanceText(system);
+        for (const auto& refusal : system.refusals())
+            out += "  not done at " + toString(refusal.at) + ": " + refusal.command + " (" + refusal.reason.english +
+                   ")\n";
+        if (const auto& first = system.firstFinding())
+            out += "  VIOLATED: " + n(f.violations) + " findings of the checks; the first is " + first->check + ": " +
+                   first->text.english + "\n";
+    }
+    return out;
+}
+
+std::string toJson(const compare::Comparison& comparison) {
+    nlohmann::json systems = nlohmann::json::array();
+    for (const compare::System& system : comparison.systems())
+        systems.push_back(jsonOf(system, comparison.plan()));
+    return printableJson(nlohmann::json{
+        {"name", comparison.plan().name.text}, {"endUs", comparison.now().us}, {"systems", std::move(systems)}});
+}
+
+std::string historyLines(const compare::System& system) {
+    /// Has one operation at a time. One whose operation has no known outcome never has another.
+    struct Process {
+        std::string client;
+        VirtualTime isFree;
+    };
+    std::vector<Process> processes{{"first", {}}};
+    std::vector<std::pair<VirtualTime, nlohmann::json>> lines;
+    const auto add = [&](VirtualTime at, std::size_t process, const char* type, const compare::Operation& op,
+                         const std::string& value) {
+        lines.emplace_back(at, nlohmann::json{{"process", process},
+                                              {"client", processes[process].client},
+                                              {"type", type},
+                                              {"f", op.isWrite ? "write" : "read"},
+                                              {"key", op.key},
+                                              {"value", value.empty() ? nlohmann::json() : nlohmann::json(value)},
+                                              {"time", at.us * 1000}});
+    };
+    std::set<std::uint32_t> keys;
+    for (const compare::Operation& op : system.history()) {
+        if (keys.insert(op.key).second) {
+            compare::Operation first;
+            first.isWrite = true;
+            first.key = op.key;
+            for (const char* type : {"invoke", "ok"})
+                add({}, 0, type, first, compare::FirstValue);
+        }
+        const std::string client = (op.isWrite ? "writer" : "reader") + toString(op.node);
+        const auto free = std::ranges::find_if(
+            processes, [&](const Process& p) { return p.client == client && p.isFree < op.asked; });
+        const auto process = static_cast<std::size_t>(free - processes.begin());
+        if (free == processes.end()) processes.push_back({client, {}});
+        const bool isKnown = op.outcome != compare::Outcome::Open && op.outcome != compare::Outcome::Unknown;
+        processes[process].isFree = isKnown ? op.ended : VirtualTime::never();
+        const std::string written = op.isWrite ? op.value : "";
+        add(op.asked, process, "invoke", op, written);
+        if (op.outcome == compare::Outcome::Open) continue;
+        const bool isOk = op.outcome == compare::Outcome::Ok;
+        add(op.ended, process, isOk ? "ok" : isKnown ? "fail" : "info", op, isOk ? op.value : written);
+        if (!op.beside.empty()) lines.back().second["siblings"] = op.beside;
+    }
+    std::ranges::stable_sort(lines, {}, [](const auto& line) { return line.first; });
+    std::string out;
+    for (const auto& [at, event] : lines)
+        out += printableJson(event) + "\n";
+    return out;
+}
+
+}  // namespace qs::campaign

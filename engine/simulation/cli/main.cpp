@@ -1,0 +1,534 @@
+// quorumscope-sim: runs the Lab without a window, explores its futures, and reads recorded traces and inputs. Exit
+// codes: 0 ok; 1 an expectation failed, or too little happened in a seed of a swarm; 2 bad input, or an output file
+// cannot be written; 3 a check found a violation, a QS_CHECK failed, or a replay differs.
+#include <CLI/CLI.hpp>
+#include <charconv>
+#include <clocale>
+#include <ctime>
+#include <filesystem>
+#include <iostream>
+
+#include "engine/base/io/output_file.h"
+#include "engine/base/io/standard_streams.h"
+#include "engine/base/mutant.h"
+#include "engine/base/printable.h"
+#include "engine/server/replay/replay.h"
+#include "engine/simulation/cli/compare_report.h"
+#include "engine/simulation/cli/input_file.h"
+#include "engine/simulation/cli/recorded.h"
+#include "engine/simulation/cli/report.h"
+#include "engine/simulation/cli/trace_json.h"
+#include "engine/simulation/fuzz/swarm.h"
+#include "engine/simulation/model_check/explore.h"
+#include "engine/simulation/operator_fuzz/operators.h"
+#include "engine/simulation/scenario/runner.h"
+#include "engine/trace/stream/stream_writer.h"
+
+namespace {
+
+using namespace qs;
+
+constexpr int ExpectationFailed = 1;
+constexpr int BadInput = 2;
+constexpr int Violation = 3;
+constexpr std::size_t LongestPiped = std::size_t{1} << 31;  ///< trace or log that comes from a pipe
+constexpr std::uint64_t MaxTraceRecords = 10'000'000;       ///< `run` keeps the trace in memory until the end.
+/// Number of failures shrunk per swarm; the others most likely have the same cause.
+constexpr std::size_t ShrunkFailures = 3;
+#ifdef QS_MUTANTS
+constexpr const char* Program = "quorumscope-sim-mutants";
+#else
+constexpr const char* Program = "quorumscope-sim";
+#endif
+
+int refuse(const std::string& text) {
+    std::cerr << Program << ": " << printable(text) << "\n";
+    return BadInput;
+}
+
+/// Writes a file; does nothing for an empty path. Reports a failure and returns false.
+bool writeFile(const std::string& path, const std::string& bytes) {
+    if (path.empty()) return true;
+    const std::optional<Error> error = io::saveFile(path, bytes);
+    if (error) refuse(error->message());
+    return !error;
+}
+
+// --- run -----------------------------------------------------------------------------------------------------------
+
+struct RunOptions {
+    std::string file;
+    std::optional<std::uint64_t> seed;
+    std::vector<std::string> settings;  ///< parameter values, each as NAME=VALUE
+    std::string branch;                 ///< name of the branch to run; empty: all branches
+    std::string trace;
+    std::string traceJson;
+    std::string transcript;
+};
+
+Result<scenario::Scenario> readScenario(const std::string& file, const scenario::Settings& settings = {}) {
+    const auto text = campaign::InputFile::open(file, "scenario", scenario::LongestText);
+    if (!text) return text.error();
+    return scenario::parse(text->bytes(), file, settings);
+}
+
+bool writeTrace(const RunOptions& options, scenario::Runner& runner) {
+    const trace::Batch batch = runner.takeBatch();
+    std::string stream;
+    if (!options.trace.empty()) trace::StreamWriter(stream, runner.lab().setting()).write(batch);
+    std::string json;
+    if (!options.traceJson.empty()) {
+        trace::Tables tables;  // those of the Lab forget what is old
+        tables.setRoles(runner.lab().setting().paxos);
+        tables.append(batch.texts, batch.txns);
+        json = campaign::toJsonLines(batch, tables);
+    }
+    return writeFile(options.trace, stream) && writeFile(options.traceJson, json);
+}
+
+/// Plays one branch, writes the trace files that the options name, appends to `transcript` and prints the result.
+/// Returns the exit code.
+int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& transcript) {
+    using Keeps = scenario::Runner::Keeps;
+    const bool keepsTrace = !options.trace.empty() || !options.traceJson.empty();
+    scenario::Runner runner(s, options.transcript.empty() ? Keeps::Sayings : Keeps::Transcript);
+    if (keepsTrace) runner.limitTrace(MaxTraceRecords, "for --trace and --trace-json");
+    while (!runner.finished()) {
+        runner.step();
+        // A saved run of a day has more records, commands and answers than memory may hold.
+        if (!keepsTrace) runner.takeBatch();
+        runner.takeCommands();
+        runner.takeAnswers();
+        runner.lab().takeClientOutput();
+    }
+    transcript += printableLines(runner.transcript());
+    if (!writeTrace(options, runner)) return BadInput;
+    std::cout << scenario::inWords(s, runner.report());
+    return runner.exitCode();
+}
+
+/// CLI11 would read a negative number, and one that is too large, as some huge one. Returns the problem with the text;
+/// empty: there is none.
+std::string refuseNoSeed(const std::string& text) {
+    std::uint64_t seed = 0;
+    const auto [end, problem] = std::from_chars(text.data(), text.data() + text.size(), seed);
+    const bool isWhole = problem == std::errc() && end == text.data() + text.size();
+    return isWhole ? std::string() : "a seed is a number from 0 to 18446744073709551615, not " + text;
+}
+
+/// Reads a scenario with the parameter values of --set.
+Result<scenario::Scenario> readScenario(const std::string& file, const std::vector<std::string>& values) {
+    scenario::Settings settings;
+    for (const std::string& set : values) {
+        const auto equals = set.find('=');
+        if (equals == std::string::npos || equals == 0) return Error{"--set", "expected NAME=VALUE, found " + set};
+        settings.insert_or_assign(set.substr(0, equals), set.substr(equals + 1));
+    }
+    return readScenario(file, settings);
+}
+
+int run(const RunOptions& options) {
+    for (const std::string& output : {options.trace, options.traceJson, options.transcript}) {
+        std::error_code missing;
+        if (std::filesystem::equivalent(options.file, output, missing))
+            return refuse(output + ": the output would overwrite the scenario");
+    }
+    auto parsed = readScenario(options.file, options.settings);
+    if (!parsed) return refuse(parsed.error().message());
+    scenario::Scenario s = std::move(parsed).value();
+    if (options.seed) s.config.seed = *options.seed;
+    std::vector<scenario::Scenario> futures = scenario::futures(s);
+    if (!options.branch.empty()) {
+        const auto chosen = std::find_if(s.branches.begin(), s.branches.end(),
+                                         [&](const BilingualText& branch) { return branch.text == options.branch; });
+        if (chosen == s.branches.end()) return refuse(options.file + ": there is no branch " + options.branch);
+        futures = {futures[static_cast<std::size_t>(chosen - s.branches.begin())]};
+    }
+    if (futures.size() > 1 && (!options.trace.empty() || !options.traceJson.empty()))
+        return refuse(options.file + ": a trace is of one future; choose one with --branch");
+    int worst = 0;
+    std::string transcript;
+    for (const scenario::Scenario& future : futures) {
+        if (futures.size() > 1) transcript += "=== " + printable(future.name.text) + "\n";
+        const int exitCode = runOne(options, future, transcript);
+        if (exitCode == BadInput) return BadInput;
+        worst = std::max(worst, exitCode);
+    }
+    return writeFile(options.transcript, transcript) ? worst : BadInput;
+}
+
+// --- trace, check --------------------------------------------------------------------------------------------------
+
+struct RecordedOptions {
+    std::string file;
+    bool json = false;
+};
+
+int printTrace(const RecordedOptions& options) {
+    const auto stream = campaign::InputFile::open(options.file, "trace", LongestPiped);
+    if (!stream) return refuse(stream.error().message());
+    const auto error = campaign::printTrace(stream->bytes(), options.json, std::cout);
+    std::cout.flush();
+    return error ? refuse(options.file + ": " + error->message()) : 0;
+}
+
+int judgeTrace(const RecordedOptions& options) {
+    const auto stream = campaign::InputFile::open(options.file, "trace", LongestPiped);
+    if (!stream) return refuse(stream.error().message());
+    const auto judged = campaign::judgeTrace(stream->bytes());
+    if (!judged) return refuse(options.file + ": " + judged.error().message());
+    for (const auto& check : judged->checks)
+        std::cout << scenario::lampLine(check) << "\n";
+    for (const auto& finding : judged->findings)
+        std::cout << "record " << finding.record << " " << finding.check << ": " << finding.text.english << "\n";
+    if (judged->partial) std::cout << "not judged: the trace began later than its ensemble\n";
+    std::cout << (judged->findings.empty() ? "ok: " : "violated: ") << judged->records << " records, "
+              << toString(judged->end) << " of virtual time\n";
+    return judged->findings.empty() ? 0 : Violation;
+}
+
+// --- replay --------------------------------------------------------------------------------------------------------
+
+int replayInputs(const std::string& file) {
+    const auto log = campaign::InputFile::open(file, "log of inputs", LongestPiped);
+    if (!log) return refuse(log.error().message());
+    const auto outcome = replay::replay(log->bytes());
+    if (!outcome) return refuse(file + ": " + outcome.error().message());
+    if (outcome->difference) std::cout << *outcome->difference << "\n";
+    std::cout << (outcome->difference ? "differs: " : "ok: ") << "server " << toString(outcome->self) << ", "
+              << outcome->steps << " inputs with the same effects, up to " << toString(outcome->end) << "\n";
+    return outcome->difference ? Violation : 0;
+}
+
+// --- swarm ---------------------------------------------------------------------------------------------------------
+
+struct SwarmArguments {
+    campaign::SwarmOptions options;
+    std::string seeds = "1..20";
+    std::string protocol = "zab";
+    std::string out;
+    bool json = false;
+};
+
+/// Options: SwarmOptions or OperatorsOptions.
+template <class Options>
+bool parseSeeds(const std::string& range, Options& options) {
+    const auto dots = range.find("..");
+    if (dots == std::string::npos) return false;
+    const auto number = [](const std::string& text, std::uint64_t& out) {
+        const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
+        return !text.empty() && error == std::errc{} && end == text.data() + text.size();
+    };
+    return number(range.substr(0, dots), options.first) && number(range.substr(dots + 2), options.last) &&
+           options.first <= options.last;
+}
+
+int refuseSeeds(const std::string& range) {
+    return refuse("--seeds: expected A..B with A <= B, found " + range);
+}
+
+/// Id of the check that must detect the mutant; empty: none is active. One violation of it is enough.
+std::string killerOf(const std::string& mutant) {
+    for (const Mutant& m : mutants())
+        if (m.name == mutant) return std::string(m.killedBy);
+    return {};
+}
+
+bool makeFolder(const std::string& folder) {
+    std::error_code error;
+    std::filesystem::create_directories(folder, error);
+    if (error) refuse(folder + ": " + error.message());
+    return !error;
+}
+
+bool writeFailures(const std::string& folder, const campaign::SwarmResult& result) {
+    if (folder.empty() || result.failures.empty()) return true;
+    if (!makeFolder(folder)) return false;
+    for (const auto& failure : result.failures) {
+        if (failure.scenario.empty()) continue;  // a finding about the campaign itself has no scenario
+        if (!writeFile(folder + "/" + campaign::fileNameOf(failure), failure.scenario)) return false;
+    }
+    return true;
+}
+
+int swarm(SwarmArguments args, const std::string& mutant) {
+    if (!parseSeeds(args.seeds, args.options)) return refuseSeeds(args.seeds);
+    args.options.stopAt = killerOf(mutant);
+    args.options.protocol = parseProtocol(args.protocol).value();
+    if (args.options.recipes && args.options.protocol != Protocol::Zab) return refuse("--recipes: only with zab");
+    const std::clock_t begin = std::clock();
+    campaign::SwarmResult result = campaign::runSwarm(args.options);
+    const double cpu = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
+    if (!args.out.empty()) result.shrinkFailures(ShrunkFailures);
+    std::string replay = std::string(Program) + " swarm --replicas " + std::to_string(args.options.replicas);
+    if (args.options.protocol != Protocol::Zab) replay += " --protocol " + args.protocol;
+    if (args.options.recipes) replay += " --recipes";
+    if (!mutant.empty()) replay += " --mutant " + mutant;
+    std::cout << (args.json ? campaign::toJson(result, replay, cpu, args.out) + "\n"
+                            : campaign::describe(result, replay));
+    if (!writeFailures(args.out, result)) return BadInput;
+    if (!result.failures.empty()) return Violation;
+    return result.invalidSeeds.empty() ? 0 : ExpectationFailed;
+}
+
+// --- operators -----------------------------------------------------------------------------------------------------
+
+struct OperatorsArguments {
+    campaign::OperatorsOptions options;
+    std::string seeds = "1..100";
+    bool json = false;
+};
+
+int operators(OperatorsArguments args, const std::string& mutant) {
+    if (!parseSeeds(args.seeds, args.options)) return refuseSeeds(args.seeds);
+    args.options.stopAt = killerOf(mutant);
+    const std::clock_t begin = std::clock();
+    const campaign::OperatorsResult result = campaign::runOperators(args.options);
+    const double cpu = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
+    const std::string replay = std::string(Program) + " operators" + (mutant.empty() ? "" : " --mutant " + mutant);
+    std::cout << (args.json ? campaign::toJson(result, replay, cpu) + "\n" : campaign::describe(result, replay));
+    return result.failures.empty() ? 0 : Violation;
+}
+
+// --- explore -------------------------------------------------------------------------------------------------------
+
+struct ExploreArguments {
+    explorer::ExploreOptions options;
+    std::string file;
+    std::vector<std::string> settings;
+    std::string out;
+    bool json = false;
+};
+
+int explore(const ExploreArguments& args) {
+    const auto parsed = readScenario(args.file, args.settings);
+    if (!parsed) return refuse(parsed.error().message());
+    const auto explored = explorer::explore(*parsed, args.options);
+    if (!explored) return refuse(explored.error().message());
+    std::string file;
+    if (explored->counterexample && !args.out.empty()) {
+        if (!makeFolder(args.out)) return BadInput;
+        file = args.out + "/explore-" + explored->search.violation->check + ".scenario";
+        if (!writeFile(file, scenario::format(*explored->counterexample))) return BadInput;
+    }
+    std::cout << (args.json ? explorer::toJson(*explored, file) + "\n" : explorer::describe(*explored, file));
+    return explored->search.violation ? Violation : 0;
+}
+
+// --- compare -------------------------------------------------------------------------------------------------------
+
+struct CompareArguments {
+    std::string file;
+    std::string history;
+    bool json = false;
+};
+
+/// Writes the history of each system to a file of its own: NAME-1, NAME-2 ...
+bool writeHistories(const std::string& name, const compare::Comparison& comparison) {
+    int number = 0;
+    for (const compare::System& system : comparison.systems())
+        if (!writeFile(name + "-" + std::to_string(++number), campaign::historyLines(system))) return false;
+    return true;
+}
+
+int compareSystems(const CompareArguments& args) {
+    const auto text = campaign::InputFile::open(args.file, "comparison", scenario::LongestText);
+    if (!text) return refuse(text.error().message());
+    const auto plan = compare::parsePlan(text->bytes(), args.file);
+    if (!plan) return refuse(plan.error().message());
+    compare::Comparison comparison(*plan);
+    do {
+        comparison.runSlice(plan->end);
+        for (compare::System& system : comparison.systems())
+            system.takeBatch();  // Nothing reads the trace, and it would grow with the run.
+        if (const auto exceeded = comparison.exceededLimit()) return refuse(args.file + ": " + *exceeded);
+    } while (comparison.now() < plan->end);
+    std::cout << (args.json ? campaign::toJson(comparison) + "\n" : campaign::describe(comparison));
+    if (!args.history.empty() && !writeHistories(args.history, comparison)) return BadInput;
+    const auto isBroken = [](const compare::System& system) {
+        return std::ranges::any_of(system.checks(), [](const auto& check) { return check.violations > 0; });
+    };
+    return std::ranges::any_of(comparison.systems(), isBroken) ? Violation : 0;
+}
+
+// --- list ----------------------------------------------------------------------------------------------------------
+
+/// Folder of the shipped scenarios. Looks in the current directory, then in the data of the installed program, then in
+/// the source tree that contains the program.
+std::string scenarioFolder() {
+    namespace fs = std::filesystem;
+    const fs::path wanted = "resources/scenarios";
+    std::error_code error;
+    if (fs::is_directory(wanted, error)) return wanted.string();
+    const fs::path program = fs::read_symlink("/proc/self/exe", error);
+    const fs::path installed = program.parent_path().parent_path() / "share/quorumscope/scenarios";
+    if (fs::is_directory(installed, error)) return installed.string();
+    for (fs::path at = program.parent_path(); at.has_relative_path(); at = at.parent_path())
+        if (fs::is_directory(at / wanted, error)) return (at / wanted).string();
+    return wanted.string();
+}
+
+int listScenarios(const std::string& chosen) {
+    std::error_code error;
+    const std::string folder = chosen.empty() ? scenarioFolder() : chosen;
+    std::vector<std::string> files;
+    for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
+        if (entry.path().extension() == ".scenario") files.push_back(entry.path().string());
+    }
+    if (error) return refuse(folder + ": " + error.message() + "; name the folder with --scenarios");
+    std::sort(files.begin(), files.end());
+    for (const auto& file : files) {
+        const auto parsed = readScenario(file);
+        if (!parsed) return refuse(parsed.error().message());
+        std::cout << printable(file + "  " + parsed->name.text) << "\n";
+    }
+    return 0;
+}
+
+int list(const std::string& what, const std::string& folder) {
+    if (what == "scenarios") return listScenarios(folder);
+    if (what == "checks") {
+        auto checks = check::checksOf(Protocol::Zab);
+        for (const Protocol protocol : {Protocol::Paxos, Protocol::Eventual}) {
+            const auto more = check::checksOf(protocol);
+            checks.insert(checks.end(), more.begin(), more.end());
+        }
+        const campaign::MetaChecks meta;
+        checks.insert(checks.end(), meta.statuses().begin(), meta.statuses().end());
+        for (const auto& c : checks)
+            std::cout << c.id << "  " << c.name << ": " << c.words << "\n";
+        for (const auto& promise : campaign::Promises)
+            std::cout << promise.id << "  " << promise.words << "\n";
+        return 0;
+    }
+    for (const auto& m : mutants()) {
+        std::cout << m.name << "  " << m.killedBy << "  " << (m.museum.empty() ? "-" : m.museum) << "  " << m.words;
+        if (!m.equivalent.empty()) std::cout << " (equivalent " << m.equivalent << ")";
+        std::cout << "\n";
+    }
+    return 0;
+}
+
+int dispatch(int argc, char** argv) {
+    const PrintableFilter output(std::cout);
+    CLI::App app{"Runs Quorumscope's ensembles under virtual time, without a window.", Program};
+    app.set_version_flag("--version", "quorumscope-sim " QS_VERSION);
+    app.require_subcommand(1);
+    app.footer("Exit codes: 0 ok, 1 an expectation failed, 2 bad input or a write error, 3 a check found a violation.");
+    std::string mutant;
+
+    RunOptions runOptions;
+    auto* runCommand = app.add_subcommand("run", "Run a scenario file");
+    runCommand->add_option("FILE", runOptions.file, "the .scenario file")->required();
+    runCommand->add_option("--seed", runOptions.seed, "instead of the file's seed")->check(refuseNoSeed, "", "");
+    runCommand->add_option("--set", runOptions.settings, "NAME=VALUE: instead of that parameter's value in the file");
+    runCommand->add_option("--branch", runOptions.branch, "only this future of the scenario");
+    runCommand->add_option("--trace", runOptions.trace, "write the trace stream there");
+    runCommand->add_option("--trace-json", runOptions.traceJson, "write the trace there, one JSON object a line");
+    runCommand->add_option("--transcript", runOptions.transcript, "write what happened, in words, there");
+
+    RecordedOptions recorded;
+    auto* traceCommand = app.add_subcommand("trace", "Print a trace file, a line a record");
+    auto* checkCommand = app.add_subcommand("check", "Judge a trace file by all checks; exit 3 on a violation");
+    for (auto* command : {traceCommand, checkCommand})
+        command->add_option("FILE", recorded.file, "what run --trace, or quorumscope --headless --trace, wrote")
+            ->required();
+    traceCommand->add_flag("--json", recorded.json, "JSON objects instead of words");
+
+    std::string inputs;
+    auto* replayCommand =
+        app.add_subcommand("replay", "Play what reached a server process; exit 3 where it does something else now");
+    replayCommand->add_option("FILE", inputs, "what quorumscope-replica --inputs wrote")->required();
+
+    SwarmArguments swarmArguments;
+    auto* swarmCommand = app.add_subcommand("swarm", "Random faults and client load, one run a seed");
+    swarmCommand->add_option("--seeds", swarmArguments.seeds, "A..B")->capture_default_str();
+    swarmCommand->add_option("--replicas", swarmArguments.options.replicas, "voters")
+        ->check(CLI::Range(1, 9))
+        ->capture_default_str();
+    swarmCommand->add_option("--protocol", swarmArguments.protocol, "what the replicas run")
+        ->check(CLI::IsMember({"zab", "paxos", "eventual"}))
+        ->capture_default_str();
+    swarmCommand->add_flag("--recipes", swarmArguments.options.recipes,
+                           "clients that run recipes: no old token is taken, and no name given twice");
+    swarmCommand->add_option("--out", swarmArguments.out,
+                             "folder for the scenarios of failing seeds; the first three are shrunk");
+    swarmCommand->add_flag("--hash", swarmArguments.options.hash, "a hash of the whole trace of every seed");
+    swarmCommand->add_flag("--json", swarmArguments.json, "one JSON object instead of words");
+
+    OperatorsArguments operatorsArguments;
+    auto* operatorsCommand =
+        app.add_subcommand("operators", "Random acts of operators: disks that move, servers that run alone");
+    operatorsCommand->add_option("--seeds", operatorsArguments.seeds, "A..B")->capture_default_str();
+    operatorsCommand->add_flag("--log", operatorsArguments.options.log, "what happened, with its times");
+    operatorsCommand->add_flag("--json", operatorsArguments.json, "one JSON object instead of words");
+
+    ExploreArguments exploreArguments;
+    auto* exploreCommand = app.add_subcommand("explore", "All futures from where a scenario ends, up to a depth");
+    exploreCommand->add_option("--scenario", exploreArguments.file, "where to begin, and its bounds")->required();
+    exploreCommand->add_option("--depth", exploreArguments.options.depth, "events from there")->capture_default_str();
+    exploreCommand->add_option("--states", exploreArguments.options.states, "give up beyond so many distinct states")
+        ->check(CLI::Range(1, 2'000'000'000))
+        ->capture_default_str();
+    exploreCommand->add_option("--set", exploreArguments.settings, "NAME=VALUE: instead of that bound in the file");
+    exploreCommand->add_option("--out", exploreArguments.out, "folder for the scenario that leads to a violation");
+    exploreCommand->add_flag("--json", exploreArguments.json, "one JSON object instead of words");
+    exploreCommand->footer(
+        "Bounds are params of the scenario, 0 where it names none: crashes, resets, transactions, timeouts (initLimit, "
+        "leaderTick, syncLimit, redial) and resends. It may lead the way with deliver KIND A->B, fire TIMER N, disk N "
+        "sync, kill N, restart N, reset A<->B, client NAME at N, `expect leader` and `expect converged`.");
+
+    CompareArguments compareArguments;
+    auto* compareCommand = app.add_subcommand("compare", "Two to four systems under the same load and the same faults");
+    compareCommand->add_option("FILE", compareArguments.file, "the .comparison file")->required();
+    compareCommand->add_option("--history", compareArguments.history,
+                               "write what the clients of each system saw to files that begin so, as Jepsen's checkers "
+                               "take it");
+    compareCommand->add_flag("--json", compareArguments.json, "one JSON object instead of words");
+
+    std::string what;
+    std::string folder;
+    std::vector<std::string> kinds{"scenarios", "checks"};
+#ifdef QS_MUTANTS
+    kinds.emplace_back("mutants");
+    for (auto* command : {runCommand, replayCommand, swarmCommand, operatorsCommand, exploreCommand})
+        command->add_option("--mutant", mutant, "switch this bug on");
+#endif
+    auto* listCommand = app.add_subcommand("list", "List what there is");
+    listCommand->add_option("WHAT", what, "what to list")->required()->check(CLI::IsMember(kinds));
+    listCommand->add_option("--scenarios", folder, "folder of scenario files; those shipped");
+
+    try {
+        app.parse(argc, argv);
+    } catch (const CLI::Success& success) {
+        return app.exit(success);
+    } catch (const CLI::ParseError& error) {
+        return refuse(error.what());
+    }
+    if (!activateMutant(mutant)) return refuse("--mutant: there is no mutant " + mutant);
+    if (*runCommand) return run(runOptions);
+    if (*traceCommand) return printTrace(recorded);
+    if (*checkCommand) return judgeTrace(recorded);
+    if (*replayCommand) return replayInputs(inputs);
+    if (*swarmCommand) return swarm(swarmArguments, mutant);
+    if (*operatorsCommand) return operators(operatorsArguments, mutant);
+    if (*exploreCommand) return explore(exploreArguments);
+    if (*compareCommand) return compareSystems(compareArguments);
+    return list(what, folder);
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+    io::prepareStandardStreams();
+    // The program sets the user's locale, as the window does. A trace must not depend on the locale (M-01).
+    std::setlocale(LC_ALL, "");
+    try {
+        return io::finishStandardOutput(Program, dispatch(argc, argv));
+    } catch (const CheckFailed& failed) {
+        std::cerr << Program << ": " << printableLines(failed.what()) << "\n";
+        return Violation;
+    } catch (const std::bad_alloc&) {
+        return refuse("out of memory");
+    }
+}

@@ -1,0 +1,18 @@
+// Reports on the result of a swarm, as text and as JSON.
+#pragma once
+
+#include <string>
+
+#include "engine/simulation/fuzz/swarm.h"
+
+namespace qs::campaign {
+
+/// Name of the scenario file for a failing seed: "seed-7.scenario".
+std::string fileNameOf(const SeedResult& failure);
+/// The result as several lines of text. `replay` is a command line that runs a single seed once "--seeds S..S" is
+/// appended.
+std::string describe(const SwarmResult& result, const std::string& replay);
+/// The result as one JSON object. `folder`: the folder with the scenarios of the failures; empty: none were written.
+std::string toJson(const SwarmResult& result, const std::string& replay, double cpuSeconds, const std::string& folder);
+
+}  // namespace qs::campaign

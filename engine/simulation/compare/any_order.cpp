@@ -1,0 +1,181 @@
+#include "engine/simulation/compare/any_order.h"
+
+#include <algorithm>
+#include <map>
+
+#include "engine/simulation/compare/linearizable.h"
+
+namespace qs::compare {
+
+namespace {
+
+/// The pairs of operations that stand in the same order in each order that explains the reads. The operations of a
+/// client follow each other, so for each operation and each client it is enough to know the first one that must come
+/// later.
+class MustFollow {
+public:
+    explicit MustFollow(const History& history) {
+        takeWrites(history);
+        std::map<std::pair<NodeId, bool>, std::size_t> clients;
+        for (const Operation& op : history) {
+            if (op.outcome != Outcome::Ok) continue;
+            const auto client = clients.try_emplace({op.node, op.isWrite}, m_clients.size()).first->second;
+            if (client == m_clients.size()) m_clients.emplace_back();
+            const auto source = m_sources.find({op.key, op.value});
+            m_showsNoWrite = m_showsNoWrite || source == m_sources.end();
+            if (source == m_sources.end() || !source->second.isDone) continue;
+            if (op.isWrite) source->second.step = m_steps.size();
+            add(client, op.key, op.isWrite, op.value);
+        }
+        for (Step& step : m_steps) {
+            step.source = m_sources.at({step.key, step.value}).step;
+            step.next.assign(m_clients.size(), step.client == First ? 0 : None);
+            step.next[step.client] = step.place + 1;
+        }
+        for (std::size_t i = 0; i < m_steps.size(); ++i)
+            if (!m_steps[i].isWrite) follow(m_steps[i].source, i);
+    }
+
+    /// Adds what follows from the reads until nothing is new. Returns whether an operation must come before itself.
+    bool contradicts() {
+        if (m_showsNoWrite) return true;
+        for (bool isNew = true; isNew;) {
+            while (passOn()) {
+            }
+            if (std::ranges::any_of(m_steps, [](const Step& s) { return s.next[s.client] <= s.place; })) return true;
+            isNew = false;
+            for (std::size_t i = 0; i < m_steps.size(); ++i)
+                if (!m_steps[i].isWrite) isNew = keepApart(i) || isNew;
+        }
+        return false;
+    }
+
+private:
+    static constexpr std::size_t First = 0;  ///< client that writes the first value of each register, before all others
+    static constexpr std::size_t None = static_cast<std::size_t>(-1);
+
+    struct Step {
+        std::size_t client = 0;
+        std::size_t place = 0;  ///< among the operations of the client
+        std::uint32_t key = 0;
+        bool isWrite = false;
+        std::string value;
+        std::size_t source = 0;         ///< the write of the value
+        std::vector<std::size_t> next;  ///< by client: place of its first operation that must come later
+    };
+    struct Client {
+        std::vector<std::size_t> steps;
+        std::map<std::uint32_t, std::vector<std::size_t>> writes;  ///< by register
+    };
+    struct Source {
+        bool isDone = false;  ///< the write was answered; others are left out, with the reads that show them
+        std::size_t step = 0;
+    };
+
+    void takeWrites(const History& history) {
+        m_clients.emplace_back();
+        for (const Operation& op : history) {
+            if (m_sources.try_emplace({op.key, FirstValue}, Source{true, m_steps.size()}).second)
+                add(First, op.key, true, FirstValue);
+            if (op.isWrite && op.outcome != Outcome::Failed && op.outcome != Outcome::Withdrawn)
+                m_sources[{op.key, op.value}].isDone = op.outcome == Outcome::Ok;
+        }
+    }
+    void add(std::size_t client, std::uint32_t key, bool isWrite, const std::string& value) {
+        Client& of = m_clients[client];
+        if (isWrite) of.writes[key].push_back(m_steps.size());
+        of.steps.push_back(m_steps.size());
+        m_steps.push_back({client, of.steps.size() - 1, key, isWrite, value, 0, {}});
+    }
+
+    bool isBefore(std::size_t one, std::size_t other) const {
+        return m_steps[one].next[m_steps[other].client] <= m_steps[other].place;
+    }
+    /// Returns whether that is new.
+    bool follow(std::size_t one, std::size_t other) {
+        if (isBefore(one, other)) return false;
+        m_steps[one].next[m_steps[other].client] = m_steps[other].place;
+        return true;
+    }
+    /// The operations that follow one follow those before it, too.
+    bool passOn() {
+        bool isNew = false;
+        for (std::size_t i = m_steps.size(); i-- > 0;) {
+            std::vector<std::size_t>& own = m_steps[i].next;
+            for (std::size_t client = 0; client < own.size(); ++client) {
+                if (own[client] >= m_clients[client].steps.size()) continue;
+                const std::vector<std::size_t>& later = m_steps[m_clients[client].steps[own[client]]].next;
+                for (std::size_t k = 0; k < own.size(); ++k) {
+                    isNew = isNew || later[k] < own[k];
+                    own[k] = std::min(own[k], later[k]);
+                }
+            }
+        }
+        return isNew;
+    }
+    /// No other write of the register comes between a read and the write that it shows.
+    bool keepApart(std::size_t read) {
+        const std::size_t shown = m_steps[read].source;
+        bool isNew = false;
+        for (const Client& client : m_clients) {
+            const auto writes = client.writes.find(m_steps[read].key);
+            if (writes == client.writes.end()) continue;
+            const std::vector<std::size_t>& all = writes->second;
+            const auto end = std::ranges::partition_point(all, [&](std::size_t w) { return isBefore(w, read); });
+            if (end != all.begin() && *(end - 1) != shown && isBefore(*(end - 1), read))
+                isNew = follow(*(end - 1), shown) || isNew;
+            const auto later = std::ranges::partition_point(all, [&](std::size_t w) { return !isBefore(shown, w); });
+            if (later != all.end() && *later != shown && isBefore(shown, *later)) isNew = follow(read, *later) || isNew;
+        }
+        return isNew;
+    }
+
+    std::vector<Step> m_steps;
+    std::vector<Client> m_clients;
+    std::map<std::pair<std::uint32_t, std::string>, Source> m_sources;  ///< writes, by register and value
+    bool m_showsNoWrite = false;                                        ///< a read shows a value that nobody wrote
+};
+
+/// Whether operation `next` may follow those whose bits are set in `done`. No write replaces a value that a read still
+/// has to show, so a read may come as soon as its write is done.
+bool mayFollow(const History& ops, unsigned done, std::size_t next) {
+    const auto isDone = [done](std::size_t i) { return (done >> i & 1) != 0; };
+    const auto isWritten = [&](const Operation& read) {
+        for (std::size_t i = 0; i < ops.size(); ++i)
+            if (isDone(i) && ops[i].isWrite && ops[i].key == read.key && ops[i].value == read.value) return true;
+        return read.value == FirstValue;
+    };
+    const Operation& op = ops[next];
+    for (std::size_t i = 0; i < ops.size(); ++i) {
+        if (isDone(i)) continue;
+        const bool isOfClient = ops[i].node == op.node && ops[i].isWrite == op.isWrite;
+        // A write without an answer may be done at any time.
+        if (i < next && isOfClient && ops[i].outcome == Outcome::Ok && op.outcome == Outcome::Ok) return false;
+        if (op.isWrite && !ops[i].isWrite && ops[i].key == op.key && isWritten(ops[i])) return false;
+    }
+    return !isDone(next) && (op.isWrite || isWritten(op));
+}
+
+}  // namespace
+
+std::optional<bool> someOrderExplains(const History& history) {
+    constexpr std::size_t MostSearched = 12;
+    if (history.size() > MostSearched) return std::nullopt;
+    History ops = history;
+    std::erase_if(ops, [](const Operation& op) {
+        const bool mayBeDone = op.isWrite && (op.outcome == Outcome::Open || op.outcome == Outcome::Unknown);
+        return op.outcome != Outcome::Ok && !mayBeDone;
+    });
+    std::vector<bool> isReached(std::size_t{1} << ops.size());  // by the set of operations that are done
+    isReached[0] = true;
+    for (unsigned done = 0; done < isReached.size(); ++done)
+        for (std::size_t next = 0; isReached[done] && next < ops.size(); ++next)
+            if (mayFollow(ops, done, next)) isReached[done | 1U << next] = true;
+    return bool(isReached.back());
+}
+
+bool noOrderExplains(const History& history) {
+    return MustFollow(history).contradicts();
+}
+
+}  // namespace qs::compare

@@ -1,0 +1,132 @@
+#include "engine/simulation/compare/breach.h"
+
+#include <algorithm>
+#include <map>
+
+#include "engine/simulation/compare/linearizable.h"
+#include "engine/simulation/compare/meters.h"
+#include "engine/simulation/compare/workload.h"
+
+namespace qs::compare {
+
+namespace {
+
+VirtualTime endOf(const Operation& op) {
+    return op.outcome == Outcome::Ok ? op.ended : VirtualTime::never();
+}
+
+/// The operations of one register that had begun at that moment, without the answers that came later.
+History upTo(VirtualTime moment, const History& history) {
+    History out;
+    for (const Operation& op : history) {
+        if (op.asked > moment) break;
+        out.push_back(op);
+        if (op.ended > moment) out.back().outcome = Outcome::Open;
+    }
+    return out;
+}
+
+/// The first moment at which the history contradicts itself. Requires: it does so in the end.
+VirtualTime firstBreach(const History& history) {
+    std::vector<VirtualTime> answers;
+    for (const Operation& op : history)
+        if (op.outcome == Outcome::Ok) answers.push_back(op.ended);
+    std::ranges::sort(answers);
+    return *std::ranges::partition_point(answers,
+                                         [&](VirtualTime moment) { return !contradictionIn(upTo(moment, history)); });
+}
+
+/// The operations of `value` that prove that it was there before `last` began and after `first` had ended: one of them
+/// if possible, else two.
+History witnesses(const History& history, const std::string& value, VirtualTime first, VirtualTime last) {
+    const Operation* earliest = nullptr;
+    const Operation* latest = nullptr;
+    for (const Operation& op : history) {
+        if (op.value != value || (!op.isWrite && op.outcome != Outcome::Ok)) continue;
+        if (op.asked > first && endOf(op) < last) return {op};
+        if (!earliest || endOf(op) < endOf(*earliest)) earliest = &op;
+        if (!latest || op.asked > latest->asked) latest = &op;
+    }
+    if (!earliest) return {};
+    return earliest == latest ? History{*earliest} : History{*earliest, *latest};
+}
+
+History breachOfOne(const History& history) {
+    const History known = upTo(firstBreach(history), history);
+    const auto [one, other] = *contradictionIn(known);
+    // The limits between which operations of the other value contradict those of this one.
+    VirtualTime firstEnd = one == FirstValue ? VirtualTime{-1} : VirtualTime::never();
+    VirtualTime lastBegin{-1};
+    const Operation* first = nullptr;
+    const Operation* last = nullptr;
+    for (const Operation& op : known) {
+        if (op.value != one || (!op.isWrite && op.outcome != Outcome::Ok)) continue;
+        if (endOf(op) < firstEnd) {
+            firstEnd = endOf(op);
+            first = &op;
+        }
+        if (op.asked > lastBegin) {
+            lastBegin = op.asked;
+            last = &op;
+        }
+    }
+    History out;
+    if (first) out.push_back(*first);
+    if (last && last != first) out.push_back(*last);
+    if (one != other) std::ranges::copy(witnesses(known, other, firstEnd, lastBegin), std::back_inserter(out));
+    std::ranges::stable_sort(out, {}, &Operation::asked);
+    return out;
+}
+
+/// The first old read, behind the first answer that tells of its value and the write that took its place. Empty: no
+/// read is old.
+History firstOldRead(const History& history) {
+    const std::vector<VirtualTime> ages = agesOfReads(history);
+    const auto age = std::ranges::find_if(ages, [](VirtualTime each) { return each > VirtualTime{}; });
+    if (age == ages.end()) return {};
+    const Operation& read = history[static_cast<std::size_t>(age - ages.begin())];
+    const VirtualTime replacedAt = read.asked - *age;
+    const Operation* shown = nullptr;
+    const Operation* missed = nullptr;
+    for (const Operation& op : history) {
+        if (op.key != read.key || op.outcome != Outcome::Ok) continue;
+        const bool hasValue = op.value == read.value || std::ranges::count(op.beside, read.value) > 0;
+        if (hasValue && (!shown || op.ended < shown->ended)) shown = &op;
+        if (op.isWrite && op.ended == replacedAt) missed = &op;  // the last one to begin
+    }
+    if (read.value.empty() || read.value == FirstValue) return {*missed, read};  // older than all operations
+    return {*shown, *missed, read};
+}
+
+}  // namespace
+
+History breachOf(const History& history) {
+    if (History old = firstOldRead(history); !old.empty()) return old;
+    std::map<std::uint32_t, History> registers;
+    for (const Operation& op : history)
+        registers[op.key].push_back(op);
+    History out;
+    for (const auto& [key, operations] : registers) {
+        if (!contradictionIn(operations)) continue;
+        History found = breachOfOne(operations);
+        if (out.empty() || found.back().asked < out.back().asked) out = std::move(found);
+    }
+    return out;
+}
+
+History stepBackIn(const History& history, const Lineage& lineage) {
+    struct Seen {
+        KnownVersion version;
+        const Operation* by = nullptr;
+    };
+    std::map<std::tuple<NodeId, bool, std::uint32_t>, Seen> newest;  // by client and register
+    for (const Operation& op : history) {
+        if (op.outcome != Outcome::Ok) continue;
+        Seen& seen = newest[{op.node, op.isWrite, op.key}];
+        if (seen.version.goesBackTo(lineage.find(pathOf(op.key), op.value), op.value)) return {*seen.by, op};
+        seen.by = &op;
+    }
+    return {};
+}
+
+}  // namespace qs::compare

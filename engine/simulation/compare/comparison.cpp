@@ -1,0 +1,303 @@
+#include "engine/simulation/compare/comparison.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "engine/simulation/simulator/lab_bounds.h"
+
+namespace qs::compare {
+
+namespace {
+
+/// The sides into which cut links divide the servers: within a side, each reaches another one in both directions. One
+/// side: there is no such cut.
+std::vector<NodeSet> sidesIn(const sim::Lab& lab) {
+    std::vector<NodeSet> out;
+    for (const NodeId node : lab.membership().all().nodes()) {
+        NodeSet side;
+        side.insert(node);
+        const auto reaches = [&](const NodeSet& other) {
+            return std::ranges::any_of(other.nodes(),
+                                       [&](NodeId n) { return !lab.linkCut(n, node) && !lab.linkCut(node, n); });
+        };
+        for (const NodeSet& other : out)
+            if (reaches(other)) side = side.unite(other);
+        std::erase_if(out, [&](const NodeSet& other) { return !other.intersect(side).empty(); });
+        out.push_back(side);
+    }
+    return out;
+}
+
+/// All registers exist before the workload begins, so a server that does not find one shows an old state.
+Outcome outcomeOf(const client::NamedAnswer& answer, bool isWrite) {
+    if (answer.withdrawn) return Outcome::Withdrawn;
+    if (answer.connectionLoss) return Outcome::Unknown;
+    const bool isOk = answer.error == tree::ErrorCode::Ok || (answer.error == tree::ErrorCode::NoNode && !isWrite);
+    return isOk ? Outcome::Ok : Outcome::Failed;
+}
+
+/// Notes what a read has shown. Siblings stand on a line each, the newest first.
+void showIn(Operation& read, const std::string& data) {
+    std::size_t end = data.find('\n');
+    read.value = data.substr(0, end);
+    while (end != std::string::npos) {
+        const std::size_t from = end + 1;
+        end = data.find('\n', from);
+        read.beside.push_back(data.substr(from, end == std::string::npos ? end : end - from));
+    }
+}
+
+}  // namespace
+
+System::System(const SystemPlan& plan)
+    : m_plan(plan),
+      m_lab(plan.lab),
+      m_suite(m_lab.setting()),
+      m_lineage(plan.lab.protocol == Protocol::Eventual && plan.lab.eventual.rules.keepsSiblings),
+      m_distances(plan.lab.membership(), plan.lab.latency) {
+    collect();
+}
+
+/// Returns false if the Lab has refused the command.
+bool System::give(const command::Command& command, const std::string& text) {
+    const auto done = m_lab.execute(command, trace::CommandSource::Scenario);
+    if (!done) {
+        m_refusals.push_back({m_lab.now(), text, done.error().text});
+        return false;
+    }
+    m_commands.emplace_back(m_lab.now(), text);
+    const auto* request = std::get_if<command::ClientRequest>(&command);
+    const auto* start = std::get_if<command::ClientStart>(&command);
+    if (request) ++m_asked[request->client];
+    if (start) m_clients.emplace(start->name, *start);
+    if (!request && !start) m_changedAt = m_lab.now();
+    return true;
+}
+
+/// Lets the client of that request ask for something else about the same znode.
+bool System::ask(command::ClientVerb verb, const command::ClientRequest& like) {
+    command::ClientRequest out;
+    out.client = like.client;
+    out.verb = verb;
+    out.path = like.path;
+    return give(out, command::format(out));
+}
+
+/// The client that reads at this server now. A read-only server takes no session of the ensemble. So there the program
+/// of `reader` opens a second, read-only session, as with any ZooKeeper client. It keeps the first one, and returns to
+/// it as soon as the server has a leader. Source: ZooKeeper 3.8.6 ReadOnlyZooKeeperServer.validateSession().
+std::string System::readerNow(NodeId node, const std::string& reader) {
+    std::string& second = m_second[node];
+    if (m_readOnly.contains(node) && second.empty()) {
+        command::ClientStart start = m_clients.at(reader);
+        const std::string name = "local" + toString(node);  // ZooKeeper calls such a session local
+        start.name = name;
+        for (int number = 2; m_clients.contains(start.name); ++number)
+            start.name = name + "-" + std::to_string(number);
+        if (give(start, command::format(start))) second = start.name;
+    } else if (!second.empty() && m_lab.serving(node)) {
+        command::ClientRequest close;
+        close.client = std::exchange(second, {});
+        close.verb = command::ClientVerb::Close;
+        give(close, command::format(close));
+    }
+    return m_readOnly.contains(node) && !second.empty() ? second : reader;
+}
+
+/// A write waits for a read of its own if siblings are kept: it replaces only what its client has read.
+void System::execute(const Order& order) {
+    const auto parsed = command::parse(order.command);
+    if (!parsed) {
+        m_refusals.push_back({m_lab.now(), order.command, parsed.error().text});
+        return;
+    }
+    command::Command command = *parsed;
+    std::string text = order.command;
+    auto* request = std::get_if<command::ClientRequest>(&command);
+    const bool begins = request && order.begins;
+    const bool isRead = begins && !order.begins->isWrite;
+    const bool readsFirst = begins && order.begins->isWrite && m_lineage.keepsSiblings();
+    if (isRead && m_plan.lab.readOnly) {
+        request->client = readerNow(order.begins->node, request->client);
+        text = command::format(command);
+    }
+    if (isRead && m_plan.syncsReads) ask(command::ClientVerb::Sync, *request);
+    if (!(readsFirst ? ask(command::ClientVerb::Get, *request) : give(command, text))) return;
+    noteSides();
+    if (readsFirst) m_prepared[m_history.size()] = order.command;
+    if (begins) {
+        m_open[{request->client, m_asked[request->client]}] = m_history.size();
+        m_history.push_back(*order.begins);
+        m_history.back().asked = m_lab.now();
+    }
+    noteStops();
+    collect();
+}
+
+void System::noteStops() {
+    for (const auto& [request, index] : m_open) {
+        Operation& op = m_history[index];
+        const bool runs = m_lab.alive(op.node) && !m_lab.frozen(op.node);
+        if (!runs && op.stopped.isNever()) op.stopped = m_lab.now();
+    }
+}
+
+/// A cut that makes no sides, such as one in a single direction, counts as none.
+void System::noteSides() {
+    std::vector<NodeSet> sides = sidesIn(m_lab);
+    if (!m_cuts.empty() && m_cuts.back().until.isNever()) {
+        if (m_cuts.back().sides == sides) return;
+        const Writes still = atRiskWith(sides);
+        std::ranges::copy_if(atRiskWith(m_cuts.back().sides), std::inserter(m_wereAtRisk, m_wereAtRisk.end()),
+                             [&](const auto& write) { return !still.contains(write); });
+        m_cuts.back().until = m_lab.now();
+    }
+    if (sides.size() > 1) m_cuts.push_back({std::move(sides), m_lab.now()});
+}
+
+std::size_t System::atRisk() const {
+    Writes all = m_wereAtRisk;
+    if (!m_cuts.empty() && m_cuts.back().until.isNever()) all.merge(atRiskWith(m_cuts.back().sides));
+    return all.size();
+}
+
+void System::runUntil(VirtualTime until) {
+    if (until <= m_lab.now()) return;  // as in a scenario, nothing happens between two commands at one instant
+    for (;;) {
+        const std::optional<VirtualTime> next = m_lab.nextEventAt();
+        const bool isOver = !next || *next > until;
+        if (!m_due.empty() && (isOver || *next > m_lab.now())) {
+            giveDue();
+        } else if (isOver) {
+            break;
+        } else {
+            m_lab.step();
+            takeAnswers();
+        }
+    }
+    m_lab.runUntil(until);
+    collect();
+}
+
+/// A read whose sync was not done is over, whatever it shows.
+void System::takeAnswers() {
+    for (const client::NamedAnswer& answer : m_lab.takeClientAnswers()) {
+        auto open = m_open.find({answer.client, answer.request});
+        const bool isSync = open == m_open.end() && m_plan.syncsReads;
+        if (isSync) open = m_open.find({answer.client, answer.request + 1});
+        if (open == m_open.end()) continue;
+        Operation& op = m_history[open->second];
+        const Outcome outcome = outcomeOf(answer, op.isWrite);
+        if (isSync && (op.isWrite || outcome == Outcome::Ok)) continue;
+        const bool waitedForRead = m_prepared.contains(open->second);
+        if (waitedForRead && outcome == Outcome::Ok) {
+            m_due.push_back(open->second);
+            m_open.erase(open);
+            continue;
+        }
+        if (waitedForRead) m_prepared.erase(open->second);
+        op.outcome = waitedForRead ? Outcome::Withdrawn : outcome;
+        op.ended = m_lab.now();
+        if (!op.isWrite && op.outcome == Outcome::Ok) showIn(op, answer.data);
+        m_open.erase(open);
+    }
+}
+
+/// Gives the writes whose reads were answered at this instant.
+void System::giveDue() {
+    for (const std::size_t operation : std::exchange(m_due, {})) {
+        const std::string text = m_prepared.extract(operation).mapped();
+        const command::Command command = command::parse(text).value();
+        const std::string client = std::get<command::ClientRequest>(command).client;
+        if (give(command, text)) m_open[{client, m_asked[client]}] = operation;
+    }
+}
+
+void System::collect() {
+    takeAnswers();
+    trace::Batch batch = m_lab.takeBatch();
+    if (batch.records.empty()) return;
+    m_suite.observe(batch, m_lab.tables());
+    m_lineage.take(batch, m_lab.tables());
+    m_distances.take(batch);
+    for (const trace::Record& record : batch.records)
+        m_readOnly.fold(record);
+    m_checks = std::move(batch.checks);
+    if (!m_firstFinding && !batch.findings.empty()) m_firstFinding = batch.findings.front();
+    const auto move = [](auto& from, auto& to) {
+        to.insert(to.end(), std::make_move_iterator(from.begin()), std::make_move_iterator(from.end()));
+    };
+    move(batch.records, m_pending.records);
+    move(batch.texts, m_pending.texts);
+    move(batch.txns, m_pending.txns);
+    move(batch.findings, m_pending.findings);
+}
+
+trace::Batch System::takeBatch() {
+    m_pending.upTo = m_lab.now();
+    m_pending.checks = m_checks;
+    return std::exchange(m_pending, {});
+}
+
+scenario::Scenario System::alone(VirtualTime until) const {
+    const VirtualTime end = std::min(until, m_lab.now());
+    scenario::Scenario out;
+    out.config = m_lab.config();
+    VirtualTime last = VirtualTime::never();
+    for (const auto& [at, text] : m_commands) {
+        if (at > end) break;
+        if (at != last) out.steps.push_back({0, 0, scenario::Delay{true, at}});
+        out.steps.push_back({0, 0, scenario::Do{text, 1}});
+        last = at;
+    }
+    if (last != end) out.steps.push_back({0, 0, scenario::Delay{true, end}});
+    return out;
+}
+
+// --- All systems ---------------------------------------------------------------------------------------------------
+
+Comparison::Comparison(const Plan& plan) : m_plan(plan) {
+    const sim::LabConfig& first = plan.systems.front().lab;
+    m_orders = ordersOf(plan.load, first.membership().all().size(), first.seed, plan.end);
+    m_orders.insert(m_orders.end(), plan.script.begin(), plan.script.end());
+    std::ranges::stable_sort(m_orders, {}, &Order::at);
+    for (const SystemPlan& system : plan.systems)
+        m_systems.emplace_back(system);
+}
+
+void Comparison::runUntil(VirtualTime until) {
+    for (; m_next < m_orders.size() && m_orders[m_next].at <= until; ++m_next) {
+        for (System& system : m_systems) {
+            system.runUntil(m_orders[m_next].at);
+            system.execute(m_orders[m_next]);
+        }
+    }
+    for (System& system : m_systems)
+        system.runUntil(until);
+    m_now = until;
+}
+
+void Comparison::add(const Order& order) {
+    const auto insert = [&order](std::vector<Order>& into) {
+        into.insert(std::ranges::upper_bound(into, order.at, {}, &Order::at), order);
+    };
+    insert(m_plan.script);
+    insert(m_orders);
+    runUntil(m_now);
+}
+
+/// Behind its begin, each command of the load begins an operation.
+std::optional<std::string> Comparison::exceededLimit() const {
+    constexpr auto Limit = sim::bounds::MaxMessagesInFlight;
+    if (std::ranges::none_of(m_systems, [](const System& system) { return system.lab().messagesInFlight() > Limit; }))
+        return std::nullopt;
+    return "the run exceeds the limit of " + std::to_string(Limit) + " messages in flight";
+}
+
+void Comparison::dropLater() {
+    const auto isLater = [this](const Order& order) { return order.at > m_now && !order.begins; };
+    std::erase_if(m_plan.script, isLater);
+    std::erase_if(m_orders, isLater);
+}
+
+}  // namespace qs::compare

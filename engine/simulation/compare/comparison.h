@@ -1,0 +1,122 @@
+// Two to four systems under one clock, with one list of commands and one workload. They share nothing else: the trace
+// of each is that of the same system run alone.
+#pragma once
+
+#include <map>
+#include <memory>
+
+#include "engine/invariants/check.h"
+#include "engine/invariants/read_only_servers.h"
+#include "engine/simulation/compare/distance.h"
+#include "engine/simulation/compare/meters.h"
+#include "engine/simulation/compare/plan.h"
+#include "engine/simulation/scenario/scenario.h"
+
+namespace qs::compare {
+
+/// One of the systems, with what its clients have seen.
+class System {
+public:
+    explicit System(const SystemPlan& plan);
+
+    /// Executes the command now. If the system cannot do it at this moment, refusals() says so.
+    void execute(const Order& order);
+    /// Handles all events up to and including `until`. Does nothing if that is not after lab().now().
+    void runUntil(VirtualTime until);
+
+    const SystemPlan& plan() const { return m_plan; }
+    const sim::Lab& lab() const { return m_lab; }
+    const History& history() const { return m_history; }
+    const Lineage& lineage() const { return m_lineage; }
+    const std::vector<trace::CheckStatus>& checks() const { return m_checks; }
+    /// The first violation that a check has found; nullopt: none.
+    const std::optional<trace::Finding>& firstFinding() const { return m_firstFinding; }
+    /// All cuts that divided the servers, in the order of their times.
+    const std::vector<Cut>& cuts() const { return m_cuts; }
+    /// Time of the last command that was not for a client: of a fault or its end, as a rule. 0: there was none.
+    VirtualTime changedAt() const { return m_changedAt; }
+    /// How far the servers were from their quorums; the first entry is that of the start.
+    const std::vector<Distances>& distances() const { return m_distances.all(); }
+    /// Number of writes that are at risk now, or were so when a cut ended.
+    std::size_t atRisk() const;
+    struct Refusal {
+        VirtualTime at;
+        std::string command;
+        Text reason;
+    };
+    const std::vector<Refusal>& refusals() const { return m_refusals; }
+    /// Trace records since the last call, with the findings of the checks.
+    trace::Batch takeBatch();
+    /// The run so far as a scenario, which gives the same trace. `until`: an earlier moment at which it ends.
+    scenario::Scenario alone(VirtualTime until = VirtualTime::never()) const;
+
+private:
+    bool give(const command::Command& command, const std::string& text);
+    bool ask(command::ClientVerb verb, const command::ClientRequest& like);
+    std::string readerNow(NodeId node, const std::string& reader);
+    void giveDue();
+    void takeAnswers();
+    void collect();
+    void noteStops();
+    void noteSides();
+    Writes atRiskWith(const std::vector<NodeSet>& sides) const { return compare::atRisk(m_history, m_lineage, sides); }
+
+    SystemPlan m_plan;
+    sim::Lab m_lab;
+    check::Suite m_suite;
+    std::vector<trace::CheckStatus> m_checks;
+    std::optional<trace::Finding> m_firstFinding;
+    Lineage m_lineage;
+    History m_history;
+    std::map<std::string, std::uint64_t> m_asked;  ///< number of requests, by client
+    std::map<std::string, command::ClientStart> m_clients;
+    check::ReadOnlyServers m_readOnly;
+    std::map<NodeId, std::string> m_second;  ///< clients in the place of readers, at servers that are or were read-only
+    std::map<std::pair<std::string, std::uint64_t>, std::size_t> m_open;  ///< operations without an answer
+    /// Commands of the writes whose clients read first, by operation. An operation of m_open that is here waits for
+    /// that.
+    std::map<std::size_t, std::string> m_prepared;
+    std::vector<std::size_t> m_due;  ///< of those, the operations whose reads were answered at this instant
+    std::vector<std::pair<VirtualTime, std::string>> m_commands;
+    std::vector<Refusal> m_refusals;
+    std::vector<Cut> m_cuts;
+    VirtualTime m_changedAt;
+    DistanceFold m_distances;
+    Writes m_wereAtRisk;  ///< when a cut ended
+    trace::Batch m_pending;
+};
+
+/// servedBy() of the whole run so far.
+inline std::vector<Served> servedBy(const System& system) {
+    return servedBy(system.history(), system.distances(), system.cuts());
+}
+
+class Comparison {
+public:
+    explicit Comparison(const Plan& plan);
+
+    /// Gives the commands that are due up to and including `until`, and lets all systems run up to then.
+    void runUntil(VirtualTime until);
+    /// Like runUntil(), but advances by at most one second. Between slices, the caller can take the trace or cancel.
+    void runSlice(VirtualTime until) { runUntil(std::min(until, m_now + VirtualTime::ofMs(1000))); }
+    /// Describes the memory limit that a system has exceeded, or returns nullopt. Check this between slices.
+    std::optional<std::string> exceededLimit() const;
+    /// Adds a command for all systems to the plan, and gives it if it is due. Requires: order.at >= now().
+    void add(const Order& order);
+    /// Takes back the commands of the plan that are not due yet. Requires: the load has begun.
+    void dropLater();
+    VirtualTime now() const { return m_now; }
+    /// The plan, with all commands that were added.
+    const Plan& plan() const { return m_plan; }
+    std::vector<System>& systems() { return m_systems; }
+    const std::vector<System>& systems() const { return m_systems; }
+
+private:
+    Plan m_plan;
+    std::vector<Order> m_orders;  ///< those of the workload and of the plan, in the order of their times
+    std::size_t m_next = 0;
+    VirtualTime m_now;
+    std::vector<System> m_systems;
+};
+
+}  // namespace qs::compare

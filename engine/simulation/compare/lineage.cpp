@@ -1,0 +1,157 @@
+#include "engine/simulation/compare/lineage.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace qs::compare {
+
+/// Returns the existing id if the transaction is already known.
+Lineage::Id Lineage::add(trace::TxnRef txn, NodeId node, const trace::Tables& tables) {
+    const auto [known, isNew] = m_byTxn.try_emplace(txn.index, m_writes.size());
+    if (!isNew) return known->second;
+    const tree::Txn& content = *tables.txn(txn);
+    Write write;
+    write.id = known->second;
+    write.zxid = content.zxid;
+    write.path = tree::pathOf(content.body);
+    const tree::Data data = tree::dataOf(content.body);
+    if (data) write.value = *data;
+    write.node = node;
+    write.rank = node ? Rank{content.timeMs, content.zxid.counter(), content.zxid.epoch().value}
+                      : Rank{0, content.zxid.value, 0};
+    m_byZxid[{write.path, write.zxid}] = m_byValue[{write.path, write.value}] = known->second;
+    m_ranks[write.path].insert(write.rank);
+    m_writes.push_back(std::move(write));
+    return known->second;
+}
+
+std::optional<Lineage::Id> Lineage::idOf(const std::string& path, Zxid zxid) const {
+    const auto it = m_byZxid.find({path, zxid});
+    return it == m_byZxid.end() ? std::nullopt : std::optional(it->second);
+}
+
+void Lineage::putOnTop(Id upper, std::optional<Id> lower) {
+    if (!lower) return;
+    m_writes[*lower].hasNext = true;
+    m_writes[upper].onTop.push_back(*lower);
+}
+
+/// Without siblings, each write is on top of one other.
+bool Lineage::isOnTopOf(Id upper, Id lower) const {
+    const Rank end = m_writes[lower].rank;
+    for (Id at = upper; m_writes[at].rank > end && !m_writes[at].onTop.empty(); at = m_writes[at].onTop.front())
+        if (m_writes[at].onTop.front() == lower) return true;
+    return false;
+}
+
+std::size_t Lineage::settled() const {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(m_writes, [](const Write& write) { return write.onTop.size() > 1; }));
+}
+
+void Lineage::take(const trace::Batch& batch, const trace::Tables& tables) {
+    for (const trace::Record& r : batch.records) {
+        m_disks.observe(r, tables);
+        if (const auto* committed = trace::as<trace::Committed>(r)) {
+            followHistory(committed->txn, false, r.at, tables);
+        } else if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
+            followHistory(established->txn, m_hasLostDisk, r.at, tables);
+        } else if (const auto* kept = trace::as<trace::VersionKept>(r)) {
+            noteStored(*kept, r, tables);
+        } else if (trace::as<trace::DiskLost>(r)) {
+            m_hasLostDisk = true;
+            m_openSequences.erase(r.node);
+        }
+    }
+}
+
+/// Makes `end` the last transaction of the history, and rolls back the writes that do not lead to it. If `end` is
+/// already in the history, it normally comes from a deposed leader, so it is ignored unless `canRollBack` is set.
+void Lineage::followHistory(trace::TxnRef end, bool canRollBack, VirtualTime at, const trace::Tables& tables) {
+    std::vector<trace::TxnRef> fresh;
+    trace::TxnRef common = end;
+    for (; common && !m_inHistory.contains(common.index); common = tables.previous(common))
+        fresh.push_back(common);
+    if (fresh.empty() && !canRollBack) return;
+    for (; !m_history.empty() && m_history.back() != common; m_history.pop_back()) {
+        m_inHistory.erase(m_history.back().index);
+        const auto id = m_byTxn.find(m_history.back().index);
+        if (id == m_byTxn.end()) continue;
+        Write& write = m_writes[id->second];
+        write.isRolledBack = true;
+        write.lostAt = at;
+        m_committed.erase(write.path);
+        for (const Id below : std::exchange(write.onTop, {}))
+            m_committed[write.path] = below;
+    }
+    for (; !fresh.empty(); fresh.pop_back()) {
+        const trace::TxnRef txn = m_history.emplace_back(fresh.back());
+        m_inHistory.insert(txn.index);
+        const std::string path(tree::pathOf(tables.txn(txn)->body));
+        if (path.empty()) continue;  // the start or end of a session
+        const Id id = add(txn, {}, tables);
+        m_writes[id].isRolledBack = false;
+        const auto [last, isFirst] = m_committed.try_emplace(path, id);
+        if (!isFirst) putOnTop(id, std::exchange(last->second, id));
+    }
+}
+
+void Lineage::noteStored(const trace::VersionKept& kept, const trace::Record& r, const trace::Tables& tables) {
+    const tree::Txn& txn = *tables.txn(kept.txn);
+    const std::string path(tree::pathOf(txn.body));
+    const std::optional<Id> replaced = idOf(path, kept.replaced);
+    const NodeId origin{static_cast<std::uint16_t>(txn.zxid.epoch().value)};
+    const bool isNew = !m_byTxn.contains(kept.txn.index);
+    const Id id = add(kept.txn, origin, tables);
+    // With siblings there is one record for each version that the write replaces.
+    if (origin == r.node && (isNew || m_keepsSiblings)) putOnTop(id, replaced);
+    if (m_keepsSiblings) return;
+    const auto [sequence, isFirst] = m_openSequences[r.node].try_emplace(path, m_sequences.size());
+    if (isFirst) m_sequences.emplace_back();
+    m_sequences[sequence->second].push_back({id, r.at});
+    if (!replaced || m_writes[*replaced].lostTo || isOnTopOf(id, *replaced)) return;
+    m_writes[*replaced].lostTo = id;
+    m_writes[*replaced].lostAt = r.at;
+}
+
+const Lineage::Write* Lineage::find(const std::string& path, const std::string& value) const {
+    const auto it = m_byValue.find({path, value});
+    return it == m_byValue.end() ? nullptr : &m_writes[it->second];
+}
+
+const Lineage::Write* Lineage::newestAt(const NodeSet& nodes, const std::string& path) const {
+    if (const auto committed = m_committed.find(path); committed != m_committed.end())
+        return &m_writes[committed->second];
+    const Write* out = nullptr;
+    for (const NodeId node : nodes.nodes()) {
+        const check::StoreGhost::Version* held = m_disks.find(node, path);
+        const Write* write = held ? &m_writes[m_byTxn.at(held->txn.index)] : nullptr;
+        if (write && (!out || write->rank > out->rank)) out = write;
+    }
+    return out;
+}
+
+std::optional<Lineage::Rank> Lineage::nextOf(const Write& write) const {
+    const std::set<Rank>& ranks = m_ranks.at(write.path);
+    const auto next = ranks.upper_bound(write.rank);
+    return next == ranks.end() ? std::nullopt : std::optional(*next);
+}
+
+bool KnownVersion::goesBackTo(const Lineage::Write* write, const std::string& value) {
+    if (!write) {
+        const bool isGone = value.empty() && (m_newest || m_isAhead);
+        m_isAhead = m_isAhead || !value.empty();
+        return isGone;
+    }
+    const bool isOlder = m_newest && (write->rank < *m_newest || (m_isAhead && write->rank == *m_newest));
+    if (!isOlder) m_newest = write->rank;
+    m_isAhead = false;
+    return isOlder;
+}
+
+bool Lineage::stands(const Write& write) const {
+    if (!write.node) return !write.isRolledBack;
+    return write.hasNext || m_disks.isAnywhere(write.path, write.zxid);
+}
+
+}  // namespace qs::compare

@@ -1,0 +1,82 @@
+#include "engine/simulation/compare/linearizable.h"
+
+#include <algorithm>
+#include <map>
+
+namespace qs::compare {
+
+namespace {
+
+constexpr VirtualTime Before{-1};
+
+/// A write and the reads that returned its value.
+struct Cluster {
+    std::string value;
+    VirtualTime writeBegan = VirtualTime::never();  ///< never(): no write of the value can have taken effect
+    VirtualTime firstEnd = VirtualTime::never();
+    VirtualTime lastBegin = Before;
+    bool isRead = false;
+    bool isDone = false;  ///< the write was answered
+
+    void add(VirtualTime begin, VirtualTime end) {
+        firstEnd = std::min(firstEnd, end);
+        lastBegin = std::max(lastBegin, begin);
+    }
+};
+
+std::map<std::string, Cluster> clustersOf(const History& history) {
+    std::map<std::string, Cluster> out;
+    Cluster& first = out[FirstValue];
+    first.writeBegan = Before;
+    first.isDone = true;
+    first.add(Before, Before);
+    for (const Operation& op : history) {
+        const bool mayBeDone =
+            op.outcome == Outcome::Ok || op.outcome == Outcome::Open || op.outcome == Outcome::Unknown;
+        if (!mayBeDone || (!op.isWrite && op.outcome != Outcome::Ok)) continue;
+        Cluster& cluster = out[op.value];
+        const bool isOver = op.outcome == Outcome::Ok;
+        cluster.add(op.asked, isOver ? op.ended : VirtualTime::never());
+        if (op.isWrite) {
+            cluster.writeBegan = op.asked;
+            cluster.isDone = isOver;
+        } else {
+            cluster.isRead = true;
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+/// The operations of one value must all come before those of another one if any of them ended before one of the other
+/// began. There is an order unless two values must come before each other: a longer cycle contains such a pair.
+std::optional<Contradiction> contradictionIn(const History& ofOneRegister) {
+    std::vector<Cluster> clusters;
+    for (auto& [value, cluster] : clustersOf(ofOneRegister)) {
+        if (!cluster.isDone && !cluster.isRead) continue;  // a write without an answer that nobody saw need not be done
+        if (cluster.firstEnd < cluster.writeBegan) return Contradiction{value, value};
+        clusters.push_back(cluster);
+        clusters.back().value = value;
+    }
+    std::ranges::sort(clusters, {}, &Cluster::firstEnd);
+    // For each cluster, the latest `lastBegin` among those with an earlier `firstEnd`.
+    const Cluster* latest = nullptr;
+    for (const Cluster& cluster : clusters) {
+        if (latest && latest->firstEnd < cluster.lastBegin && cluster.firstEnd < latest->lastBegin)
+            return Contradiction{latest->value, cluster.value};
+        if (!latest || cluster.lastBegin > latest->lastBegin) latest = &cluster;
+    }
+    return std::nullopt;
+}
+
+std::optional<Contradiction> contradictionInAny(const History& history) {
+    std::map<std::uint32_t, History> registers;
+    for (const Operation& op : history)
+        registers[op.key].push_back(op);
+    for (const auto& [key, operations] : registers)
+        if (auto found = contradictionIn(operations)) return found;
+    return std::nullopt;
+}
+
+}  // namespace qs::compare

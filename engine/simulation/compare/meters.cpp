@@ -1,0 +1,252 @@
+#include "engine/simulation/compare/meters.h"
+
+#include <algorithm>
+
+#include "engine/simulation/compare/any_order.h"
+#include "engine/simulation/compare/linearizable.h"
+#include "engine/simulation/compare/workload.h"
+
+namespace qs::compare {
+
+namespace {
+
+constexpr VirtualTime BeforeAll{-1};
+
+/// The side of the cut on which the server is; none: all servers are on one.
+std::size_t sideOf(NodeId node, const std::vector<NodeSet>& sides) {
+    const auto side = std::ranges::find_if(sides, [&](const NodeSet& each) { return node && each.contains(node); });
+    return static_cast<std::size_t>(side - sides.begin());
+}
+
+/// Moves through the order in which the system chooses between writes, as one client does.
+class SessionOrder {
+public:
+    explicit SessionOrder(const Lineage& lineage) : m_lineage(lineage) {}
+
+    void take(const Operation& op) {
+        const Lineage::Write* write = m_lineage.find(pathOf(op.key), op.value);
+        m_goesBack = m_known[op.key].goesBackTo(write, op.value) || m_goesBack;
+        if (!write) {
+            m_isExplained = false;
+            return;
+        }
+        // A read fits at any place from its write to the next one of the register, and the earliest is best.
+        m_isExplained = m_isExplained && (!op.isWrite || write->rank >= m_place);
+        m_place = std::max(m_place, write->rank);
+        const std::optional<Lineage::Rank> next = m_lineage.nextOf(*write);
+        if (next && m_place >= *next) m_isExplained = false;
+    }
+    bool goesBack() const { return m_goesBack; }
+    bool isExplained() const { return m_isExplained; }
+
+private:
+    const Lineage& m_lineage;
+    std::map<std::uint32_t, KnownVersion> m_known;  ///< by register
+    Lineage::Rank m_place;
+    bool m_goesBack = false;
+    bool m_isExplained = true;
+};
+
+/// The acknowledged operation of each write, by Lineage::Id; null if the write was not acknowledged.
+std::vector<const Operation*> acknowledgedWrites(const History& history, const Lineage& lineage) {
+    std::vector<const Operation*> out(lineage.writes().size());
+    for (const Operation& op : history) {
+        if (!op.isWrite || op.outcome != Outcome::Ok) continue;
+        if (const Lineage::Write* write = lineage.find(pathOf(op.key), op.value)) out[write->id] = &op;
+    }
+    return out;
+}
+
+/// Finds the acknowledged writes after which some disk stored a write that had been acknowledged before they began.
+/// Returns that earlier write for each of them, with the first time at which this happened.
+std::map<const Operation*, Lineage::Stored> overwrittenByEarlier(const History& history, const Lineage& lineage) {
+    const std::vector<const Operation*> acknowledged = acknowledgedWrites(history, lineage);
+    std::map<const Operation*, Lineage::Stored> out;
+    for (const Lineage::Sequence& sequence : lineage.sequences()) {
+        const Lineage::Stored* earliest = nullptr;  // of the later versions, the one that was acknowledged first
+        for (auto stored = sequence.rbegin(); stored != sequence.rend(); ++stored) {
+            const Operation* op = acknowledged[stored->write];
+            if (!op) continue;
+            if (!earliest || op->ended < acknowledged[earliest->write]->ended) earliest = &*stored;
+            if (acknowledged[earliest->write]->ended >= op->asked) continue;
+            Lineage::Stored& first = out.try_emplace(op, *earliest).first->second;
+            if (earliest->at < first.at) first = *earliest;
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+Availability availabilityOf(const History& history, VirtualTime deadline, VirtualTime from, VirtualTime now) {
+    Availability out;
+    for (const Operation& op : history) {
+        if (op.asked < from || now - op.asked < deadline) continue;
+        const bool inTime = op.outcome == Outcome::Ok && op.ended - op.asked <= deadline;
+        if (!inTime && op.stopped - op.asked < deadline) {
+            ++out.together.excluded;
+            out.stopped.insert(op.node);
+            continue;
+        }
+        for (Share* share : {&out.together, &out.byServer[op.node]}) {
+            ++share->due;
+            if (inTime) ++share->answered;
+        }
+        if (!op.isWrite) continue;
+        ++out.writes[op.node].due;
+        if (inTime) ++out.writes[op.node].answered;
+    }
+    return out;
+}
+
+Latency latencyOf(const History& history, bool ofWrites, VirtualTime from) {
+    std::vector<VirtualTime> times;
+    for (const Operation& op : history)
+        if (op.outcome == Outcome::Ok && op.isWrite == ofWrites && op.asked >= from)
+            times.push_back(op.ended - op.asked);
+    if (times.empty()) return {};
+    std::ranges::sort(times);
+    return {times.size(), times[times.size() / 2], times[(times.size() * 99 - 1) / 100]};
+}
+
+std::vector<VirtualTime> agesOfReads(const History& history) {
+    /// Time at which the write began, and the first answer to a write of the register that began then or later.
+    using Ends = std::vector<std::pair<VirtualTime, VirtualTime>>;
+    std::map<std::uint32_t, Ends> writes;
+    std::map<std::pair<std::uint32_t, std::string>, VirtualTime> known;  // since the first answer that tells of a value
+    for (const Operation& op : history) {
+        if (op.outcome != Outcome::Ok) continue;
+        if (op.isWrite) writes[op.key].emplace_back(op.asked, op.ended);
+        const auto note = [&](const std::string& value) {
+            const VirtualTime end = value.empty() || value == FirstValue ? BeforeAll : op.ended;
+            VirtualTime& since = known.try_emplace({op.key, value}, end).first->second;
+            since = std::min(since, end);
+        };
+        note(op.value);
+        std::ranges::for_each(op.beside, note);
+    }
+    for (auto& [key, ends] : writes)
+        for (std::size_t i = ends.size() - 1; i-- > 0;)
+            ends[i].second = std::min(ends[i].second, ends[i + 1].second);
+    std::vector<VirtualTime> out(history.size());
+    for (std::size_t i = 0; i < history.size(); ++i) {
+        const Operation& op = history[i];
+        if (op.isWrite || op.outcome != Outcome::Ok) continue;
+        VirtualTime newest = known.at({op.key, op.value});
+        for (const std::string& sibling : op.beside)
+            newest = std::max(newest, known.at({op.key, sibling}));
+        const Ends& ends = writes[op.key];
+        const auto later = std::ranges::upper_bound(ends, newest, {}, &Ends::value_type::first);
+        if (later != ends.end() && later->second < op.asked) out[i] = op.asked - later->second;
+    }
+    return out;
+}
+
+OldReads oldReadsIn(const History& history) {
+    OldReads out;
+    for (const VirtualTime age : agesOfReads(history)) {
+        if (age == VirtualTime{}) continue;
+        ++out.count;
+        out.oldest = std::max(out.oldest, age);
+    }
+    return out;
+}
+
+std::string_view toString(Consistency v) {
+    switch (v) {
+        case Consistency::None:
+            return "none";
+        case Consistency::PerSession:
+            return "per session";
+        case Consistency::Undecided:
+            return "per session, perhaps sequential";
+        case Consistency::Sequential:
+            return "sequential";
+        case Consistency::Linearizable:
+            return "linearizable";
+    }
+    return "?";
+}
+
+Consistency consistencyOf(const History& history, const Lineage& lineage) {
+    if (!contradictionInAny(history)) return Consistency::Linearizable;
+    std::map<std::pair<NodeId, bool>, SessionOrder> sessions;
+    for (const Operation& op : history)
+        if (op.outcome == Outcome::Ok) sessions.try_emplace({op.node, op.isWrite}, lineage).first->second.take(op);
+    const auto all = [&](bool (SessionOrder::*holds)() const, bool wanted) {
+        return std::ranges::all_of(sessions, [&](const auto& s) { return (s.second.*holds)() == wanted; });
+    };
+    if (all(&SessionOrder::isExplained, true)) return Consistency::Sequential;
+    if (!all(&SessionOrder::goesBack, false)) return Consistency::None;
+    if (const auto isExplained = someOrderExplains(history))
+        return *isExplained ? Consistency::Sequential : Consistency::PerSession;
+    return noOrderExplains(history) ? Consistency::PerSession : Consistency::Undecided;
+}
+
+Writes atRisk(const History& history, const Lineage& lineage, const std::vector<NodeSet>& sides) {
+    if (sides.size() < 2 || lineage.keepsSiblings()) return {};
+    const std::vector<const Operation*> acknowledged = acknowledgedWrites(history, lineage);
+    std::set<std::uint32_t> keys;
+    for (const Operation& op : history)
+        keys.insert(op.key);
+    NodeSet all;
+    for (const NodeSet& side : sides)
+        all = all.unite(side);
+    Writes out;
+    for (const std::uint32_t key : keys) {
+        const Lineage::Write* winner = lineage.newestAt(all, pathOf(key));
+        for (const NodeSet& side : sides) {
+            const Lineage::Write* newest = lineage.newestAt(side, pathOf(key));
+            if (!newest || newest == winner) continue;
+            if (!newest->hasNext && acknowledged[newest->id]) out.emplace(key, newest->value);
+            const Operation* won = acknowledged[winner->id];
+            if (!won) continue;
+            for (const Operation* op : acknowledged)
+                if (op && op->key == key && side.contains(op->node) && op->asked > won->ended)
+                    out.emplace(key, op->value);
+        }
+    }
+    return out;
+}
+
+std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage, const std::vector<Cut>& cuts) {
+    std::vector<LostWrite> out;
+    Writes confirmed;
+    for (const Operation& op : history)
+        if (op.isWrite && (op.outcome == Outcome::Ok || op.outcome == Outcome::Open))
+            confirmed.emplace(op.key, op.value);  // or may be so in a moment
+    const std::map<const Operation*, Lineage::Stored> overwritten = overwrittenByEarlier(history, lineage);
+    for (const Operation& op : history) {
+        if (!op.isWrite || op.outcome != Outcome::Ok) continue;
+        const Lineage::Write* write = lineage.find(pathOf(op.key), op.value);
+        const auto earlier = overwritten.find(&op);
+        const bool toEarlier = earlier != overwritten.end();
+        if (write && !toEarlier && lineage.stands(*write)) continue;
+        LostWrite& lost = out.emplace_back();
+        lost.write = op;
+        if (!write) continue;
+        lost.toEarlier = toEarlier;
+        lost.at = toEarlier ? earlier->second.at : write->lostAt;
+        if (!toEarlier && !write->lostTo) continue;
+        const Lineage::Write& winner = lineage.writes()[toEarlier ? earlier->second.write : *write->lostTo];
+        lost.to = winner.value;
+        lost.toOtherSide = std::ranges::any_of(cuts, [&](const Cut& cut) {
+            return cut.since <= lost.at && cut.until >= op.ended &&
+                   sideOf(winner.node, cut.sides) != sideOf(write->node, cut.sides);
+        });
+        lost.toUnconfirmed = !confirmed.contains({op.key, winner.value});
+    }
+    return out;
+}
+
+Lost lostIn(const History& history, const Lineage& lineage, const std::vector<Cut>& cuts) {
+    Lost out;
+    for (const LostWrite& lost : lostWrites(history, lineage, cuts))
+        ++(lost.toOtherSide   ? out.toOtherSide
+           : lost.toEarlier   ? out.toEarlier
+           : lost.isCrossed() ? out.toOwnSide
+                              : out.toNothing);
+    return out;
+}
+
+}  // namespace qs::compare

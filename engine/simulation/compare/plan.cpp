@@ -1,0 +1,141 @@
+#include "engine/simulation/compare/plan.h"
+
+#include "engine/simulation/scenario/ensemble_line.h"
+#include "engine/simulation/scenario/scenario.h"
+#include "engine/simulation/simulator/lab_bounds.h"
+
+namespace qs::compare {
+
+namespace {
+
+constexpr std::size_t MostSystems = 4;
+/// Every system keeps each of its requests in memory until the comparison ends.
+constexpr std::int64_t MaxRequests = 200'000;
+
+class PlanReader {
+public:
+    explicit PlanReader(const std::string& file) : m_file(file) {}
+
+    Result<Plan> read(std::string_view text) {
+        std::string steps;  // the lines of a scenario, each at its own number
+        for (int number = 1; !text.empty(); ++number) {
+            const auto end = text.find('\n');
+            const std::string_view line = text.substr(0, end);
+            text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
+            if (!takeLine(line, number)) steps += line;
+            if (m_error) return *m_error;
+            steps += '\n';
+        }
+        if (m_out.systems.size() < 2 || m_out.systems.size() > MostSystems)
+            return Error{m_file, "a comparison has two to four lines that begin with system"};
+        for (const SystemPlan& system : m_out.systems)
+            if (system.lab.membership().all() != m_out.systems.front().lab.membership().all())
+                return Error{m_file, "all systems have the same number of nodes"};
+        const auto parsed = scenario::parse(steps, m_file, {}, true);
+        if (!parsed) return parsed.error();
+        m_out.name = parsed->name;
+        m_out.question = parsed->question;
+        for (const scenario::Step& step : parsed->steps)
+            if (!takeStep(step)) return *m_error;
+        return std::move(m_out);
+    }
+
+private:
+    /// Reads a line that scenarios do not have. Returns false for any other.
+    bool takeLine(std::string_view line, int number) {
+        const command::Bindings noNames;
+        const std::vector<scenario::Parameter> noParameters;
+        scenario::LineReader in(line, number, noNames, noParameters);
+        if (in.error()) return false;
+        const command::Token first = in.peek();
+        if (in.take("load")) {
+            if (m_hasLoad) in.fail(first, "a comparison has one load");
+            m_hasLoad = true;
+            m_out.load = readWorkload(in);
+            if (m_out.load.until <= m_out.load.from) in.fail(first, "the load ends before it begins");
+        } else if (in.take("system")) {
+            readSystem(in);
+        } else if (in.take("ensemble")) {
+            in.fail(first, "a comparison has systems in place of an ensemble");
+        } else if (in.take("branch")) {
+            in.fail(first, "a comparison has no branches: each system has one future");
+        } else {
+            return false;
+        }
+        if (in.error()) m_error = Error{m_file + ":" + in.error()->place.english, in.error()->text};
+        return true;
+    }
+
+    void readSystem(scenario::LineReader& in) {
+        SystemPlan& out = m_out.systems.emplace_back();
+        const auto read = in.takeOut("read");
+        scenario::readEnsemble(in, out.lab);
+        if (in.error()) return;
+        out.syncsReads = read && read->text == "read=sync";
+        if (out.lab.protocol == Protocol::Paxos) {
+            in.failHere("Paxos chooses one value and serves no clients: compare zab and eventual");
+        } else if (read && !out.syncsReads) {
+            in.fail(*read, "read takes sync, found " + command::quote(read->text));
+        } else if (out.syncsReads && out.lab.protocol != Protocol::Zab) {
+            in.fail(*read, "only zab has a sync that a read can wait for");
+        }
+    }
+
+    bool takeStep(const scenario::Step& step) {
+        if (const auto* delay = std::get_if<scenario::Delay>(&step.action)) {
+            const VirtualTime next = delay->absolute ? delay->time : m_out.end + delay->time;
+            if (next < m_out.end) return refuse(step, "this time is before that of the step above");
+            if (next > sim::bounds::LongestRun)
+                return refuse(step, "a run lasts at most " + formatDuration(sim::bounds::LongestRun));
+            m_out.end = next;
+        } else if (const auto* command = std::get_if<scenario::Do>(&step.action)) {
+            for (int i = 0; i < command->times; ++i)
+                m_out.script.push_back({m_out.end, command->text});
+        } else if (!std::holds_alternative<scenario::Say>(step.action)) {
+            return refuse(step, "a comparison has commands, times and texts alone: no system waits for another");
+        }
+        if (requests() <= MaxRequests) return true;
+        return refuse(step, "the comparison exceeds the limit of " + std::to_string(MaxRequests) +
+                                " requests and commands; lower the rate or shorten the load");
+    }
+    /// Returns the number of requests and commands that each system receives up to the last step read.
+    std::int64_t requests() const {
+        const Workload& load = m_out.load;
+        const std::int64_t ms = std::max<std::int64_t>(0, (std::min(load.until, m_out.end) - load.from).ms());
+        return ms * load.rate * m_out.systems.front().lab.membership().all().size() / 1000 + std::ssize(m_out.script);
+    }
+    bool refuse(const scenario::Step& step, const std::string& why) {
+        m_error = Error{m_file + ":" + std::to_string(step.line), why};
+        return false;
+    }
+
+    std::string m_file;
+    Plan m_out;
+    bool m_hasLoad = false;
+    std::optional<Error> m_error;
+};
+
+}  // namespace
+
+Result<Plan> parsePlan(std::string_view text, const std::string& file) {
+    return PlanReader(file).read(text);
+}
+
+std::string format(const SystemPlan& system) {
+    const std::string line = scenario::ensembleLine(system.lab).substr(std::string_view("ensemble ").size());
+    return line + (system.syncsReads ? " read=sync" : "");
+}
+
+std::string format(const Plan& plan) {
+    std::string out;
+    if (!plan.name.text.empty()) out += "scenario " + scenario::quoted(plan.name) + "\n";
+    if (!plan.question.text.empty()) out += "question " + scenario::quoted(plan.question) + "\n";
+    for (const SystemPlan& system : plan.systems)
+        out += "system " + format(system) + "\n";
+    out += "load " + format(plan.load) + "\n\n";
+    for (const Order& order : plan.script)
+        out += "at " + formatDuration(order.at) + " " + order.command + "\n";
+    return out + "at " + formatDuration(plan.end) + "\n";
+}
+
+}  // namespace qs::compare

@@ -1,0 +1,46 @@
+// Plan of a comparison, and its text form: two to four systems, one workload, and one list of commands for all.
+//
+//   comparison = scenario TEXT                   the name, as in a scenario file (resources/scenarios/GRAMMAR.md)
+//                [ question TEXT ]               what the comparison answers
+//                system PROTOCOL SETTING...      two to four lines, as `ensemble` lines; equally many nodes each.
+//                                                read=sync: see SystemPlan
+//                [ load SETTING... ]             see Workload
+//                step...                         COMMAND | at TIME [COMMAND] | after TIME [COMMAND] | wait TIME | say
+//                TEXT
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/base/bilingual_text.h"
+#include "engine/base/result.h"
+#include "engine/simulation/compare/workload.h"
+#include "engine/simulation/simulator/lab.h"
+
+namespace qs::compare {
+
+/// One of the systems: its servers, and how its clients read.
+struct SystemPlan {
+    sim::LabConfig lab;
+    /// The readers send a sync before each read (`read=sync`). Requires: Protocol::Zab, which alone has one.
+    bool syncsReads = false;
+};
+
+struct Plan {
+    BilingualText name;
+    BilingualText question;  ///< may be empty
+    std::vector<SystemPlan> systems;
+    Workload load;
+    std::vector<Order> script;  ///< commands for all systems, in the order of their times
+    VirtualTime end;
+};
+
+/// Errors: the place is "file:line" or "file:line:column".
+Result<Plan> parsePlan(std::string_view text, const std::string& file);
+/// The words behind `system`.
+std::string format(const SystemPlan& system);
+/// The text form, which gives the same plan.
+std::string format(const Plan& plan);
+
+}  // namespace qs::compare

@@ -1,0 +1,90 @@
+#include "engine/simulation/compare/workload.h"
+
+#include <algorithm>
+
+#include "engine/base/rng.h"
+
+namespace qs::compare {
+
+namespace {
+
+constexpr VirtualTime ClientsBegin = VirtualTime::ofMs(1000);
+constexpr std::int64_t SecondUs = 1'000'000;
+
+/// Removes `unit` from the end of the word, so that `rate=20/s` reads as `rate=20`.
+command::Token without(std::string_view unit, command::Token word) {
+    if (word.text.ends_with(unit)) word.text.resize(word.text.size() - unit.size());
+    return word;
+}
+
+}  // namespace
+
+Workload readWorkload(scenario::LineReader& in) {
+    Workload out;
+    const auto has = [](const command::Token& t, std::string_view key) { return scenario::LineReader::hasKey(t, key); };
+    while (!in.atEnd()) {
+        const command::Token t = in.next("a setting");
+        if (has(t, "rate")) {
+            out.rate = static_cast<int>(in.numberIn(without("/s", t), "rate", 1, 1000));
+        } else if (has(t, "reads")) {
+            out.reads = static_cast<int>(in.numberIn(without("%", t), "reads", 0, 100));
+        } else if (has(t, "keys")) {
+            out.keys = static_cast<int>(in.numberIn(t, "keys", 1, 100));
+        } else if (has(t, "deadline")) {
+            out.deadline = in.durationIn(t, "deadline");
+        } else if (has(t, "from")) {
+            out.from = in.durationIn(t, "from");
+        } else if (has(t, "until")) {
+            out.until = in.durationIn(t, "until");
+        } else {
+            in.fail(t, "expected rate=, reads=, keys=, deadline=, from= or until=, found " + command::quote(t.text));
+        }
+    }
+    if (!in.error() && out.from <= ClientsBegin) in.failHere("the load begins after " + formatDuration(ClientsBegin));
+    return out;
+}
+
+std::string format(const Workload& load) {
+    return "rate=" + std::to_string(load.rate) + "/s reads=" + std::to_string(load.reads) +
+           "% keys=" + std::to_string(load.keys) + " deadline=" + formatDuration(load.deadline) +
+           " from=" + formatDuration(load.from) +
+           (load.until.isNever() ? std::string() : " until=" + formatDuration(load.until));
+}
+
+std::string pathOf(std::uint32_t key) {
+    return "/r" + std::to_string(key);
+}
+
+std::vector<Order> ordersOf(const Workload& load, int servers, std::uint64_t seed, VirtualTime end) {
+    std::vector<Order> out;
+    out.push_back({ClientsBegin, "client first at all"});
+    for (int key = 0; key < load.keys; ++key)
+        out.push_back({ClientsBegin, "client first: create " + pathOf(static_cast<std::uint32_t>(key)) + " 0"});
+    const std::string patience = " patience " + formatDuration(load.deadline);
+    for (int n = 1; n <= servers; ++n) {
+        const std::string at = std::to_string(n) + " at " + std::to_string(n);
+        out.push_back({ClientsBegin, "client reader" + at + " readonly" + patience});
+        out.push_back({ClientsBegin, "client writer" + at + patience});
+    }
+    Rng rng(seed ^ 0x10adULL);
+    const std::int64_t pause = SecondUs / load.rate;
+    const VirtualTime last = std::min(load.until, end);
+    int writes = 0;
+    for (std::int64_t i = 0; load.from + VirtualTime{i * pause} < last; ++i) {
+        const bool isWrite = (i + 1) * load.reads / 100 == i * load.reads / 100;
+        for (int n = 1; n <= servers; ++n) {
+            Operation asks;
+            asks.node = NodeId{static_cast<std::uint16_t>(n)};
+            asks.isWrite = isWrite;
+            asks.key = static_cast<std::uint32_t>(rng.below(static_cast<std::uint64_t>(load.keys)));
+            asks.asked = load.from + VirtualTime{i * pause + (n - 1) * pause / servers};
+            if (isWrite) asks.value = std::to_string(++writes);
+            const std::string what = isWrite ? "set " + pathOf(asks.key) + " " + asks.value : "get " + pathOf(asks.key);
+            const std::string client = (isWrite ? "writer" : "reader") + std::to_string(n);
+            if (asks.asked < last) out.push_back({asks.asked, "client " + client + ": " + what, asks});
+        }
+    }
+    return out;
+}
+
+}  // namespace qs::compare

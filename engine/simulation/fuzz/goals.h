@@ -1,0 +1,109 @@
+// Reachability goals: situations that a campaign must reach at least once to say much about the engine. GoalWatch finds
+// them in the trace. Source: verification.md 4c.
+#pragma once
+
+#include <array>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/base/membership.h"
+#include "engine/base/protocol.h"
+#include "engine/trace/record/tables.h"
+
+namespace qs::campaign {
+
+struct Goal {
+    int number;  ///< number in the id: 1 stands for W-01
+    std::string_view words;
+    std::string_view outOfReach;  ///< reason why no run can reach the goal; empty: it can be reached
+    int voters = 0;               ///< number of voters that the goal needs; 0: any number from 3 on
+    Protocol protocol = Protocol::Zab;
+};
+/// Id of the goal, such as "W-07".
+std::string idOf(const Goal& goal);
+/// All goals, W-01 to W-45, in order.
+const std::vector<Goal>& goals();
+/// Number of times that each goal was reached; [0] is W-01.
+using GoalCounts = std::array<std::uint64_t, 45>;
+
+/// Counts the goals that one run reaches.
+class GoalWatch {
+public:
+    explicit GoalWatch(const Membership& membership) : m_membership(membership) {}
+
+    void observe(const trace::Record& record, const trace::Tables& tables);
+    /// Counts the goals that only the end of the run decides.
+    void finish();
+    const GoalCounts& counts() const { return m_counts; }
+
+private:
+    struct Node {
+        bool alive = false;
+        bool frozen = false;
+        trace::Role role = trace::Role::Down;
+        trace::Phase phase = trace::Phase::None;
+        bool ledWhenFrozen = false;
+        std::uint64_t establishedWhenFrozen = 0;
+        Zxid voteZxid;
+        Epoch voteEpoch;
+        NodeId voteFor;
+        std::optional<trace::SyncMode> sync;  ///< mode of the synchronization under way; none: there is none
+        bool historyWritten = false;          ///< this synchronization made some history durable
+        bool epochWritten = false;      ///< this synchronization made currentEpoch durable, and the ack has not arrived
+        bool snapUnderWay = false;      ///< a part of a snapshot has arrived, but not NEWLEADER after it
+        std::uint32_t lastCounter = 0;  ///< zxid counter of the node's last proposal
+        Zxid snapshotBegun;
+        bool loggedSince = false;
+    };
+    using Request = std::pair<SessionId, std::int32_t>;
+
+    void hit(int number) { ++m_counts[static_cast<std::size_t>(number - 1)]; }
+    void onStarted(Node& node);
+    void onKilled(NodeId id, Node& node);
+    void onLink(const trace::LinkChanged& e);
+    void onReceived(Node& node, const trace::MessageReceived& e);
+    void onPersisted(Node& node, const trace::Persisted& e);
+    void onDiskRead(Node& node, const trace::DiskRead& e);
+    void onDiskFailed(const Node& node, Phrase reason);
+    void onRole(NodeId id, Node& node, const trace::RoleChanged& e);
+    void onVote(NodeId id, Node& node, const trace::VoteChanged& e);
+    void onEstablished(NodeId id, const trace::EpochEstablished& e, const trace::Tables& tables);
+    void onSync(NodeId leader, const trace::SyncChosen& e);
+    void onCommitted(const trace::Committed& e, const trace::Tables& tables);
+    void onServing(Node& node);
+    void onSession(NodeId id, const trace::SessionOpened& e);
+    void onExpired(SessionId session);
+    void onFired(const trace::WatchFired& e);
+    void onAbandoned(NodeId proposer);
+    void endSync(Node& node);
+    void leaderLost(NodeId id);
+    void connectionLost(ConnectionId connection);
+    NodeSet living() const;
+
+    Membership m_membership;
+    GoalCounts m_counts{};
+    std::map<NodeId, Node> m_nodes;
+    std::set<std::pair<NodeId, NodeId>> m_cuts;
+    std::map<NodeId, std::set<trace::TxnRef>> m_outstanding;  ///< uncommitted proposals, by leader
+    std::uint64_t m_established = 0;
+    bool m_allWereDown = false;
+    struct Session {
+        NodeId node;
+        ConnectionId connection;
+        std::uint64_t established = 0;  ///< number of epochs established when the client last connected
+        bool resumed = false;
+        int replayed = 0;  ///< watches that fired on this connection before the client set a new watch
+    };
+    std::map<SessionId, Session> m_sessions;
+    std::map<ConnectionId, std::set<Request>> m_pending;
+    NodeId m_rejected;  ///< proposer whose ballot was rejected last
+    int m_duelRounds =
+        0;  ///< number of ballots in a row that were rejected, each of another proposer than the one before
+    std::set<Request> m_lost;  ///< write requests whose answers were lost and that are not committed so far
+};
+
+}  // namespace qs::campaign

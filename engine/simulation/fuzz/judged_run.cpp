@@ -1,0 +1,72 @@
+#include "engine/simulation/fuzz/judged_run.h"
+
+namespace qs::campaign {
+
+JudgedRun::JudgedRun(const SeedOptions& options, const Rng& rng, const sim::LabConfig& config)
+    : m_rng(rng), m_config(config), m_lab(m_config), m_suite(m_lab.setting()), m_judge(options.judge) {
+    m_result.seed = options.seed;
+    m_result.replicas = options.replicas;
+    m_result.protocol = options.protocol;
+    if (options.hash) m_hash.emplace(m_lab.setting());
+}
+
+SeedResult JudgedRun::finish() {
+    m_result.totals.simulated = m_lab.now();
+    m_result.totals.checks = m_suite.statuses();
+    m_result.scenario = scenarioText();
+    if (m_hash) m_result.traceHash = m_hash->value();
+    return std::move(m_result);
+}
+
+void JudgedRun::violation(const std::string& what, const std::string& text) {
+    if (over()) return;
+    m_result.violated = what;
+    m_result.text = text;
+}
+
+bool JudgedRun::execute(const std::string& text) {
+    const auto command = command::parse(text);
+    QS_CHECK(command.ok());
+    const VirtualTime at = m_lab.now();
+    if (!m_lab.execute(*command, trace::CommandSource::Campaign)) return false;
+    m_commands.emplace_back(at, text);
+    return true;
+}
+
+void JudgedRun::advance(VirtualTime span) {
+    m_lab.runUntil(m_lab.now() + span);
+    collect();
+}
+
+void JudgedRun::collect() {
+    trace::Batch batch = m_lab.takeBatch();
+    if (m_hash) m_hash->add(batch);
+    m_suite.observe(batch, m_lab.tables());
+    m_result.totals.records += batch.records.size();
+    for (const trace::Record& r : batch.records)
+        note(r);
+    for (const trace::Finding& f : batch.findings)
+        if (m_judge.empty() || f.check == m_judge) violation(f.check, f.text.english);
+    for (const client::NamedAnswer& answer : m_lab.takeClientAnswers())
+        onAnswer(answer);
+    m_lab.takeClientOutput();  // output to outside clients, which nobody reads
+}
+
+std::string JudgedRun::scenarioText() const {
+    scenario::Scenario s;
+    s.name.text = "swarm seed " + std::to_string(m_result.seed) + (over() ? ": " + m_result.violated : "");
+    s.config = m_config;
+    s.steps.push_back({0, 0, scenario::By{trace::CommandSource::Campaign}});
+    VirtualTime last;
+    for (const auto& [at, text] : m_commands) {
+        if (at != last || s.steps.size() == 1) s.steps.push_back({0, 0, scenario::Delay{true, at}});
+        s.steps.push_back({0, 0, scenario::Do{text, 1}});
+        last = at;
+    }
+    for (scenario::Action& each : lastSteps())
+        s.steps.push_back({0, 0, std::move(each)});
+    s.steps.push_back({0, 0, scenario::Verify{}});
+    return scenario::format(s);
+}
+
+}  // namespace qs::campaign

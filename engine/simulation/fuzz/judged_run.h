@@ -1,0 +1,67 @@
+// Base of every run of a swarm: a Lab with its checks, the commands that were given to it, and the verdict. The
+// commands make a scenario that repeats the run.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/base/rng.h"
+#include "engine/invariants/check.h"
+#include "engine/simulation/fuzz/swarm.h"
+#include "engine/simulation/scenario/scenario.h"
+#include "engine/simulation/simulator/lab.h"
+#include "engine/trace/stream/stream_hash.h"
+
+namespace qs::campaign {
+
+class JudgedRun {
+protected:
+    JudgedRun(const SeedOptions& options, const Rng& rng, const sim::LabConfig& config);
+    JudgedRun(const JudgedRun&) = delete;
+    JudgedRun& operator=(const JudgedRun&) = delete;
+    virtual ~JudgedRun() = default;
+
+    /// Takes part of a record that the checks have judged.
+    virtual void note(const trace::Record& r) = 0;
+    /// Takes the answer to a simulated client.
+    virtual void onAnswer(const client::NamedAnswer&) {}
+    /// The steps that lead from the last command to the end of the run.
+    virtual std::vector<scenario::Action> lastSteps() const { return {scenario::Delay{true, m_lab.now()}}; }
+
+    bool over() const { return !m_result.violated.empty(); }
+    /// Notes a violation. Only the first one counts, since others may follow from it.
+    void violation(const std::string& what, const std::string& text);
+    /// Executes a command. Returns false, without any effect, if the command is impossible at this moment.
+    bool execute(const std::string& text);
+    void advance(VirtualTime span);
+    void collect();
+    /// Calls `play`, and completes and returns the result. A failed internal check ends the run as a violation.
+    template <class Play>
+    SeedResult judge(const Play& play) {
+        try {
+            play();
+        } catch (const CheckFailed& failed) {
+            collect();
+            violation("internal", failed.what());
+        }
+        return finish();
+    }
+
+    Rng m_rng;
+    sim::LabConfig m_config;
+    sim::Lab m_lab;
+    check::Suite m_suite;
+    SeedResult m_result;
+
+private:
+    SeedResult finish();
+    std::string scenarioText() const;
+
+    std::string m_judge;
+    std::optional<trace::StreamHash> m_hash;
+    std::vector<std::pair<VirtualTime, std::string>> m_commands;
+};
+
+}  // namespace qs::campaign

@@ -1,0 +1,97 @@
+#include "engine/simulation/fuzz/meta_checks.h"
+
+#include <algorithm>
+
+#include "engine/base/rng.h"
+#include "engine/invariants/check.h"
+#include "engine/simulation/fuzz/shrink.h"
+
+namespace qs::campaign {
+
+namespace {
+
+constexpr std::uint64_t DrillBudget = 60'000;  ///< maximum number of trace records that the drill may simulate
+
+/// Plays the commands of a scenario at their times. Returns true if the check finds a violation. A run that stops at an
+/// assertion of the engine does not count as a violation; shrink() has the same rule.
+bool breaks(const scenario::Scenario& s, const std::string& check) try {
+    sim::Lab lab(s.config);
+    check::Suite suite(lab.setting());
+    const auto playUntil = [&](VirtualTime until) {
+        lab.runUntil(until);
+        trace::Batch batch = lab.takeBatch();
+        suite.observe(batch, lab.tables());
+        return std::ranges::find(batch.findings, check, &trace::Finding::check) != batch.findings.end();
+    };
+    for (const scenario::Step& step : s.steps) {
+        if (const auto* delay = std::get_if<scenario::Delay>(&step.action)) {
+            if (playUntil(delay->time)) return true;
+        } else if (const auto* what = std::get_if<scenario::Do>(&step.action)) {
+            const auto command = command::parse(what->text);
+            if (command) (void)lab.execute(*command, trace::CommandSource::Campaign).ok();
+        }
+    }
+    return playUntil(lab.now());
+} catch (const CheckFailed&) {
+    return false;
+}
+
+struct Timed {
+    std::int64_t ms;
+    const char* command;
+};
+/// A run with a fault outside the fault model: a replica loses a transaction that it acknowledged. An epoch begins
+/// without the transaction (Z-08), then the ensemble delivers another transaction in its place (Z-03).
+constexpr Timed Drill[] = {
+    {3000, "client d at leader"},
+    {3400, "client d: create /before kept"},
+    {4000, "hold PROPOSAL leader->2"},
+    {4100, "client d: create /paid yes"},
+    {4600, "kill all"},
+    {4700, "disk 1 wipe"},
+    {4800, "restart 1,2"},
+};
+constexpr const char* DrillCheck = "Z-03";
+constexpr std::int64_t DrillEndMs = 11000;
+
+}  // namespace
+
+MetaChecks::MetaChecks() {
+    m_statuses = {{"M-01", "Same seed, same trace", "A seed that runs twice writes the same trace, byte for byte."},
+                  {"M-05", "Shrinking keeps the violation",
+                   "The scenario that a failing run is shrunk to breaks the same property."}};
+}
+
+std::optional<std::string> MetaChecks::ranTwice(std::uint64_t first, std::uint64_t second) {
+    return judge(m_statuses[0], true, first == second, "the seed was run twice, and the traces differ");
+}
+
+std::optional<std::string> MetaChecks::wasShrunk(const scenario::Scenario& failing, const scenario::Scenario& shrunk,
+                                                 const std::string& check) {
+    const bool premise = breaks(failing, check);
+    return judge(m_statuses[1], premise, !premise || breaks(shrunk, check),
+                 "a run that breaks " + check + " was shrunk to one that does not");
+}
+
+std::optional<std::string> MetaChecks::shrinkDrill(std::uint64_t seed) {
+    Rng rng(seed);
+    scenario::Scenario failing;
+    failing.config.seed = seed;
+    for (const Timed& timed : Drill) {
+        failing.steps.push_back({0, 0, scenario::Delay{true, VirtualTime::ofMs(timed.ms)}});
+        failing.steps.push_back({0, 0, scenario::Do{timed.command, 1}});
+        if (rng.chance(1, 2)) failing.steps.push_back({0, 0, scenario::Do{"client d: get /before", 1}});
+    }
+    failing.steps.push_back({0, 0, scenario::Delay{true, VirtualTime::ofMs(DrillEndMs)}});
+    return wasShrunk(failing, shrink(failing, DrillCheck, DrillBudget), DrillCheck);
+}
+
+std::optional<std::string> MetaChecks::judge(trace::CheckStatus& status, bool premise, bool holds, std::string text) {
+    ++status.evaluated;
+    if (premise) ++status.premiseTrue;
+    if (holds) return std::nullopt;
+    ++status.violations;
+    return text;
+}
+
+}  // namespace qs::campaign

@@ -1,0 +1,146 @@
+#include "engine/simulation/fuzz/paxos_run.h"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+
+#include "engine/simulation/fuzz/goals.h"
+#include "engine/simulation/fuzz/storm_run.h"
+
+namespace qs::campaign {
+
+namespace {
+
+/// Kinds of messages that a fault may single out; empty: all.
+const std::vector<std::string> Kinds{"", "PREPARE", "PROMISE", "ACCEPT", "ACCEPTED", "REJECT"};
+
+sim::LabConfig drawPaxosConfig(const SeedOptions& options, Rng& rng) {
+    static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
+    sim::LabConfig c;
+    c.protocol = Protocol::Paxos;
+    c.seed = options.seed;
+    c.latency = VirtualTime::ofMs(Latencies[rng.below(4)]);
+    c.paxos.retry = VirtualTime::ofMs(rng.between(50, 300));
+    c.paxos.backoff = static_cast<Backoff>(rng.below(3));
+    const int proposers = static_cast<int>(rng.between(2, 3));
+    const int learners = static_cast<int>(rng.between(1, 2));
+    c.paxos.rules = rng.chance(1, 3) ? PaxosRules::together(options.replicas)
+                                     : PaxosRules::apart(proposers, options.replicas, learners);
+    return c;
+}
+
+class PaxosRun : StormRun {
+public:
+    explicit PaxosRun(const SeedOptions& options) : PaxosRun(options, Rng(options.seed * 0x9e3779b97f4a7c15ULL + 3)) {}
+
+    SeedResult run() {
+        SeedResult out = judge([this] {
+            storm();
+            calm();
+        });
+        out.totals.epochs = m_ballots.size();
+        out.totals.goals = m_goals.counts();
+        return out;
+    }
+
+private:
+    PaxosRun(const SeedOptions& options, Rng rng) : PaxosRun(options, drawPaxosConfig(options, rng), rng) {}
+    PaxosRun(const SeedOptions& options, const sim::LabConfig& config, const Rng& rng)
+        : StormRun(options, rng, config),
+          m_goals(m_lab.membership()),
+          m_rottenDisk(options.replicas > 2 && m_rng.chance(1, 2)) {}
+
+    void note(const trace::Record& r) override {
+        m_goals.observe(r, m_lab.tables());
+        if (const auto* begun = trace::as<trace::BallotBegun>(r)) m_ballots.insert(begun->ballot);
+        if (trace::as<trace::ValueChosen>(r)) ++m_result.totals.committed;
+        if (trace::as<trace::ValueLearned>(r)) m_knowing.insert(r.node);
+        if (trace::as<trace::NodeKilled>(r)) m_knowing.erase(r.node);
+    }
+
+    void propose() {
+        static constexpr const char* Values[] = {"tea", "coffee", "cocoa", "milk"};
+        const std::string node = anyOf(m_config.paxos.rules.proposers);
+        if (execute("propose " + node + ' ' + Values[m_rng.below(4)])) ++m_result.totals.operations;
+    }
+
+    /// Damages the disk of one acceptor, and never that of a second: the others have to know what was chosen.
+    void rotOneDisk() {
+        if (!m_rotten) m_rotten = anyOf(m_config.paxos.rules.acceptors);
+        execute("kill " + *m_rotten);
+        if (execute("disk " + *m_rotten + " rot")) ++m_result.totals.faults;
+        execute("restart " + *m_rotten);
+    }
+
+    void storm() {
+        const VirtualTime end{m_rng.between(LongestStorm.us / 8, LongestStorm.us)};
+        while (!over() && m_lab.now() < end) {
+            if (m_rng.chance(1, 12)) propose();
+            if (m_rng.chance(1, 6) && execute(drawStormFault(Kinds))) ++m_result.totals.faults;
+            if (m_rottenDisk && m_rng.chance(1, 60)) rotOneDisk();
+            advance(Slice);
+        }
+    }
+
+    // --- Calm ------------------------------------------------------------------------------------------------------
+
+    /// Longer than the limit of P-13, so that P-13 reports first.
+    VirtualTime patience() const {
+        const TimeLimits limits = m_lab.timeLimits();
+        return VirtualTime{20 * (limits.tick.us * 4 + limits.connectTimeout.us * 3)};
+    }
+
+    /// Whether the last proposer and all living learners know what is chosen.
+    bool allKnow() const {
+        NodeSet learners;
+        learners.insert(m_last);
+        for (const NodeId n : m_config.paxos.rules.learners.nodes())
+            if (m_lab.alive(n)) learners.insert(n);
+        return learners.without(m_knowing).empty();
+    }
+
+    void calm() {
+        if (over()) return;
+        for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all"})
+            execute(text);
+        // The other proposers forget their values.
+        const NodeSet& proposers = m_config.paxos.rules.proposers;
+        for (const NodeId n : proposers.nodes())
+            execute("kill " + toString(n));
+        execute("restart all");
+        std::vector<NodeId> able;
+        for (const NodeId n : proposers.nodes())
+            if (m_lab.alive(n)) able.push_back(n);
+        m_last = able[m_rng.below(able.size())];
+        execute("propose " + toString(m_last) + " water");
+        ++m_result.totals.operations;
+        const VirtualTime deadline = m_lab.now() + patience();
+        while (!over() && !allKnow() && m_lab.now() < deadline)
+            advance(Slice);
+        if (!allKnow()) {
+            execute("heal all");  // a check judges only when something happens
+            collect();
+        }
+        if (allKnow()) {
+            ++m_result.totals.acknowledged;
+        } else {
+            violation("liveness", "not every learner, or not the proposer, knows what is chosen " +
+                                      toString(patience()) + " after the faults: " + m_lab.status());
+        }
+    }
+
+    GoalWatch m_goals;
+    std::set<Ballot> m_ballots;           ///< ballots that have begun
+    NodeSet m_knowing;                    ///< nodes that know what is chosen
+    NodeId m_last;                        ///< the proposer that goes on alone after the faults
+    bool m_rottenDisk = false;            ///< the disk of one acceptor may rot
+    std::optional<std::string> m_rotten;  ///< the acceptor whose disk may rot
+};
+
+}  // namespace
+
+SeedResult runPaxosSeed(const SeedOptions& options) {
+    return PaxosRun(options).run();
+}
+
+}  // namespace qs::campaign

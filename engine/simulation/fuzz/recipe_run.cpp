@@ -1,0 +1,188 @@
+#include "engine/simulation/fuzz/recipe_run.h"
+
+#include <map>
+#include <set>
+
+#include "engine/invariants/committed_order.h"
+#include "engine/simulation/fuzz/fault_plan.h"
+#include "engine/simulation/fuzz/storm_run.h"
+#include "engine/zookeeper/tree/tree.h"
+
+namespace qs::campaign {
+
+using command::Recipe;
+
+namespace {
+
+constexpr const char* Lock = "/lock";
+constexpr int NamesOfEach = 8;
+/// Names of the clients, in the order of their start: three of the configuration centre, five of the registry, three
+/// with unique names, four at the lock and three candidates.
+constexpr const char* Programs[] = {"ada", "bob", "cem", "dan",  "eve",  "fay",  "gus",  "ida",  "jan",
+                                    "kim", "leo", "mia", "ada2", "bob2", "cem2", "dan2", "eve2", "fay2"};
+
+sim::LabConfig drawRecipeConfig(const SeedOptions& options, Rng& rng) {
+    static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
+    sim::LabConfig c;
+    c.voters = options.replicas;
+    c.seed = options.seed;
+    c.latency = VirtualTime::ofMs(Latencies[rng.below(4)]);
+    c.snapCount = static_cast<std::size_t>(rng.between(20, 400));
+    return c;
+}
+
+class RecipeRun : StormRun {
+public:
+    explicit RecipeRun(const SeedOptions& options)
+        : RecipeRun(options, Rng(options.seed * 0x9e3779b97f4a7c15ULL + 7)) {}
+
+    SeedResult run() {
+        SeedResult out = judge([this] {
+            begin();
+            storm();
+            calm();
+        });
+        out.recipes = true;
+        return out;
+    }
+
+private:
+    RecipeRun(const SeedOptions& options, Rng rng) : RecipeRun(options, drawRecipeConfig(options, rng), rng) {}
+    RecipeRun(const SeedOptions& options, const sim::LabConfig& config, const Rng& rng)
+        : StormRun(options, rng, config) {}
+
+    // --- Promises --------------------------------------------------------------------------------------------------
+
+    void note(const trace::Record& r) override {
+        for (const trace::TxnRef txn : m_order.advance(r, m_lab.tables()))
+            m_committed.apply(*m_lab.tables().txn(txn));
+        if (trace::as<trace::Committed>(r)) ++m_result.totals.committed;
+        if (trace::as<trace::EpochEstablished>(r)) ++m_result.totals.epochs;
+        if (const auto* written = trace::as<trace::FileWritten>(r)) onWritten(*written);
+        if (const auto* learned = trace::as<trace::ClientLearned>(r)) onLearned(*learned);
+    }
+
+    /// The fence takes the tokens in their order, and keeps out nobody who holds the lock.
+    void onWritten(const trace::FileWritten& e) {
+        const std::string& client = m_lab.tables().text(e.client);
+        if (e.refused) {
+            if (e.token == firstInLine()) violation("lock", "the fence refuses " + client + ", which holds the lock");
+            return;
+        }
+        ++m_result.totals.acknowledged;
+        if (e.token < m_newest) violation("lock", client + " writes with an old token over a newer one");
+        m_newest = std::max(m_newest, e.token);
+    }
+
+    /// Czxid of the znode with the lowest number in the queue of the lock; 0: there is none.
+    Zxid firstInLine() const {
+        std::pair<std::string, Zxid> first;
+        m_committed.forEachChild(Lock, [&](std::string_view name, const tree::Znode& znode) {
+            const std::string number(name.substr(name.size() - 10));
+            if (first.first.empty() || number < first.first) first = {number, znode.czxid};
+            return true;
+        });
+        return first.second;
+    }
+
+    void onLearned(const trace::ClientLearned& e) {
+        ++m_result.totals.acknowledged;
+        const std::string& client = m_lab.tables().text(e.client);
+        const std::string& what = m_lab.tables().text(e.what);
+        m_known[client] = what;
+        if (e.recipe != Recipe::Names) return;
+        const std::string number = what.substr(what.find('-') + 1);
+        if (!m_numbers.insert(number).second) violation("names", "the name " + number + " is given twice");
+    }
+
+    // --- The run ---------------------------------------------------------------------------------------------------
+
+    void begin() {
+        for (const char* recipe : {"config /config clients=3 value=v0", "registry /services clients=5",
+                                   "names /names clients=3", "lock /lock clients=4", "election /election clients=3"})
+            execute(std::string("recipe ") + recipe);
+    }
+
+    std::string drawClientFault() {
+        const std::string client = Programs[m_rng.below(std::size(Programs))];
+        switch (m_rng.below(12)) {
+            case 0:
+            case 1:
+                return "freeze client " + client;
+            case 2:
+            case 3:
+            case 4:
+                return "thaw client " + client;
+            case 5:
+                return "reset client " + client + " after " + std::to_string(m_rng.below(200));
+            case 6:
+            case 7:
+                return "release lock";
+            case 8:
+                return "freeze holder";
+            case 9:
+                return "recipe names /names each=" + std::to_string(m_rng.between(1, NamesOfEach));
+            case 10:
+                return "recipe lock /lock wake=" + std::string(m_rng.chance(1, 2) ? "all" : "next");
+            default:
+                return "recipe config /config value=v" + std::to_string(++m_values);
+        }
+    }
+
+    std::string drawAnyFault() {
+        const Membership& membership = m_lab.membership();
+        if (m_rng.chance(1, 2)) return drawClientFault();
+        if (m_badMessages && m_rng.chance(1, 3)) return campaign::drawMessageFault(membership, m_rng);
+        if (m_badDisks && m_rng.chance(1, 4)) return campaign::drawDiskFault(membership, m_rng);
+        if (m_badComputers && m_rng.chance(1, 4)) return campaign::drawComputerFault(membership, m_rng);
+        return campaign::drawFault(membership, m_rng);
+    }
+
+    void storm() {
+        const VirtualTime end = VirtualTime::ofMs(m_rng.between(5000, 30'000));
+        while (!over() && m_lab.now() < end) {
+            if (m_rng.chance(1, 6) && execute(drawAnyFault())) ++m_result.totals.faults;
+            advance(VirtualTime::ofMs(m_rng.between(10, 200)));
+        }
+    }
+
+    void calm() {
+        if (over()) return;
+        for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all",
+                                 "recipe names /names each=8", "recipe config /config value=end"})
+            execute(text);
+        for (const char* client : Programs)
+            execute(std::string("thaw client ") + client);
+        const VirtualTime end = m_lab.now() + VirtualTime::ofMs(60'000);
+        while (!over() && m_lab.now() < end && !disagreement().empty())
+            advance(VirtualTime::ofMs(100));
+        if (!disagreement().empty()) violation("liveness", disagreement());
+    }
+
+    /// The first thing that is not yet as it must be without faults; empty: there is none. ada publishes for bob and
+    /// cem. dan and eve look up fay, gus and ida.
+    std::string disagreement() {
+        if (!m_lab.converged()) return "the servers hold different data: " + m_lab.status();
+        for (const char* reader : {"bob", "cem"})
+            if (m_known[reader] != "end") return std::string(reader) + " has the value " + m_known[reader];
+        for (const char* consumer : {"dan", "eve"})
+            if (m_known[consumer] != "fay gus ida") return std::string(consumer) + " knows of " + m_known[consumer];
+        if (m_numbers.size() != 3 * NamesOfEach) return "names given: " + std::to_string(m_numbers.size());
+        return m_lab.lockHolder().empty() ? "nobody holds the lock" : "";
+    }
+
+    check::CommittedOrder m_order;
+    tree::Tree m_committed;                      ///< what the ensemble has committed, whichever servers know it
+    Zxid m_newest;                               ///< highest token with which a client has written
+    std::set<std::string> m_numbers;             ///< numbers of the names that clients have got
+    std::map<std::string, std::string> m_known;  ///< what each client has learned last
+    int m_values = 0;
+};
+
+}  // namespace
+
+SeedResult runRecipeSeed(const SeedOptions& options) {
+    return RecipeRun(options).run();
+}
+
+}  // namespace qs::campaign

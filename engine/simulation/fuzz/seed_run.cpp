@@ -1,0 +1,475 @@
+// One seed of a swarm, a series of random runs (swarm.h): a phase with load and faults; a quiet phase, in which all
+// nodes or a part of them must converge without faults; and the verdict.
+#include <algorithm>
+#include <optional>
+#include <set>
+
+#include "engine/simulation/fuzz/client_program.h"
+#include "engine/simulation/fuzz/fault_plan.h"
+#include "engine/simulation/fuzz/hostile_bytes.h"
+#include "engine/simulation/fuzz/judged_run.h"
+#include "engine/simulation/fuzz/outside_faults.h"
+#include "engine/simulation/fuzz/paxos_run.h"
+#include "engine/simulation/fuzz/recipe_run.h"
+#include "engine/simulation/fuzz/store_run.h"
+
+namespace qs::campaign {
+
+namespace {
+
+constexpr VirtualTime Slice = VirtualTime::ofMs(50);
+constexpr VirtualTime FaultPhase = VirtualTime::ofMs(25000);
+constexpr VirtualTime LongestFaultPhase = VirtualTime::ofMs(120000);
+constexpr int Clients = 4;
+constexpr int MaxPending = 4;
+constexpr int MostOfTheRude = 12;      ///< requests without an answer that a rude client may have
+constexpr std::uint64_t AskOneIn = 5;  ///< a client sends a request in one of 5 time slices on average
+constexpr std::uint64_t EnoughWrites = 60;
+constexpr std::uint64_t EnoughEpochs = 2;  ///< epochs established after the first one
+/// Maximum number of forced changes of the leader. With two voters the first forced change may only establish the first
+/// epoch, which EnoughEpochs does not count.
+constexpr int ForcedChanges = 3;
+
+/// Whether the leader can change for good: no voter is a quorum by itself, and none belongs to every quorum.
+bool isLively(const Membership& membership) {
+    if (!membership.problem().empty()) return false;
+    const auto voters = membership.voters.nodes();
+    return std::none_of(voters.begin(), voters.end(), [&](NodeId n) {
+        NodeSet alone;
+        alone.insert(n);
+        return membership.isQuorum(alone) || !membership.isQuorum(membership.voters.without(alone));
+    });
+}
+
+void drawWeights(sim::LabConfig& c, Rng& rng) {
+    const sim::LabConfig equal = c;
+    for (int i = 1; i <= c.voters; ++i)
+        c.weights[NodeId{static_cast<std::uint8_t>(i)}] =
+            static_cast<std::uint32_t>(rng.between(i == 1 && c.voters > 3 ? 0 : 1, 2));
+    if (c.voters >= 5 && rng.chance(1, 2)) {
+        c.groups.resize(c.voters >= 6 ? 3 : 2);
+        for (int i = 0; i < c.voters; ++i)
+            c.groups[static_cast<std::size_t>(i) % c.groups.size()].insert(NodeId{static_cast<std::uint8_t>(i + 1)});
+    }
+    if (!isLively(c.membership())) c = equal;
+}
+
+/// Draws settings that most ensembles leave at their defaults.
+void drawRarities(sim::LabConfig& c, Rng& rng) {
+    static constexpr std::int64_t FinalizeWaits[] = {0, 20, 100};
+    if (c.voters >= 3 && rng.chance(1, 8)) drawWeights(c, rng);
+    if (rng.chance(1, 12)) c.firstSequence = INT32_MAX - static_cast<std::int32_t>(rng.between(3, 60));
+    if (rng.chance(1, 12)) c.startCounter = UINT32_MAX - static_cast<std::uint32_t>(rng.between(40, 300));
+    if (rng.chance(1, 4)) c.committedWindow = static_cast<std::size_t>(rng.between(5, 100));
+    if (rng.chance(1, 6)) c.finalizeWait = VirtualTime::ofMs(FinalizeWaits[rng.below(3)]);
+    c.readOnly = rng.chance(1, 6);
+}
+
+sim::LabConfig drawConfig(const SeedOptions& options, Rng& rng) {
+    static constexpr std::int64_t Latencies[] = {2, 5, 10, 20, 40};
+    static constexpr std::int64_t Ticks[] = {200, 300, 500};
+    sim::LabConfig c;
+    c.voters = options.replicas;
+    c.seed = options.seed;
+    c.latency = VirtualTime::ofMs(Latencies[rng.below(5)]);
+    c.tick = VirtualTime::ofMs(Ticks[rng.below(3)]);
+    c.observers = rng.chance(1, 4) ? 1 : 0;
+    c.snapCount = static_cast<std::size_t>(rng.between(20, 400));
+    drawRarities(c, rng);
+    return c;
+}
+
+std::string hex(std::string_view bytes) {
+    static constexpr char Digits[] = "0123456789abcdef";
+    std::string out;
+    for (const char c : bytes) {
+        out += Digits[static_cast<unsigned char>(c) >> 4U];
+        out += Digits[static_cast<unsigned char>(c) & 15U];
+    }
+    return out;
+}
+
+class SeedRun : JudgedRun {
+public:
+    explicit SeedRun(const SeedOptions& options) : SeedRun(options, Rng(options.seed * 0x9e3779b97f4a7c15ULL + 1)) {}
+
+    SeedResult run() {
+        SeedResult out = judge([this] {
+            faultPhase();
+            quietPhase();
+            if (!over()) judgeTree();
+            if (!over()) judgeRegisters();
+        });
+        m_goals.finish();
+        out.totals.goals = m_goals.counts();
+        return out;
+    }
+
+private:
+    SeedRun(const SeedOptions& options, Rng rng) : SeedRun(options, drawConfig(options, rng), rng) {}
+    SeedRun(const SeedOptions& options, const sim::LabConfig& config, const Rng& rng)
+        : JudgedRun(options, rng, config), m_goals(m_lab.membership()), m_outsideFaults(m_lab.membership()) {
+        m_badDisks = m_rng.chance(2, 3);
+        m_badMessages = m_rng.chance(1, 2);
+        m_badComputers = m_rng.chance(1, 2);
+        m_badClients = m_rng.chance(1, 2);
+        m_rottenDisks = m_rng.chance(1, 3);
+        m_hostileClients = m_rng.chance(1, 4);
+        // A generator of its own, so that the other seeds draw the same with and without rude clients.
+        m_rudeClients = Rng(options.seed * 0x9e3779b97f4a7c15ULL + 2).chance(1, 2);
+    }
+
+    void note(const trace::Record& r) override {
+        count(r);
+        m_goals.observe(r, m_lab.tables());
+        m_outsideFaults.observe(r, m_lab.tables());
+    }
+
+    void count(const trace::Record& r) {
+        Totals& t = m_result.totals;
+        if (trace::as<trace::Committed>(r)) ++t.committed;
+        if (const auto* sync = trace::as<trace::SyncChosen>(r)) ++t.syncs[sync->mode];
+        if (trace::as<trace::EpochEstablished>(r)) {
+            if (m_leader) ++t.epochs;
+            if (m_leader && m_leader != r.node) ++t.leaderChanges;
+            m_leader = r.node;
+        }
+    }
+
+    // --- Load ------------------------------------------------------------------------------------------------------
+
+    /// Starts the clients at different nodes. Some know only a few servers: while all of these are frozen, the session
+    /// can expire (W-32). If disks may rot, a node may stay away for good; then every client knows all servers.
+    void startClients() {
+        const auto nodes = m_lab.membership().all().nodes();
+        for (std::size_t i = 0; i < Clients; ++i) {
+            std::string at;
+            NodeSet servers;
+            const std::size_t known = m_rottenDisks ? nodes.size() : nodes.size() - i % nodes.size();
+            for (std::size_t k = 0; k < known; ++k) {
+                const NodeId server = nodes[(i + k) % nodes.size()];
+                at += (at.empty() ? "" : ",") + toString(server);
+                servers.insert(server);
+            }
+            m_servers.push_back(servers);
+            std::vector<std::string> others;
+            for (std::size_t k = 0; k < Clients; ++k)
+                if (k != i) others.push_back("c" + std::to_string(k + 1));
+            m_clients.emplace_back("c" + std::to_string(i + 1), others);
+            const bool readOnly = m_config.readOnly && i + 1 == Clients;
+            execute("client " + m_clients.back().name() + " at " + at + (readOnly ? " readonly" : "") +
+                    (m_rudeClients ? " rude" : ""));
+        }
+    }
+
+    void ask(ClientProgram& client, const std::string& request) {
+        if (!execute("client " + client.name() + ": " + request)) return;
+        client.asked(m_lab.now());
+        ++m_result.totals.operations;
+    }
+
+    /// Sends requests without waiting for their answers.
+    void askMore(ClientProgram& client) {
+        for (std::int64_t more = m_rng.between(0, 3); more > 0; --more)
+            ask(client, client.draw(m_rng));
+        if (m_rng.chance(1, 4)) ask(client, client.sync());
+    }
+
+    void load() {
+        if (m_lab.now() >= m_pauseFrom && m_lab.now() < m_pauseUntil) return;
+        for (ClientProgram& client : m_clients) {
+            if (client.pending() >= (m_rudeClients ? MostOfTheRude : MaxPending) || !m_rng.chance(1, AskOneIn))
+                continue;
+            if (m_rudeClients) askMore(client);
+            ask(client, client.draw(m_rng));
+            if (client.goesOn()) ask(client, client.draw(m_rng));
+        }
+    }
+
+    void onAnswer(const client::NamedAnswer& a) override {
+        const auto client =
+            std::find_if(m_clients.begin(), m_clients.end(), [&](const auto& c) { return c.name() == a.client; });
+        const std::uint64_t before = client->writesOk();
+        const std::string broken = client->answered(a, m_granted);
+        m_result.totals.acknowledged += client->writesOk() - before;
+        if (a.connectionLoss) ++m_result.totals.lost;
+        if (const auto op = client->registerOp(a, m_lab.now())) m_registers.add("/register", *op);
+        if (!broken.empty()) violation("durability", broken);
+    }
+
+    // --- Faults ----------------------------------------------------------------------------------------------------
+
+    bool leadersChanged() const {
+        const Totals& t = m_result.totals;
+        return t.epochs >= EnoughEpochs && (t.leaderChanges >= 1 || m_config.voters <= 2);
+    }
+
+    bool enoughHappened() const { return m_result.totals.acknowledged >= EnoughWrites && leadersChanged(); }
+
+    std::string drawAnyFault() {
+        const Membership& membership = m_lab.membership();
+        if (m_badDisks && m_rng.chance(1, 3)) return drawDiskFault(membership, m_rng);
+        if (m_badMessages && m_rng.chance(1, 3)) return drawMessageFault(membership, m_rng);
+        if (m_badComputers && m_rng.chance(1, 3)) return drawComputerFault(membership, m_rng);
+        if (m_badClients && m_rng.chance(1, 4)) return drawClientReset();
+        return drawFault(membership, m_rng);
+    }
+
+    /// Draws a command that breaks a client's connection after a few bytes, often within a request or an answer.
+    std::string drawClientReset() {
+        const std::string& name = m_clients[m_rng.below(m_clients.size())].name();
+        return "reset client " + name + " after " + std::to_string(m_rng.below(200));
+    }
+
+    /// Damages a disk, if the ensemble can bear it at this moment. A replica may be lost for good, so the damage waits
+    /// until enough has happened with all replicas.
+    void harmADisk() {
+        if (!enoughHappened()) return;
+        const auto commands = m_outsideFaults.draw(m_lab.tables(), m_rng);
+        for (const std::string& command : commands)
+            execute(command);
+        if (!commands.empty()) ++m_result.totals.faults;
+        m_result.totals.outside = m_outsideFaults.outside();
+    }
+
+    void hostileConnection() {
+        m_hostile += 2;
+        const std::string connection = "conn " + std::to_string(m_hostile);
+        const auto nodes = m_lab.membership().all().nodes();
+        if (!execute(connection + " open " + toString(nodes[m_rng.below(nodes.size())]))) return;
+        for (const std::string& piece : drawHostileBytes(m_rng)) {
+            execute(connection + " send " + hex(piece));
+            advance(VirtualTime::ofMs(m_rng.between(1, 30)));
+        }
+        execute(connection + " close");
+        ++m_result.totals.faults;
+    }
+
+    /// Injects a fault. Sometimes the load pauses soon after, so that an epoch may begin without new transactions.
+    void fault() {
+        const bool late = m_lab.now() >= FaultPhase;  // the normal time is over, but too little has happened
+        const std::string command = late ? drawLeaderChange(m_rng) : drawAnyFault();
+        // While a disk skips syncs, only harmADisk() may switch a computer off.
+        const bool power = command.find("poweroff") != std::string::npos;
+        if ((power && m_outsideFaults.lying()) || !execute(command)) return;
+        ++m_result.totals.faults;
+        if (!m_rng.chance(1, 4)) return;
+        m_pauseFrom = m_lab.now() + VirtualTime::ofMs(200);
+        m_pauseUntil = m_lab.now() + VirtualTime::ofMs(m_rng.between(2000, 6000));
+    }
+
+    void faultPhase() {
+        advance(VirtualTime::ofMs(2000));
+        startClients();
+        VirtualTime nextFault = m_lab.now() + VirtualTime::ofMs(1000);
+        while (!over() && m_lab.now() < LongestFaultPhase && (m_lab.now() < FaultPhase || !enoughHappened())) {
+            load();
+            if (m_rottenDisks && m_rng.chance(1, m_outsideFaults.lying() ? 20 : 60)) harmADisk();
+            if (m_hostileClients && m_rng.chance(1, 40)) hostileConnection();
+            if (m_lab.now() >= nextFault) {
+                fault();
+                nextFault = m_lab.now() + VirtualTime::ofMs(m_rng.between(100, 2500));
+            }
+            advance(Slice);
+        }
+        for (int i = 0; i < ForcedChanges && !over() && !leadersChanged(); ++i)
+            forceLeaderChange();
+    }
+
+    bool allVotersServe() const {
+        const auto voters = m_lab.membership().voters.nodes();
+        return m_lab.leader() && std::all_of(voters.begin(), voters.end(), [&](NodeId n) { return m_lab.serving(n); });
+    }
+
+    template <typename Condition>
+    void loadUntil(Condition condition) {
+        const VirtualTime deadline = m_lab.now() + patience();
+        while (!over() && !condition() && m_lab.now() < deadline) {
+            load();
+            advance(Slice);
+        }
+    }
+
+    /// Heals all nodes, then kills the leader and waits for another one. Random faults may keep one node away all the
+    /// time, for example by its disk, so that the same leader always wins.
+    void forceLeaderChange() {
+        liftFaults();
+        execute("restart all");
+        loadUntil([&] { return allVotersServe(); });
+        if (over() || !execute("kill leader")) return;
+        ++m_result.totals.faults;
+        loadUntil([&] { return static_cast<bool>(m_lab.leader()); });
+    }
+
+    // --- Quiet -----------------------------------------------------------------------------------------------------
+
+    /// Nodes that can start. A replica whose disk is damaged beyond repair stays away for good.
+    NodeSet wholeDisks() const {
+        NodeSet out;
+        for (const NodeId n : m_lab.membership().all().nodes())
+            if (m_lab.canStart(n)) out.insert(n);
+        return out;
+    }
+
+    /// Draws the core, the nodes that take part in the quiet phase: half of the time all nodes that can start,
+    /// otherwise a random part of them with a quorum of the voters and a server for every client.
+    void drawCore() {
+        const Membership& membership = m_lab.membership();
+        const auto suffices = [&](NodeSet core) {
+            return membership.isQuorum(core) &&
+                   std::ranges::none_of(m_servers, [&](NodeSet servers) { return servers.intersect(core).empty(); });
+        };
+        m_core = wholeDisks();
+        if (m_rng.chance(1, 2)) return;
+        std::vector<NodeId> left = m_core.nodes();
+        while (!left.empty()) {
+            const auto at = left.begin() + static_cast<std::ptrdiff_t>(m_rng.below(left.size()));
+            NodeSet rest = m_core;
+            rest.erase(*at);
+            if (suffices(rest) && m_rng.chance(1, 2)) m_core = rest;
+            left.erase(at);
+        }
+    }
+
+    /// Keeps a node out of the core: cuts its links to the core, and may kill it. Committed transactions are not lost
+    /// by that, since each quorum has a disk in the core. With read-only mode the node always dies, because a client
+    /// could stay with it for reads.
+    void exclude(NodeId node) {
+        const bool dies = m_rng.chance(1, 2) || m_config.readOnly;
+        if (dies && m_lab.alive(node)) execute("kill " + toString(node));
+        for (const NodeId inside : m_core.nodes())
+            execute("cut " + toString(node) + "<->" + toString(inside));
+    }
+
+    bool converged() const {
+        const NodeId leader = m_lab.leader();
+        if (!leader || !m_core.contains(leader) || m_lab.pendingClientRequests() > 0) return false;
+        const tree::Tree& tree = *m_lab.treeOf(leader);
+        for (const NodeId n : m_core.nodes()) {
+            if (!m_lab.serving(n)) return false;
+            const tree::Tree& other = *m_lab.treeOf(n);
+            if (other.digest() != tree.digest() || other.lastZxid() != tree.lastZxid()) return false;
+        }
+        return true;
+    }
+
+    /// Time in which the core must converge. It is longer than both time limits of Z-23, so that Z-23 reports first,
+    /// and long enough for clients to find a server.
+    VirtualTime patience() const {
+        const TimeLimits limits = m_lab.timeLimits();
+        return limits.electionBound() + limits.syncTimeout() + limits.initTimeout();
+    }
+
+    void awaitConvergence() {
+        const VirtualTime deadline = m_lab.now() + patience();
+        while (!over() && !converged() && m_lab.now() < deadline)
+            advance(VirtualTime::ofMs(200));
+        if (!converged()) {
+            violation("liveness", "not converged " + toString(patience()) +
+                                      " after the core was healed: " + m_lab.status() +
+                                      "; requests without an answer: " + std::to_string(m_lab.pendingClientRequests()));
+        }
+    }
+
+    bool allWrote() const {
+        return std::all_of(m_clients.begin(), m_clients.end(), [](const auto& client) { return client.lastOk(); });
+    }
+
+    /// Ends the faults in force. Dead nodes stay dead and damaged disks stay damaged. An earlier `reset ... after N`
+    /// may still break a connection.
+    void liftFaults() {
+        execute("heal all");
+        execute("disk all ok");
+        execute("slow all ok");
+        execute("skew all 0ms");
+        execute("drift all 1000");
+        execute("thaw all");
+    }
+
+    void quietPhase() {
+        if (over()) return;
+        liftFaults();
+        drawCore();
+        for (const NodeId n : m_lab.membership().all().nodes()) {
+            if (!m_core.contains(n)) {
+                exclude(n);
+            } else if (!m_lab.alive(n)) {
+                execute("restart " + toString(n));
+            }
+        }
+        awaitConvergence();
+        // A client's last write may fail once, if its session has expired; then the next one must succeed.
+        const VirtualTime deadline = m_lab.now() + patience();
+        while (!over() && !allWrote() && m_lab.now() < deadline) {
+            for (ClientProgram& client : m_clients) {
+                if (!client.lastOk()) ask(client, client.last());
+            }
+            awaitConvergence();
+        }
+        for (const ClientProgram& client : m_clients) {
+            if (!client.lastOk())
+                violation("liveness", "client " + client.name() + " cannot write although the core is healed");
+        }
+    }
+
+    void judgeTree() {
+        for (const ClientProgram& client : m_clients) {
+            const auto loss = client.judge(*m_lab.treeOf(m_lab.leader()));
+            if (!loss) continue;
+            violation("durability", loss->text);
+            m_lossStep =
+                scenario::ExpectZnode{loss->mustExist, loss->path, std::nullopt, "leader", VirtualTime::ofMs(1000)};
+        }
+    }
+
+    void judgeRegisters() {
+        const auto verdict = m_registers.judge();
+        m_result.totals.registers = verdict.judged;
+        m_result.totals.undecidedRegisters = verdict.undecided;
+        if (!verdict.broken.empty()) {
+            violation("linearizability",
+                      "no order of what was asked of " + verdict.broken + " explains all answers about it");
+        }
+    }
+
+    std::vector<scenario::Action> lastSteps() const override {
+        const bool whole = m_core == m_lab.membership().all();
+        const bool converges = whole && (!over() || m_lossStep);
+        std::vector<scenario::Action> out =
+            converges ? std::vector<scenario::Action>{scenario::ExpectConverged{patience()}} : JudgedRun::lastSteps();
+        if (m_lossStep) out.emplace_back(*m_lossStep);
+        return out;
+    }
+
+    GoalWatch m_goals;
+    OutsideFaults m_outsideFaults;
+    std::vector<ClientProgram> m_clients;
+    std::set<std::string> m_granted;
+    check::RegisterHistory m_registers;
+    std::optional<scenario::ExpectZnode> m_lossStep;
+    // Kinds of faults that this seed uses, beside crashes, freezes and cuts.
+    bool m_badDisks = false;
+    bool m_badMessages = false;
+    bool m_badComputers = false;
+    bool m_badClients = false;
+    bool m_rottenDisks = false;
+    bool m_hostileClients = false;
+    bool m_rudeClients = false;
+    std::uint32_t m_hostile = 1000001;  ///< last hostile connection; odd numbers, as simulated clients have even ones
+    NodeId m_leader;
+    NodeSet m_core;                  ///< nodes that take part in the quiet phase
+    std::vector<NodeSet> m_servers;  ///< servers that each client knows
+    VirtualTime m_pauseFrom;
+    VirtualTime m_pauseUntil;
+};
+
+}  // namespace
+
+SeedResult runSeed(const SeedOptions& options) {
+    if (options.protocol == Protocol::Paxos) return runPaxosSeed(options);
+    if (options.protocol == Protocol::Eventual) return runStoreSeed(options);
+    if (options.recipes) return runRecipeSeed(options);
+    return SeedRun(options).run();
+}
+
+}  // namespace qs::campaign

@@ -1,0 +1,131 @@
+#include "engine/simulation/fuzz/store_run.h"
+
+#include "engine/simulation/fuzz/storm_run.h"
+
+namespace qs::campaign {
+
+namespace {
+
+/// Kinds of messages that a fault may single out; empty: all.
+const std::vector<std::string> StoreKinds{"", "WRITE", "KEPT", "READ", "DIGEST", "LIST"};
+
+sim::LabConfig drawStoreConfig(const SeedOptions& options, Rng& rng) {
+    static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
+    sim::LabConfig c;
+    c.protocol = Protocol::Eventual;
+    c.voters = options.replicas;
+    c.seed = options.seed;
+    c.latency = VirtualTime::ofMs(Latencies[rng.below(4)]);
+    c.eventual.entropy = VirtualTime::ofMs(rng.between(200, 1000));
+    c.eventual.handoff = rng.chance(3, 4);
+    c.snapCount = static_cast<std::size_t>(rng.between(5, 100));
+    // In every third run several servers take part in each request, up to a majority.
+    if (const auto turn = static_cast<int>(options.seed / 3 % 1000); options.seed % 3 == 0) {
+        const int most = c.voters / 2 + 1;
+        c.eventual.rules = {1 + turn % most, 1 + turn / most % most};
+    }
+    c.eventual.rules.keepsSiblings = options.seed % 7 == 0;
+    return c;
+}
+
+class StoreRun : StormRun {
+public:
+    explicit StoreRun(const SeedOptions& options) : StoreRun(options, Rng(options.seed * 0x9e3779b97f4a7c15ULL + 5)) {}
+
+    SeedResult run() {
+        return judge([this] {
+            for (int n = 1; n <= m_config.voters; ++n)
+                execute("client c" + std::to_string(n) + " at " + std::to_string(n));
+            execute("client mover at all");
+            storm();
+            calm();
+        });
+    }
+
+private:
+    StoreRun(const SeedOptions& options, Rng rng) : StoreRun(options, drawStoreConfig(options, rng), rng) {}
+    StoreRun(const SeedOptions& options, const sim::LabConfig& config, const Rng& rng)
+        : StormRun(options, rng, config) {}
+
+    void note(const trace::Record& r) override {
+        const auto* kept = trace::as<trace::VersionKept>(r);
+        if (kept && m_lab.tables().zxid(kept->txn).epoch().value == r.node.value) ++m_result.totals.committed;
+    }
+
+    // --- Clients ---------------------------------------------------------------------------------------------------
+
+    std::string drawPath() {
+        static constexpr const char* Paths[] = {"/a", "/b", "/c", "/c/x", "/c/y"};
+        return Paths[m_rng.below(5)];
+    }
+    std::string drawRequest() {
+        const std::string path = drawPath();
+        const std::string value = " v" + std::to_string(m_result.totals.operations);
+        switch (m_rng.below(8)) {
+            case 0:
+            case 1:
+                return "create " + path + value;
+            case 2:
+                return "delete " + path;
+            case 3:
+                return "ls " + path;
+            case 4:
+                return "get " + path;
+            default:
+                return "set " + path + value;
+        }
+    }
+    /// A read follows some of the requests at once.
+    void ask() {
+        const auto client = m_rng.below(static_cast<std::uint64_t>(m_config.voters) + 1);
+        const std::string name = client == 0 ? "mover" : "c" + std::to_string(client);
+        if (execute("client " + name + ": " + drawRequest())) ++m_result.totals.operations;
+        if (m_rng.chance(1, 3) && execute("client " + name + ": get " + drawPath())) ++m_result.totals.operations;
+    }
+    void onAnswer(const client::NamedAnswer& answer) override {
+        ++(answer.connectionLoss ? m_result.totals.lost : m_result.totals.acknowledged);
+    }
+
+    // --- The run ---------------------------------------------------------------------------------------------------
+
+    /// Clocks that are wrong let an earlier write win, and break no promise.
+    std::string drawFault() {
+        if (m_badComputers && m_rng.chance(1, 10)) {
+            const std::string ahead = std::to_string(m_rng.between(0, 5000));
+            return "skew " + anyNode() + ' ' + ahead + "ms";
+        }
+        if (m_rng.chance(1, 10)) return "cut " + anyNode() + "<->all";
+        return drawStormFault(StoreKinds);
+    }
+
+    /// A short storm goes on until the seed says something.
+    void storm() {
+        const VirtualTime end{m_rng.between(LongestStorm.us / 8, LongestStorm.us)};
+        const auto isShort = [this] { return m_result.totals.acknowledged < SeedResult::FewestAnswers; };
+        while (!over() && (m_lab.now() < end || (isShort() && m_lab.now() < LongestStorm))) {
+            if (m_rng.chance(1, 3)) ask();
+            if (m_rng.chance(1, 12) && execute(drawFault())) ++m_result.totals.faults;
+            advance(Slice);
+        }
+    }
+
+    /// Longer than the limit of A-02, so that A-02 reports first.
+    void calm() {
+        if (over()) return;
+        for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all"})
+            execute(text);
+        const TimeLimits limits = m_lab.timeLimits();
+        const VirtualTime end = m_lab.now() + VirtualTime{12 * limits.tick.us + 30 * limits.connectTimeout.us};
+        while (!over() && m_lab.now() < end)
+            advance(VirtualTime::ofMs(100));
+        if (!m_lab.converged()) violation("liveness", "the servers hold different data: " + m_lab.status());
+    }
+};
+
+}  // namespace
+
+SeedResult runStoreSeed(const SeedOptions& options) {
+    return StoreRun(options).run();
+}
+
+}  // namespace qs::campaign

@@ -1,0 +1,171 @@
+#include "engine/simulation/model_check/explore.h"
+
+#include <algorithm>
+#include <charconv>
+#include <ctime>
+#include <nlohmann/json.hpp>
+
+#include "engine/base/printable.h"
+#include "engine/simulation/model_check/explore_paxos.h"
+#include "engine/simulation/scenario/runner.h"
+
+namespace qs::explorer {
+
+namespace {
+
+/// Ids of the checks that fail when the Lab runs the schedule; "assertion" if an assertion of the engine fails.
+std::string checksThatSpeak(const scenario::Scenario& schedule) {
+    std::string out;
+    try {
+        for (const trace::CheckStatus& check : scenario::run(schedule).checks)
+            if (check.violations > 0) out += (out.empty() ? "" : " ") + std::string(check.id);
+    } catch (const CheckFailed&) {
+        return "assertion";
+    }
+    return out;
+}
+
+double perSecond(const Exploration& e) {
+    return e.cpuSeconds > 0 ? static_cast<double>(e.search.states) / e.cpuSeconds : 0;
+}
+
+std::string hundredths(double value) {
+    const auto n = static_cast<std::uint64_t>(value * 100);
+    const std::string rest = std::to_string(n % 100);
+    return std::to_string(n / 100) + "." + (rest.size() < 2 ? "0" : "") + rest;
+}
+
+/// Runs the search and counts its processor time.
+template <class M>
+SearchResult<typename M::Event> searched(M& model, const ExploreOptions& options, Exploration& out) {
+    const std::clock_t begin = std::clock();
+    SearchResult<typename M::Event> found = Search<M>(model, {options.depth, options.states}).run();
+    out.cpuSeconds = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
+    out.events = found.path.size();
+    out.search = found;
+    return found;
+}
+
+Result<Exploration> exploreZab(const scenario::Scenario& scenario, const ExploreOptions& options) {
+    const Result<ExplorePlan> plan = planOf(scenario);
+    if (!plan) return plan.error();
+    Exploration out;
+    ZabModel model(exploredConfig(), plan->voters);
+    const ZabModel::State start = model.initial();
+    model.beginAt(replayed(model, plan->events), plan->bounds);
+    const std::vector<ExploreEvent> path = searched(model, options, out).path;
+    if (!out.search.violation) return out;
+    std::vector<ExploreEvent> events = plan->events;
+    events.insert(events.end(), path.begin(), path.end());
+    model.beginAt(start, {});
+    out.counterexample =
+        scheduleOf(model, events, out.search.violation->check + ", found by exploring " + scenario.name.text);
+    out.labFound = checksThatSpeak(*out.counterexample);
+    return out;
+}
+
+/// Number of values that the proposers choose from: the parameter `values`. Errors: the explorer has no room for the
+/// ensemble, or takes no such scenario.
+Result<std::size_t> paxosValues(const scenario::Scenario& scenario) {
+    const auto param = std::ranges::find(scenario.parameters, "values", &scenario::Parameter::name);
+    std::size_t values = 1;
+    if (param != scenario.parameters.end()) {
+        const std::string& text = param->value;
+        const auto read = std::from_chars(text.data(), text.data() + text.size(), values);
+        if (read.ec != std::errc{} || read.ptr != text.data() + text.size() || values < 1 ||
+            values > PaxosModel::Values.size())
+            return Error{scenario.file, "param values: expected a number from 1 to 4, found " + text};
+    }
+    const PaxosRules& rules = scenario.config.paxos.rules;
+    if (!rules.proposers.intersect(rules.acceptors).empty())
+        return Error{scenario.file, "the explorer takes proposers and acceptors on nodes of their own"};
+    if (!PaxosModel::fits(rules, values))
+        return Error{scenario.file, "the explorer has no room for so many acceptors, proposers and values"};
+    if (!std::ranges::all_of(
+            scenario.steps, [](const scenario::Step& s) { return std::holds_alternative<scenario::Verify>(s.action); }))
+        return Error{scenario.file, "the explorer begins Paxos at its start, so the only step it takes is verify"};
+    return values;
+}
+
+/// A scenario that makes the Lab do the commands one by one: every message waits for its command, and no timer runs
+/// out.
+scenario::Scenario paxosSchedule(const scenario::Scenario& explored, const std::vector<std::string>& commands,
+                                 const std::string& name) {
+    constexpr VirtualTime NextToNothing{1};
+    constexpr VirtualTime Settled{20};  // time for a message and for what it makes a disk write
+    constexpr VirtualTime FarAway = VirtualTime::ofMs(1000000);
+    scenario::Scenario out;
+    out.name.text = name;
+    out.config = explored.config;
+    out.config.latency = out.config.fsync = NextToNothing;
+    out.config.paxos.retry = FarAway;
+    out.config.paxos.backoff = Backoff::Fixed;
+    out.steps.push_back({0, 0, scenario::Do{"hold all->all", 1}});
+    for (const std::string& command : commands) {
+        out.steps.push_back({0, 0, scenario::Do{command, 1}});
+        out.steps.push_back({0, 0, scenario::Delay{false, Settled}});
+    }
+    out.steps.push_back({0, 0, scenario::Verify{}});
+    return out;
+}
+
+Result<Exploration> explorePaxos(const scenario::Scenario& scenario, const ExploreOptions& options) {
+    const auto values = paxosValues(scenario);
+    if (!values) return values.error();
+    PaxosModel model(scenario.config.paxos.rules, *values);
+    Exploration out;
+    const std::vector<PaxosModel::Event> path = searched(model, options, out).path;
+    if (!out.search.violation) return out;
+    out.commands = model.commands(path);
+    out.counterexample = paxosSchedule(scenario, out.commands,
+                                       out.search.violation->check + ", found by exploring " + scenario.name.text);
+    out.labFound = checksThatSpeak(*out.counterexample);
+    return out;
+}
+
+}  // namespace
+
+Result<Exploration> explore(const scenario::Scenario& scenario, const ExploreOptions& options) {
+    if (scenario.config.protocol == Protocol::Eventual)
+        return Error{scenario.file, "the explorer knows ZAB and Paxos, not the AP store"};
+    return scenario.config.protocol == Protocol::Paxos ? explorePaxos(scenario, options)
+                                                       : exploreZab(scenario, options);
+}
+
+std::string describe(const Exploration& e, const std::string& file) {
+    const SearchCounts& s = e.search;
+    std::string out = "depth " + std::to_string(s.depth) + ", " + (s.complete ? "complete" : "not complete") + ", " +
+                      std::to_string(s.transitions) + " transitions\n";
+    out += hundredths(e.cpuSeconds) + " s of CPU, " + std::to_string(static_cast<std::uint64_t>(perSecond(e))) +
+           " states a second\n";
+    const std::string states = std::to_string(s.states) + " distinct states\n";
+    if (!s.violation) return out + "no violation\n" + states;
+    out += "VIOLATION " + s.violation->check + " after " + std::to_string(e.events) + " events: " + s.violation->text +
+           "\n";
+    for (const std::string& command : e.commands)
+        out += "    " + command + "\n";
+    if (e.counterexample)
+        out += e.labFound.empty() ? "the Lab does not come to it by these events\n"
+                                  : "the Lab breaks " + e.labFound + "\n";
+    if (!file.empty()) out += "written: " + file + "\n";
+    return out + states;
+}
+
+std::string toJson(const Exploration& e, const std::string& file) {
+    const SearchCounts& s = e.search;
+    nlohmann::json violation;
+    if (s.violation) {
+        violation = {{"check", s.violation->check},
+                     {"text", s.violation->text},
+                     {"events", e.events},
+                     {"lab", e.labFound},
+                     {"scenario", file.empty() ? nlohmann::json() : nlohmann::json(file)}};
+    }
+    const nlohmann::json out = {{"states", s.states},         {"transitions", s.transitions},
+                                {"depth", s.depth},           {"complete", s.complete},
+                                {"cpuSeconds", e.cpuSeconds}, {"statesPerSecond", perSecond(e)},
+                                {"violation", violation}};
+    return printableJson(out);
+}
+
+}  // namespace qs::explorer

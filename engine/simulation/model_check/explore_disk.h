@@ -1,0 +1,78 @@
+// The disk of a replica in the explorer. Durable operations become file operations of storage/, and each sync is an
+// event of its own. The disk judges its durable content by Z-12 and Z-13, and reports which transactions it removed,
+// for Z-15 (verification.md 2).
+#pragma once
+
+#include <deque>
+#include <optional>
+#include <vector>
+
+#include "engine/server/storage/memory_files.h"
+#include "engine/server/storage/recover.h"
+#include "engine/simulation/model_check/explore_histories.h"
+#include "engine/simulation/model_check/explore_search.h"
+
+namespace qs::explorer {
+
+/// The durable content of a disk, as check::DurableLogs derives it from a trace.
+struct DurableLog {
+    std::vector<TxnName> txns;  ///< durable transactions, in zxid order
+    std::size_t sound = 0;      ///< number of transactions, from the start of `txns`, that form one history
+    Epoch acceptedEpoch;
+    Epoch currentEpoch;
+
+    bool holds(TxnName txn) const;
+    /// The transaction with that zxid among the first `sound` ones of `txns`; 0: there is none.
+    TxnName find(Zxid zxid, const Histories& histories) const;
+};
+
+class ExploreDisk {
+public:
+    explicit ExploreDisk(const Histories& histories) : m_histories(&histories) {}
+
+    /// Starts a process on this disk. Returns the state that the process reads; nullopt: the files cannot be read, and
+    /// takeBroken() says why.
+    std::optional<zab::DurableState> start();
+    /// Ends the process only. Finished writes stay in the page cache, so none of them is lost; waiting operations are
+    /// dropped.
+    void crash();
+    void order(const zab::Persist& persist);
+    /// Carries out file operations up to the next sync.
+    void work();
+    bool syncing() const { return m_syncing; }
+    /// Completes the sync under way. Returns the id of the last durable persist, or 0 if no persist became durable.
+    /// Requires: syncing().
+    std::uint64_t finishSync();
+
+    const DurableLog& durable() const { return m_durable; }
+    /// Returns and clears the first property that the disk broke.
+    std::optional<Broken> takeBroken() { return std::exchange(m_broken, std::nullopt); }
+    /// Transactions that truncations, snapshots and starts have removed from the disk since the last call.
+    std::vector<TxnName> takeRemoved() { return std::exchange(m_removed, {}); }
+
+    /// Adds the state of the disk to `out`. Omits which bytes are synced, since the power never fails here. Writes the
+    /// ids of persists relative to `durable`, the id of the last durable persist.
+    void appendState(std::uint64_t durable, StateWords& out) const;
+
+private:
+    void become(const zab::DurableOp& op);
+    void becomeTxn(TxnName txn);
+    void becomeHistory(std::vector<TxnName> txns);
+    void becomeEpochs(Epoch accepted, Epoch current);
+    void learn(const zab::DurableState& found);
+    void judgePromises(Epoch accepted, Epoch current);
+    void broke(const char* check, std::string text);
+
+    const Histories* m_histories;
+    storage::MemoryFiles m_files;
+    std::optional<storage::Store> m_store;  ///< none while no process runs
+    std::vector<zab::Persist> m_waiting;    ///< persists that are ordered, but not yet turned into file operations
+    std::deque<zab::Persist> m_underWay;
+    std::deque<storage::Step> m_steps;
+    bool m_syncing = false;
+    DurableLog m_durable;
+    std::optional<Broken> m_broken;
+    std::vector<TxnName> m_removed;
+};
+
+}  // namespace qs::explorer

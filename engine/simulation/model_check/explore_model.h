@@ -1,0 +1,150 @@
+// All futures of a ZAB ensemble, as a model for Search. It runs the production state machines of zab/ on storage/,
+// without clocks and without node/ and sim/. Quorum connections are FIFO channels that break as a whole. The election
+// channel keeps only the newest vote. Each sync of a disk is an event, so that a crash can fall between any two. Every
+// armed timer can run out.
+//
+// The model is coarser than the Lab:
+// - A dial is answered at once. No replica can tell how long an answer takes.
+// - A leader's tick never finds a learner silent, since there is no time. A broken connection has the same effect.
+// - A crash keeps the page cache: the power never fails.
+//
+// A state is a row of indices into tables (see explore_tables.h). With Caching::Off, for the tests, the model repeats
+// each step on a copy of the replica and computes each fingerprint anew; the states are the same.
+#pragma once
+
+#include <array>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "engine/simulation/model_check/explore_event.h"
+#include "engine/simulation/model_check/explore_ghost.h"
+#include "engine/simulation/model_check/explore_tables.h"
+
+namespace qs::explorer {
+
+enum class Caching : std::uint8_t { On, Off };
+
+class ZabModel {
+public:
+    static constexpr std::size_t MostVoters = 5;
+
+    struct State {
+        std::array<std::uint32_t, MostVoters> nodes{};  ///< indices in m_nodes
+        /// Votes under way, as indices in m_messages; 0: none. linkOf() gives the position for sender and receiver.
+        std::array<std::uint32_t, MostVoters * MostVoters> votes{};
+        /// Messages under way on quorum connections, as indices in m_queues. Positions are as in `votes`.
+        std::array<std::uint32_t, MostVoters * MostVoters> queues{};
+        std::uint32_t ghost = 0;   ///< index in m_ghosts
+        std::uint32_t broken = 0;  ///< index in m_broken; 0: all properties hold
+        ExploreBounds used;
+    };
+    using Event = ExploreEvent;
+
+    /// Starts all processes on empty disks. Requires: 1 to MostVoters voters.
+    ZabModel(const zab::Config& config, int voters, Caching caching = Caching::On);
+    ZabModel(const ZabModel&) = delete;
+    ZabModel& operator=(const ZabModel&) = delete;
+
+    /// Sets the state where the search begins, and the limits on events from there on.
+    void beginAt(const State& state, const ExploreBounds& bounds);
+    /// Adds all events that can happen in the state, whatever the limits.
+    void possible(const State& state, std::vector<Event>& out) const;
+
+    State initial() { return m_initial; }
+    /// Adds those events of possible() that the limits allow.
+    void enabled(const State& state, std::vector<Event>& out) const;
+    /// Returns the state after the event. Requires: possible() lists the event for this state.
+    State apply(const State& state, Event event);
+    Fingerprint fingerprint(const State& state) const;
+    std::optional<Broken> violated(const State& state) const;
+
+    const Membership& membership() const { return m_membership; }
+    const ExploreNode& node(const State& state, NodeId id) const {
+        return m_nodes[state.nodes[indexOf(id)]].value.node;
+    }
+    /// Kind of the first message under way from `from` to `to` on their quorum connection; MessageKind::End stands for
+    /// the end of the connection. Requires: there is one.
+    trace::MessageKind firstKind(const State& state, NodeId from, NodeId to) const;
+    /// The state of all nodes, in the form of Lab::status().
+    std::string status(const State& state) const;
+
+private:
+    /// Index in m_messages that marks the end of a connection.
+    static constexpr std::uint32_t EndOfConnection = 1;
+
+    /// A node with the facts that possible() and apply() need, computed once.
+    struct SharedNode {
+        ExploreNode node;
+        std::uint64_t openEnds = 0;
+        std::uint32_t timers = 0;
+        bool alive = false;
+        bool syncing = false;
+        bool canPropose = false;
+        bool acceptsLearners = false;
+    };
+    /// An output of a node. A message is an index in m_messages.
+    struct Output {
+        enum class Kind : std::uint8_t { Vote, Packet, Closed, ClosedSilently, Dialled, Ghost };
+        Kind kind = Kind::Ghost;
+        NodeId peer;
+        std::uint32_t index = 0;  ///< index in m_messages or m_forGhost
+    };
+    struct Result {
+        std::uint32_t node = 0;  ///< index in m_nodes
+        std::uint32_t broken = 0;
+        std::vector<Output> outputs;
+    };
+    using Queue = std::vector<std::uint32_t>;  ///< indices in m_messages
+
+    static std::size_t indexOf(NodeId id) { return id.value - std::size_t{1}; }
+    static NodeId nodeAt(std::size_t index) { return NodeId{static_cast<std::uint8_t>(index + 1)}; }
+    static std::size_t linkOf(NodeId from, NodeId to) { return indexOf(from) * MostVoters + indexOf(to); }
+
+    const SharedNode& at(const State& state, NodeId id) const { return m_nodes[state.nodes[indexOf(id)]].value; }
+    bool isOpen(const State& state, NodeId end, NodeId peer) const {
+        return NodeSet{at(state, end).openEnds}.contains(peer);
+    }
+    bool allows(const State& state, const Event& event) const;
+
+    void deliverPacket(State& state, NodeId from, NodeId to);
+    void input(State& state, NodeId id, const NodeInput& input, std::uint32_t argument = 0);
+    const Result& stepped(std::uint32_t node, const NodeInput& input, std::uint32_t argument);
+    Result worked(std::uint32_t node, const NodeInput& input);
+    Output numbered(const NodeOutput& output);
+    void carryOut(State& state, NodeId id, const Output& output, NodeId& dialled);
+    void close(State& state, NodeId id, NodeId peer, bool silently);
+    void dial(State& state, NodeId from, NodeId to);
+    void tellGhost(State& state, NodeId id, const NodeOutput& what);
+
+    std::uint32_t numberOf(ExploreNode node);
+    std::uint32_t numberOf(const zab::PeerMessage& message);
+    std::uint32_t numberOf(Queue queue);
+    std::uint32_t numberOf(const Broken& broken);
+    std::uint32_t pushed(std::uint32_t queue, std::uint32_t message);
+    std::uint32_t withoutFirst(std::uint32_t queue);
+
+    Fingerprint fingerprintOfNode(std::uint32_t node) const;
+    Fingerprint fingerprintOfMessage(std::uint32_t message) const;
+    Fingerprint fingerprintOfQueue(std::uint32_t queue) const;
+    Fingerprint fingerprintOfGhost(std::uint32_t ghost) const;
+
+    Membership m_membership;
+    std::vector<NodeId> m_ids;
+    Caching m_caching;
+    Histories m_histories;
+    SharedValues<SharedNode> m_nodes;
+    SharedValues<zab::PeerMessage> m_messages;  ///< [0]: no message, [1]: EndOfConnection
+    SharedValues<Queue> m_queues;               ///< [0]: the empty queue
+    SharedValues<ExploreGhost> m_ghosts;
+    std::vector<NodeOutput> m_forGhost;
+    std::vector<Broken> m_broken;                         ///< [0]: nothing is broken
+    std::unordered_map<std::uint64_t, Result> m_results;  ///< results of steps, by node and input
+    std::unordered_map<std::uint64_t, std::uint32_t> m_pushed;
+    std::unordered_map<std::uint32_t, std::uint32_t> m_withoutFirst;
+    Result m_last;  ///< result of the last step, with Caching::Off
+    State m_initial;
+    ExploreBounds m_bounds;
+};
+
+}  // namespace qs::explorer

@@ -1,0 +1,316 @@
+#include "engine/simulation/model_check/paxos_game.h"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "engine/base/overload.h"
+#include "engine/simulation/model_check/explore_paxos.h"
+#include "engine/simulation/model_check/paxos_step.h"
+
+namespace qs::explorer {
+
+namespace {
+
+using GameEvent = PaxosGame::Event;
+using PaxosPhase = paxos::Proposer::Phase;
+
+Ballot ballotOf(const paxos::Message& message) {
+    return std::visit(overload{
+                          [](const paxos::Accept& m) { return m.proposal.ballot; },
+                          [](const paxos::Accepted& m) { return m.proposal ? m.proposal->ballot : Ballot{}; },
+                          [](const paxos::Chosen& m) { return m.proposal.ballot; },
+                          [](const paxos::Ask&) { return Ballot{}; },
+                          [](const auto& m) { return m.ballot; },
+                      },
+                      message);
+}
+
+/// Order of letters. It makes a search come to the lower ballot first, and to each kind of message after the other.
+auto orderOf(const std::shared_ptr<const PaxosGame::Letter>& letter) {
+    return std::tuple(ballotOf(letter->message), letter->message.index(), letter->from, letter->to);
+}
+
+}  // namespace
+
+PaxosGame::PaxosGame(const PaxosRules& rules) : m_rules(rules), m_begin(start()) {
+    QS_CHECK(rules.proposers.intersect(rules.acceptors).empty());
+    NodeSet some;
+    for (const NodeId acceptor : rules.acceptors.nodes())
+        if (!rules.isQuorum(some)) some.insert(acceptor);
+    m_quorum = static_cast<std::uint32_t>(some.size());
+}
+
+std::shared_ptr<const PaxosGame::Member> PaxosGame::sealed(Member member) {
+    StateWords words;
+    words.add(member.isRunning);
+    if (const auto& proposer = member.node.proposer()) proposer->appendState(words);
+    if (const auto& acceptor = member.node.acceptor()) acceptor->appendState(words);
+    words.add(member.disk.promised);  // less than the acceptor's own promise, if it forgets
+    member.fingerprint = fingerprintOf(words);
+    words.add(member.node.config().self);
+    if (const auto& proposer = member.node.proposer()) words.add(proposer->answered().bits());
+    member.identity = fingerprintOf(words);
+    return std::make_shared<const Member>(std::move(member));
+}
+
+std::shared_ptr<const PaxosGame::Letter> PaxosGame::sealed(Letter letter) {
+    StateWords words;
+    appendState(letter.message, words);
+    letter.fingerprint = fingerprintOf(words);
+    return std::make_shared<const Letter>(std::move(letter));
+}
+
+PaxosGame::State PaxosGame::start() const {
+    State out;
+    for (const NodeId node : m_rules.proposers.unite(m_rules.acceptors).nodes()) {
+        out.members.emplace_back();
+        restart(out, node, {});
+    }
+    return out;
+}
+
+void PaxosGame::beginAt(State state) {
+    tidy(state);
+    m_begin = std::move(state);
+}
+
+PaxosGame::Outcome PaxosGame::outcomeOf(const Member& member, const paxos::Input& input) const {
+    Member next = member;
+    const NodeId self = next.node.config().self;
+    Outcome out;
+    for (paxos::Send& send : steppedOnDisk(next.node, next.disk, input))
+        if (has(send.to)) out.letters.push_back(sealed(Letter{self, send.to, std::move(send.message)}));
+    out.member = sealed(std::move(next));
+    return out;
+}
+
+const PaxosGame::Outcome& PaxosGame::delivered(const Member& member, const Letter& letter) {
+    StateWords key;
+    key.add(letter.from);
+    for (const Fingerprint& each : {member.identity, letter.fingerprint}) {
+        key.add(each.high);
+        key.add(each.low);
+    }
+    const auto [known, isNew] = m_outcomes.try_emplace(fingerprintOf(key));
+    if (isNew) known->second = outcomeOf(member, paxos::Received{letter.from, 0, letter.message});
+    return known->second;
+}
+
+void PaxosGame::put(State& state, const std::shared_ptr<const Member>& member) const {
+    const NodeId node = member->node.config().self;
+    state.members[placeOf(node)] = member;
+    const auto& accepted = member->disk.accepted;
+    if (!accepted) return;
+    const auto ballot = [](const Vote& v) { return v.proposal.ballot; };
+    auto vote = std::ranges::lower_bound(state.votes, accepted->ballot, {}, ballot);
+    if (vote == state.votes.end() || ballot(*vote) != accepted->ballot)
+        vote = state.votes.insert(vote, {*accepted, {}});
+    vote->acceptors.insert(node);
+}
+
+void PaxosGame::step(State& state, NodeId node, const paxos::Input& input) const {
+    put(state, outcomeOf(*state.members[placeOf(node)], input).member);
+}
+
+void PaxosGame::restart(State& state, NodeId node, const paxos::Durable& disk) const {
+    paxos::Config config;
+    config.self = node;
+    config.rules = m_rules;
+    config.backoff = Backoff::None;
+    state.members[placeOf(node)] = sealed({paxos::Node(config, disk), disk});
+}
+
+void PaxosGame::stop(State& state, NodeId node) const {
+    Member next = *state.members[placeOf(node)];
+    next.isRunning = false;
+    state.members[placeOf(node)] = sealed(std::move(next));
+}
+
+paxos::Value PaxosGame::nextValue(const State& state) {
+    for (const std::string_view value : PaxosModel::Values)
+        if (std::ranges::find(state.offered, value) == state.offered.end()) return std::string(value);
+    return "value-" + std::to_string(state.offered.size() + 1);
+}
+
+// --- Messages ------------------------------------------------------------------------------------------------------
+
+const paxos::Proposer* PaxosGame::proposerOf(Ballot ballot, const State& state) {
+    const Member& member = *state.members[placeOf(ballot.proposer())];
+    return member.isRunning && member.node.proposer()->ballot() == ballot ? &*member.node.proposer() : nullptr;
+}
+
+/// Whether the message can still change what is chosen.
+bool PaxosGame::canMatter(const Letter& letter, const State& state) {
+    const auto isIn = [&](Ballot ballot, PaxosPhase phase) {
+        const paxos::Proposer* proposer = proposerOf(ballot, state);
+        return proposer && proposer->phase() == phase;
+    };
+    return std::visit(overload{
+                          [&](const paxos::Prepare& m) { return isIn(m.ballot, PaxosPhase::Prepare); },
+                          [&](const paxos::Promise& m) { return isIn(m.ballot, PaxosPhase::Prepare); },
+                          [&](const paxos::Reject& m) {
+                              return isIn(m.ballot, PaxosPhase::Prepare) || isIn(m.ballot, PaxosPhase::Accept);
+                          },
+                          [&](const paxos::Accept& m) {
+                              const Member& acceptor = *state.members[placeOf(letter.to)];
+                              const Ballot ballot = m.proposal.ballot;
+                              const bool isLate = acceptor.disk.accepted && acceptor.disk.accepted->ballot >= ballot;
+                              const bool canVote = !isLate && acceptor.disk.promised <= ballot;
+                              const bool isRejected = acceptor.node.acceptor()->promised() > ballot;
+                              return canVote || (isRejected && isIn(ballot, PaxosPhase::Accept));
+                          },
+                          [](const auto&) { return false; },
+                      },
+                      letter.message);
+}
+
+/// Removes the letters that can change nothing, so that states that differ in them alone are one. Sorts the others.
+void PaxosGame::tidy(State& state) {
+    std::erase_if(state.letters, [&](const auto& letter) { return !canMatter(*letter, state); });
+    std::ranges::stable_sort(state.letters, {}, orderOf);
+}
+
+/// Whether all proposers are busy with one and the same value. A restart makes a proposer take another.
+bool PaxosGame::isStuck(const State& state) {
+    std::optional<paxos::Value> aim;
+    for (const auto& member : state.members) {
+        const auto& proposer = member->node.proposer();
+        if (!proposer) continue;
+        if (!member->isRunning || proposer->phase() == PaxosPhase::Idle) return false;
+        if (aim && *aim != proposer->aim()) return false;
+        aim = proposer->aim();
+    }
+    return true;
+}
+
+/// Whether a message of the proposer's ballot is under way, in either direction.
+bool PaxosGame::isUnderWay(NodeId proposer, const State& state) {
+    return std::ranges::any_of(state.letters,
+                               [&](const auto& letter) { return letter->from == proposer || letter->to == proposer; });
+}
+
+// --- Events --------------------------------------------------------------------------------------------------------
+
+void PaxosGame::enabled(const State& state, std::vector<Event>& out) const {
+    const auto add = [&](Event::Kind kind, std::size_t place) {
+        out.push_back({kind, static_cast<std::uint8_t>(place)});
+    };
+    for (std::size_t i = 0; i < std::min<std::size_t>(state.letters.size(), UINT8_MAX); ++i)
+        if (state.members[placeOf(state.letters[i]->to)]->isRunning) add(Event::Kind::Deliver, i);
+    for (std::size_t i = 0; i < state.members.size(); ++i) {
+        const Member& member = *state.members[i];
+        if (!member.isRunning) {
+            add(Event::Kind::Restart, i);
+        } else if (const auto& acceptor = member.node.acceptor()) {
+            if (member.disk.promised < acceptor->promised()) add(Event::Kind::Restart, i);  // it will forget
+        } else if (member.node.proposer()->phase() == PaxosPhase::Idle) {
+            add(Event::Kind::Propose, i);
+        } else {
+            if (isStuck(state)) add(Event::Kind::Restart, i);
+            if (!isUnderWay(member.node.config().self, state)) add(Event::Kind::Repeat, i);
+        }
+    }
+}
+
+PaxosGame::State PaxosGame::apply(const State& state, const Event& event) {
+    State out = state;
+    const auto follow = [&](const Outcome& outcome) {
+        put(out, outcome.member);
+        out.letters.insert(out.letters.end(), outcome.letters.begin(), outcome.letters.end());
+    };
+    if (event.kind == Event::Kind::Deliver) {
+        const Letter& letter = *state.letters[event.place];
+        out.letters.erase(out.letters.begin() + event.place);
+        follow(delivered(*state.members[placeOf(letter.to)], letter));
+    } else {
+        const Member& member = *state.members[event.place];
+        if (event.kind == Event::Kind::Restart) {
+            restart(out, member.node.config().self, member.disk);
+        } else if (event.kind == Event::Kind::Repeat) {
+            follow(outcomeOf(member, paxos::TimerFired{TimerKind::Repeat}));
+        } else {
+            out.offered.push_back(nextValue(state));
+            follow(outcomeOf(member, paxos::Propose{out.offered.back()}));
+        }
+    }
+    tidy(out);
+    return out;
+}
+
+Fingerprint PaxosGame::fingerprint(const State& state) const {
+    StateWords whole;
+    std::vector<Fingerprint> acceptors;
+    for (const auto& member : state.members) {
+        if (member->node.proposer()) {
+            whole.add(member->fingerprint.high);
+            whole.add(member->fingerprint.low);
+            continue;
+        }
+        const NodeId acceptor = member->node.config().self;
+        StateWords words;
+        words.add(member->fingerprint.high);
+        words.add(member->fingerprint.low);
+        for (const auto& other : state.members)
+            if (const auto& proposer = other->node.proposer()) words.add(proposer->answered().contains(acceptor));
+        for (const Vote& vote : state.votes)
+            words.add(vote.acceptors.contains(acceptor));
+        for (const auto& letter : state.letters)
+            if (letter->from == acceptor || letter->to == acceptor) words.add(letter->fingerprint.high);
+        acceptors.push_back(fingerprintOf(words));
+    }
+    std::ranges::sort(acceptors);
+    for (const Fingerprint& each : acceptors) {
+        whole.add(each.high);
+        whole.add(each.low);
+    }
+    for (const Vote& vote : state.votes)
+        whole.add(vote.proposal.ballot);
+    whole.add(state.offered.size());
+    return fingerprintOf(whole);
+}
+
+std::uint32_t PaxosGame::leastLeft(const State& state) const {
+    struct Way {
+        std::uint32_t moves;
+        std::optional<paxos::Value> value;  ///< value that it gets chosen; nullopt: still open
+    };
+    const auto missing = [this](std::size_t there) {
+        return m_quorum - std::min(m_quorum, static_cast<std::uint32_t>(there));
+    };
+    // A further ballot takes a proposal or a rejection, and a quorum each of PREPARE, PROMISE and ACCEPT.
+    const Way further{1 + 3 * m_quorum, std::nullopt};
+    std::vector<Way> ways{further, further};
+    for (const Vote& vote : state.votes)
+        ways.push_back({missing(static_cast<std::size_t>(vote.acceptors.size())), vote.proposal.value});
+    for (const auto& letter : state.letters)  // that of an abandoned ballot, too, can still be accepted
+        if (const auto* accept = std::get_if<paxos::Accept>(&letter->message))
+            ways.push_back({m_quorum, accept->proposal.value});
+    for (const auto& member : state.members) {
+        const auto& proposer = member->node.proposer();
+        if (!proposer || !member->isRunning) continue;
+        if (proposer->phase() == PaxosPhase::Accept) ways.push_back({m_quorum, proposer->aim()});
+        if (proposer->phase() != PaxosPhase::Prepare) continue;
+        const auto answered = static_cast<std::size_t>(proposer->answered().size());
+        const auto promises = static_cast<std::size_t>(std::ranges::count_if(state.letters, [&](const auto& letter) {
+            return letter->to == member->node.config().self && std::holds_alternative<paxos::Promise>(letter->message);
+        }));
+        ways.push_back({missing(answered + promises) + missing(answered) + m_quorum, std::nullopt});
+    }
+    std::uint32_t least = UINT32_MAX;
+    for (auto one = ways.begin(); one != ways.end(); ++one)
+        for (auto other = ways.begin(); other != one; ++other)
+            if (!one->value || !other->value || *one->value != *other->value)
+                least = std::min(least, one->moves + other->moves);
+    return least;
+}
+
+std::optional<Broken> PaxosGame::violated(const State& state) const {
+    std::set<paxos::Value> chosen;
+    for (const Vote& vote : state.votes)
+        if (m_rules.isQuorum(vote.acceptors)) chosen.insert(vote.proposal.value);
+    if (chosen.size() < 2) return std::nullopt;
+    return Broken{"P-01", *chosen.begin() + " and " + *chosen.rbegin() + " are chosen"};
+}
+
+}  // namespace qs::explorer

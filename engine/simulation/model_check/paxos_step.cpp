@@ -1,0 +1,24 @@
+#include "engine/simulation/model_check/paxos_step.h"
+
+namespace qs::explorer {
+
+std::vector<paxos::Send> steppedOnDisk(paxos::Node& node, paxos::Durable& disk, const paxos::Input& input) {
+    std::vector<paxos::Send> out;
+    paxos::Effects effects;
+    node.step(input, effects);
+    std::uint64_t persisted = 0;
+    for (paxos::Effect& effect : effects) {
+        if (auto* persist = std::get_if<paxos::Persist>(&effect)) {
+            paxos::apply(persist->op, disk);
+            persisted = persist->id;
+        } else if (auto* send = std::get_if<paxos::Send>(&effect)) {
+            out.push_back(std::move(*send));
+        }
+    }
+    effects.clear();
+    if (persisted > 0) node.step(paxos::Persisted{persisted}, effects);
+    QS_CHECK(effects.empty());
+    return out;
+}
+
+}  // namespace qs::explorer

@@ -1,0 +1,153 @@
+#include "engine/simulation/operator_fuzz/vote_network.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace qs::campaign {
+
+using host::Transport;
+
+/// One end of a connection. The system takes flushed bytes at once, so only gathered ones are unsent.
+class VoteNetwork::End : public host::Connection, public std::enable_shared_from_this<End> {
+public:
+    End(const Surroundings& around, NodeId own, NodeId other, std::uint16_t ownPort, std::uint16_t port)
+        : self(own), peer(other), m_around(around), m_ownPort(ownPort), m_port(port) {}
+    void join(const std::shared_ptr<End>& other) { m_other = other; }
+
+    void start(OnBytes onBytes, OnEnd onEnd) override {
+        m_onBytes = std::move(onBytes);
+        m_onEnd = std::move(onEnd);
+    }
+    void whenWritten(std::function<void()> f) override { m_onWritten = std::move(f); }
+    void write(std::string_view bytes) override { m_gathered += bytes; }
+    void flush() override {
+        if (m_closed) return;
+        if (!m_gathered.empty()) send(std::exchange(m_gathered, {}));
+        if (m_finishing) return close();
+        if (m_onWritten) m_onWritten();
+    }
+    std::size_t unsent() const override { return m_gathered.size(); }
+    /// The network has faults of its own, so that hold() and delay() are not needed.
+    void hold(bool) override {}
+    void delay(std::chrono::microseconds) override {}
+    void close() override {
+        if (std::exchange(m_closed, true)) return;
+        const auto kept = shared_from_this();  // the functions dropped below may own this end
+        send({});
+        m_onBytes = nullptr;
+        m_onEnd = nullptr;
+        m_onWritten = nullptr;
+    }
+    void finish() override {
+        m_finishing = true;
+        m_onBytes = nullptr;
+        m_onEnd = nullptr;
+        if (m_gathered.empty()) close();
+    }
+    void breakOff() {
+        const OnEnd onEnd = std::move(m_onEnd);
+        m_other.reset();
+        close();
+        if (onEnd) onEnd("the connection is broken");
+    }
+
+    const std::string& address() const override { return m_address; }
+    std::uint16_t port() const override { return m_port; }
+    std::uint16_t ownPort() const override { return m_ownPort; }
+
+    const NodeId self;
+    const NodeId peer;
+
+private:
+    /// `bytes`: empty stands for the end of the connection.
+    void send(std::string bytes) {
+        m_arrives = std::max(m_arrives, m_around.now() + m_around.way());
+        m_around.later(m_arrives - m_around.now(), [to = m_other, bytes = std::move(bytes)] {
+            if (const auto end = to.lock()) end->receive(bytes);
+        });
+    }
+    void receive(const std::string& bytes) {
+        if (m_closed) return;
+        if (bytes.empty()) return breakOff();
+        const OnBytes onBytes = m_onBytes;  // a copy: the call may replace m_onBytes
+        if (onBytes) onBytes(bytes);
+    }
+
+    const Surroundings& m_around;
+    std::weak_ptr<End> m_other;
+    std::string m_address = "h";
+    std::uint16_t m_ownPort;
+    std::uint16_t m_port;
+    std::string m_gathered;
+    VirtualTime m_arrives;  ///< arrival of the last bytes sent
+    OnBytes m_onBytes;
+    OnEnd m_onEnd;
+    std::function<void()> m_onWritten;
+    bool m_finishing = false;
+    bool m_closed = false;
+};
+
+class VoteNetwork::Port : public Transport {
+public:
+    Port(VoteNetwork& network, NodeId self) : m_network(network), m_self(self) {}
+
+    Result<std::string> listen(const config::HostPort& at, bool, OnConnection onAccept) override {
+        std::erase_if(m_network.m_listening, [this](const auto& each) { return each.second.server == m_self; });
+        m_network.m_listening[at.port] = {m_self, std::move(onAccept)};
+        return at.host + ':' + std::to_string(at.port);
+    }
+    Pending dial(const config::HostPort& to, OnConnection onDone) override {
+        return soon(m_network.m_around.way(),
+                    [this, port = to.port, onDone = std::move(onDone)] { m_network.connect(m_self, port, onDone); });
+    }
+    Pending after(std::chrono::milliseconds pause, std::function<void()> then) override {
+        return soon(VirtualTime::ofMs(pause.count()), std::move(then));
+    }
+    std::chrono::microseconds now() const override { return std::chrono::microseconds(m_network.m_around.now().us); }
+
+private:
+    Pending soon(VirtualTime delay, std::function<void()> then) {
+        auto pending = std::make_shared<std::function<void()>>(std::move(then));
+        m_network.m_around.later(delay, [waits = std::weak_ptr(pending)] {
+            if (const auto left = waits.lock()) (*left)();
+        });
+        return pending;
+    }
+
+    VoteNetwork& m_network;
+    const NodeId m_self;
+};
+
+std::unique_ptr<Transport> VoteNetwork::portOf(NodeId server) {
+    return std::make_unique<Port>(*this, server);
+}
+
+void VoteNetwork::connect(NodeId from, std::uint16_t port, const Transport::OnConnection& onDone) {
+    const auto it = m_listening.find(port);
+    if (it == m_listening.end() || m_around.isCut(from, it->second.server)) return onDone(nullptr);
+    const Listening to = it->second;
+    const std::uint16_t own = ++m_lastPort;
+    const auto dialled = std::make_shared<End>(m_around, from, to.server, own, port);
+    const auto accepted = std::make_shared<End>(m_around, to.server, from, port, own);
+    dialled->join(accepted);
+    accepted->join(dialled);
+    std::erase_if(m_ends, [](const auto& each) { return each.expired(); });
+    m_ends.insert(m_ends.end(), {dialled, accepted});
+    to.onAccept(accepted);
+    onDone(dialled);
+}
+
+void VoteNetwork::end(NodeId server) {
+    std::erase_if(m_listening, [server](const auto& each) { return each.second.server == server; });
+    for (const auto& each : m_ends)
+        if (const auto end = each.lock(); end && end->self == server) end->close();
+}
+
+void VoteNetwork::breakLinks(NodeId a, NodeId b) {
+    const auto ends = m_ends;  // a copy: an end that is told may dial again
+    for (const auto& each : ends)
+        if (const auto end = each.lock(); end && std::minmax(end->self, end->peer) == std::minmax(a, b))
+            end->breakOff();
+}
+
+}  // namespace qs::campaign

@@ -1,0 +1,46 @@
+// The election ports of simulated servers: host::ElectionLinks runs on them in virtual time as it does on sockets.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <vector>
+
+#include "engine/base/ids.h"
+#include "engine/base/virtual_time.h"
+#include "engine/server/net/transport.h"
+
+namespace qs::campaign {
+
+class VoteNetwork {
+public:
+    struct Surroundings {
+        std::function<VirtualTime()> now;
+        std::function<void(VirtualTime delay, std::function<void()>)> later;
+        std::function<VirtualTime()> way;  ///< draws the time that bytes take from one server to another
+        std::function<bool(NodeId, NodeId)> isCut;
+    };
+    explicit VoteNetwork(Surroundings around) : m_around(std::move(around)) {}
+
+    /// The network as a new process of the server sees it. Requires: the server's last process has ended.
+    std::unique_ptr<host::Transport> portOf(NodeId server);
+    /// Ends a process: its port closes, and so do its connections. To be called before its ElectionLinks are destroyed.
+    void end(NodeId server);
+    /// Breaks the connections between two servers. Both ends learn of it at once.
+    void breakLinks(NodeId a, NodeId b);
+
+private:
+    class End;
+    class Port;
+    struct Listening {
+        NodeId server;
+        host::Transport::OnConnection onAccept;
+    };
+    void connect(NodeId from, std::uint16_t port, const host::Transport::OnConnection& onDone);
+
+    const Surroundings m_around;
+    std::map<std::uint16_t, Listening> m_listening;  ///< by port, because all servers have the same host
+    std::vector<std::weak_ptr<End>> m_ends;
+    std::uint16_t m_lastPort = 0;
+};
+
+}  // namespace qs::campaign

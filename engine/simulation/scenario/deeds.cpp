@@ -1,0 +1,178 @@
+#include "engine/simulation/scenario/deeds.h"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "engine/base/overload.h"
+
+namespace qs::scenario {
+
+namespace {
+
+command::Selection numbered(const command::Selection& nodes, const sim::Lab& lab) {
+    command::Selection out;
+    for (const NodeId node : lab.nodes(nodes))
+        out.set.push_back(command::NodeSelector::of(node));
+    out.any = nodes.any;
+    return out;
+}
+
+/// Whether `is` holds for each node of the selection, or for one if any of them will do.
+template <class Is>
+bool each(const command::Selection& nodes, const sim::Lab& lab, Is is) {
+    const std::vector<NodeId> found = lab.nodes(nodes);
+    return nodes.any ? std::ranges::any_of(found, is) : std::ranges::all_of(found, is);
+}
+
+/// Whether all links of the command, or none of them, are cut.
+template <class Links>
+bool areCut(const Links& links, const sim::Lab& lab, bool cut) {
+    return each(links.from, lab, [&](NodeId a) {
+        return each(links.to, lab, [&](NodeId b) {
+            return a == b || (lab.linkCut(a, b) == cut && (!links.bothWays || lab.linkCut(b, a) == cut));
+        });
+    });
+}
+
+bool isWrite(command::ClientVerb verb) {
+    using command::ClientVerb;
+    return verb == ClientVerb::Create || verb == ClientVerb::Set || verb == ClientVerb::Multi;
+}
+
+/// Whether the ensemble is as the command leaves it; nullopt: no state tells.
+std::optional<bool> holds(const command::Command& wanted, const sim::Lab& lab) {
+    if (const auto* c = std::get_if<command::Kill>(&wanted))
+        return each(c->nodes, lab, [&](NodeId n) { return !lab.alive(n); });
+    if (const auto* c = std::get_if<command::Restart>(&wanted))
+        return each(c->nodes, lab, [&](NodeId n) { return lab.alive(n); });
+    if (const auto* c = std::get_if<command::Freeze>(&wanted))
+        return each(c->nodes, lab, [&](NodeId n) { return lab.frozen(n); });
+    if (const auto* c = std::get_if<command::Thaw>(&wanted))
+        return each(c->nodes, lab, [&](NodeId n) { return !lab.frozen(n); });
+    if (const auto* c = std::get_if<command::Cut>(&wanted)) return areCut(*c, lab, true);
+    if (const auto* c = std::get_if<command::Heal>(&wanted)) return areCut(*c, lab, false);
+    return std::nullopt;
+}
+
+/// The command without those of its nodes for which it is done.
+command::Command rest(command::Command wanted, const sim::Lab& lab) {
+    std::visit(
+        [&](auto& c) {
+            if constexpr (requires { c.nodes.set; }) {
+                if (c.nodes.any) return;
+                std::erase_if(c.nodes.set, [&, one = c](const command::NodeSelector& node) mutable {
+                    one.nodes = {node};
+                    return holds(one, lab).value_or(false);
+                });
+            }
+        },
+        wanted);
+    return wanted;
+}
+
+/// A change that a fault makes: the index of its command, and a node, or a link from one node to another.
+using Change = std::tuple<std::size_t, NodeId, NodeId>;
+
+std::set<Change> changesOf(const command::Command& command) {
+    std::set<Change> out;
+    const auto nodes = [&out](std::size_t kind, const command::Selection& of) {
+        for (const command::NodeSelector& each : of.set)
+            out.emplace(kind, each.node, NodeId());
+    };
+    const auto links = [&out, &command](const auto& c) {
+        for (const command::NodeSelector& a : c.from.set)
+            for (const command::NodeSelector& b : c.to.set) {
+                if (a == b) continue;
+                out.emplace(command.index(), a.node, b.node);
+                if (c.bothWays) out.emplace(command.index(), b.node, a.node);
+            }
+    };
+    std::visit(overload{
+                   [&](const command::Kill& c) { nodes(command.index(), c.nodes); },
+                   [&](const command::PowerOff& c) { nodes(command::Command(command::Kill()).index(), c.nodes); },
+                   [&](const command::Restart& c) { nodes(command.index(), c.nodes); },
+                   [&](const command::Freeze& c) { nodes(command.index(), c.nodes); },
+                   [&](const command::Thaw& c) { nodes(command.index(), c.nodes); },
+                   [&](const command::Cut& c) { links(c); },
+                   [&](const command::Heal& c) { links(c); },
+                   [](const auto&) {},
+               },
+               command);
+    return out;
+}
+
+}  // namespace
+
+command::Command withNumbers(command::Command command, const sim::Lab& lab) {
+    std::visit(
+        [&](auto& c) {
+            if constexpr (requires { c.nodes.set; }) c.nodes = numbered(c.nodes, lab);
+            if constexpr (requires { c.from.set; }) {
+                c.from = numbered(c.from, lab);
+                c.to = numbered(c.to, lab);
+            }
+        },
+        command);
+    auto* act = std::get_if<command::ClientAct>(&command);
+    if (act && act->what != command::ClientAct::What::Release && act->client.empty()) act->client = lab.lockHolder();
+    return command;
+}
+
+bool isFault(const command::Command& command) {
+    return !changesOf(command).empty();
+}
+
+bool strays(const command::Command& given, const std::vector<command::Command>& task) {
+    std::set<Change> wanted;
+    for (const command::Command& each : task)
+        wanted.merge(changesOf(each));
+    return !std::ranges::includes(wanted, changesOf(given));
+}
+
+void Deeds::add(const command::Command& given) {
+    m_given.push_back(given);
+    if (const auto* start = std::get_if<command::ClientStart>(&m_given.back()))
+        m_servers.insert_or_assign(start->name, start->nodes);
+}
+
+std::vector<command::Command> Deeds::missing(const std::vector<command::Command>& task, const sim::Lab& lab) const {
+    Servers servers = m_servers;
+    for (const command::Command& each : task)
+        if (const auto* start = std::get_if<command::ClientStart>(&each))
+            servers.insert_or_assign(start->name, start->nodes);
+    const auto isRequest = [](const auto& each) { return std::holds_alternative<command::ClientRequest>(each); };
+    const auto isDone = [&](const auto& each) { return holds(each, lab).value_or(hasGiven(each, servers)); };
+    const bool asks = std::ranges::any_of(task, isRequest);
+    const bool hasAsked = std::ranges::all_of(task, [&](const auto& each) { return !isRequest(each) || isDone(each); });
+    std::vector<command::Command> out;
+    for (const command::Command& each : task) {
+        const bool requestTells = asks && std::holds_alternative<command::ClientStart>(each);
+        if (!(requestTells ? hasAsked : isDone(each))) out.push_back(rest(each, lab));
+    }
+    return out;
+}
+
+bool Deeds::hasGiven(const command::Command& wanted, const Servers& servers) const {
+    const auto at = [&](const Servers& of, const std::string& client) {
+        const auto found = of.find(client);
+        return found == of.end() ? std::vector<command::NodeSelector>() : found->second.set;
+    };
+    return std::ranges::any_of(m_given, [&](const command::Command& given) {
+        if (given.index() != wanted.index()) return false;
+        if (const auto* start = std::get_if<command::ClientStart>(&wanted))
+            return std::get<command::ClientStart>(given).nodes == start->nodes;
+        if (const auto* propose = std::get_if<command::Propose>(&wanted))
+            return std::get<command::Propose>(given).nodes == propose->nodes;
+        const auto* request = std::get_if<command::ClientRequest>(&wanted);
+        if (!request) return given == wanted;
+        const auto& other = std::get<command::ClientRequest>(given);
+        const bool same = isWrite(request->verb) ? isWrite(other.verb) : request->verb == other.verb;
+        const auto allowed = at(servers, request->client);
+        return same && request->path == other.path &&
+               std::ranges::all_of(at(m_servers, other.client),
+                                   [&](const auto& node) { return std::ranges::count(allowed, node) > 0; });
+    });
+}
+
+}  // namespace qs::scenario

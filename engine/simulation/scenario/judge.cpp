@@ -1,0 +1,391 @@
+#include "engine/simulation/scenario/judge.h"
+
+#include <algorithm>
+#include <concepts>
+
+#include "engine/base/overload.h"
+#include "engine/simulation/scenario/words.h"
+
+namespace qs::scenario {
+
+namespace {
+
+std::string answerWord(const client::NamedAnswer& a) {
+    if (a.connectionLoss) return "lost";
+    if (a.withdrawn) return "refused";
+    return a.error == tree::ErrorCode::Ok ? "ok" : tree::toString(a.error);
+}
+
+/// A step that does not wait for what the ensemble does.
+template <class S>
+concept Deed = std::same_as<S, Delay> || std::same_as<S, Do> || std::same_as<S, HandleEvents> || std::same_as<S, By> ||
+    std::same_as<S, Say> || std::same_as<S, Ask> || std::same_as<S, Task> || std::same_as<S, Explain>;
+
+std::string namesOf(const std::vector<std::string>& clients) {
+    std::string out;
+    for (const std::string& each : clients)
+        out += (out.empty() ? "" : ", ") + each;
+    return out.empty() ? "nobody" : out;
+}
+
+std::string answerText(const client::NamedAnswer& a) {
+    return "client " + a.client + " was answered " + answerWord(a) + " to its request " + std::to_string(a.request);
+}
+
+}  // namespace
+
+void Judge::take(const std::vector<trace::Record>& records, const trace::Tables& tables) {
+    m_observed.take(records, tables);
+    m_fresh = records;
+}
+
+std::vector<NodeId> Judge::nodesOf(const std::string& words, const Witness& witness) const {
+    const auto selection = command::parseSelection(words, m_names);
+    return selection ? witness.nodes(*selection) : std::vector<NodeId>();
+}
+
+void Judge::noteNodesBefore(const On* on, const Witness& witness) {
+    m_nodesBefore = on ? nodesOf(on->node, witness) : std::vector<NodeId>();
+}
+
+std::uint64_t Judge::violations(const std::vector<trace::CheckStatus>& checks) const {
+    std::uint64_t out = 0;
+    for (const trace::CheckStatus& c : checks) {
+        if (!m_expected.contains(c.id)) out += c.violations;
+    }
+    return out;
+}
+
+/// One look at a step.
+class Judge::Trial {
+public:
+    Trial(Judge& judge, const Witness& witness, const std::vector<trace::CheckStatus>& checks)
+        : m_judge(judge), m_witness(witness), m_checks(checks) {}
+
+    Result<bool> operator()(const WaitClient& s) { return m_witness.hasClient(s.client); }
+    Result<bool> operator()(const Deed auto&) {
+        QS_CHECK(false);
+        return true;
+    }
+
+    /// Whether the transaction is about the path; an empty path stands for any.
+    bool isAbout(const std::string& path, trace::TxnRef ref) const {
+        const tree::TxnPtr& txn = m_witness.tables().txn(ref);
+        return path.empty() || (txn && tree::isAbout(txn->body, path));
+    }
+
+    bool matches(const On& s, const trace::Record& r) const {
+        auto nodes = nodesOf(s.node);
+        nodes.insert(nodes.end(), m_judge.m_nodesBefore.begin(), m_judge.m_nodesBefore.end());
+        const auto about = [&](On::What what, NodeId node, trace::TxnRef txn) {
+            if (s.what != what || !txn || std::find(nodes.begin(), nodes.end(), node) == nodes.end()) return false;
+            return isAbout(s.path, txn) && (!s.zxid || m_witness.tables().zxid(txn) == *s.zxid);
+        };
+        if (s.what > On::What::Applied) return matchesOther(s, r, nodes);
+        if (const auto* e = trace::as<trace::Proposed>(r)) return about(On::What::Proposed, r.node, e->txn);
+        if (const auto* e = trace::as<trace::TxnLogged>(r)) return about(On::What::Logged, r.node, e->txn);
+        if (const auto* e = trace::as<trace::Committed>(r)) return about(On::What::Committed, r.node, e->txn);
+        if (const auto* e = trace::as<trace::Applied>(r)) return about(On::What::Applied, r.node, e->txn);
+        if (const auto* e = trace::as<trace::Persisted>(r)) {
+            if (e->what != trace::DurableKind::Txn) return false;
+            const bool isOwnAck = r.node == m_witness.leader() && about(On::What::Acked, r.node, e->txn);
+            return isOwnAck || about(On::What::Durable, r.node, e->txn);
+        }
+        // A leader forgets a proposal once it is committed, and writes no ProposalAcked for an ACK that comes later.
+        if (const auto* e = trace::as<trace::MessageReceived>(r)) {
+            const Observed& observed = m_judge.m_observed;
+            return e->kind == MessageKind::Ack &&
+                   about(On::What::Acked, e->from, observed.proposed(observed.ack(e->sent)));
+        }
+        // The leader writes this record; `by` is the node that acknowledged.
+        if (const auto* e = trace::as<trace::ProposalAcked>(r)) {
+            return about(On::What::Acked, e->by, m_judge.m_observed.proposed(e->zxid));
+        }
+        return false;
+    }
+
+    /// The part of matches() for steps that wait for an event of a message or of a node itself.
+    bool matchesOther(const On& s, const trace::Record& r, const std::vector<NodeId>& nodes) const {
+        if (std::find(nodes.begin(), nodes.end(), r.node) == nodes.end()) return false;
+        const auto isPeer = [&](NodeId node) {
+            if (s.peer.empty()) return true;
+            const auto peers = nodesOf(s.peer);
+            return std::find(peers.begin(), peers.end(), node) != peers.end();
+        };
+        switch (s.what) {
+            case On::What::Sent: {
+                const auto* e = trace::as<trace::MessageSent>(r);
+                if (!e || (s.kind && *s.kind != e->kind) || !isPeer(e->to) || (s.zxid && *s.zxid != e->zxid()))
+                    return false;
+                if (s.path.empty()) return true;
+                const bool namesTxn = isAboutTxn(e->kind) && !tellsPath(e->kind);
+                return isAbout(s.path, namesTxn ? m_judge.m_observed.proposed(e->zxid()) : e->txn());
+            }
+            case On::What::Received: {
+                const auto* e = trace::as<trace::MessageReceived>(r);
+                return e && (!s.kind || *s.kind == e->kind) && isPeer(e->from);
+            }
+            case On::What::Looking: {
+                const auto* e = trace::as<trace::RoleChanged>(r);
+                return e && e->role == trace::Role::Looking;
+            }
+            case On::What::Established:
+                return trace::as<trace::EpochEstablished>(r) != nullptr;
+            case On::What::Serving:
+                return trace::as<trace::ServingStarted>(r) != nullptr;
+            case On::What::Died:
+                return trace::as<trace::NodeKilled>(r) != nullptr;
+            case On::What::Snapshot:
+                return trace::as<trace::SnapshotBegun>(r) != nullptr;
+            case On::What::Promised:
+                return trace::as<trace::BallotPromised>(r) != nullptr;
+            case On::What::Accepted:
+                return trace::as<trace::ValueAccepted>(r) != nullptr;
+            case On::What::Chosen:
+                return trace::as<trace::ValueChosen>(r) != nullptr;
+            case On::What::Learned:
+                return trace::as<trace::ValueLearned>(r) != nullptr;
+            case On::What::Proposed:
+            case On::What::Logged:
+            case On::What::Durable:
+            case On::What::Acked:
+            case On::What::Committed:
+            case On::What::Applied:
+                return false;
+        }
+        return false;
+    }
+
+    static std::string onlyAccepts(const std::string& node) {
+        return node + " does not ask what is chosen: it only accepts";
+    }
+
+    /// The reason for which none of the step's nodes can ever do what it waits for, as their roles in Paxos do not;
+    /// empty: one can.
+    std::string whyNever(const On& s) const {
+        using enum On::What;
+        const bool learns = s.what == Learned;
+        if (!learns && s.what != Promised && s.what != Accepted && s.what != Chosen) return {};
+        const PaxosRules& rules = m_witness.paxos();
+        const NodeSet able = learns ? rules.proposers.unite(rules.learners) : rules.acceptors;
+        const std::vector<NodeId> nodes = nodesOf(s.node);
+        if (nodes.empty() || std::ranges::any_of(nodes, [&](NodeId n) { return able.contains(n); })) return {};
+        const std::string name = rules.nameOf(nodes.front());
+        return learns ? onlyAccepts(name) : name + " is no acceptor";
+    }
+
+    Result<bool> operator()(const On& s) {
+        if (std::string why = whyNever(s); !why.empty()) return failed(std::move(why));
+        const bool seen =
+            std::any_of(m_judge.m_fresh.begin(), m_judge.m_fresh.end(), [&](const auto& r) { return matches(s, r); });
+        if (!seen) return false;
+        m_judge.m_fresh.clear();  // one event completes only one `on` step
+        return true;
+    }
+
+    // --- Expectations ----------------------------------------------------------------------------------------------
+
+    Result<bool> operator()(const ExpectLeader& s) {
+        const NodeId leader = m_witness.leader();
+        if (s.none) return !leader;
+        if (!leader || !m_witness.serving(leader)) return false;
+        if (!s.except.empty()) {
+            const auto excluded = nodesOf(s.except);
+            if (excluded.empty()) return failed("not " + s.except + ": there are no such nodes");
+            if (std::find(excluded.begin(), excluded.end(), leader) != excluded.end()) return false;
+        }
+        if (!s.as.empty()) m_judge.m_names.insert_or_assign(s.as, leader);
+        return true;
+    }
+
+    Result<bool> operator()(const ExpectCommitted& s) { return m_judge.m_observed.committed(s.path); }
+
+    Result<bool> operator()(const ExpectAnswer& s) {
+        auto& answers = m_judge.m_observed.answers(s.client);
+        if (answers.empty()) return false;
+        const client::NamedAnswer answer = answers.front();
+        answers.pop_front();
+        if (answerWord(answer) != s.answer) return failed(answerText(answer) + ", expected " + s.answer);
+        if (!s.path.empty() && answer.path != s.path) {
+            return failed(answerText(answer) + " with the path \"" + answer.path + "\", expected \"" + s.path + "\"");
+        }
+        if (s.data && answer.data != *s.data) {
+            return failed(answerText(answer) + " with the data \"" + answer.data + "\", expected \"" + *s.data + "\"");
+        }
+        return true;
+    }
+
+    Result<bool> operator()(const ExpectAnswers& s) {
+        if (!m_judge.m_observed.hasAsked(s.client)) return failed("client " + s.client + " has asked nothing");
+        auto& answers = m_judge.m_observed.answers(s.client);
+        for (; !answers.empty(); answers.pop_front()) {
+            if (answerWord(answers.front()) != s.answer)
+                return failed(answerText(answers.front()) + ", expected " + s.answer);
+        }
+        return m_judge.m_observed.pending(s.client) == 0;
+    }
+
+    Result<bool> operator()(const ExpectRole& s) {
+        const auto nodes = nodesOf(s.node);
+        const bool so = std::all_of(nodes.begin(), nodes.end(), [&](NodeId n) {
+            const bool settled = s.role == trace::Role::Looking || s.role == trace::Role::Down || m_witness.serving(n);
+            return m_witness.role(n) == s.role && settled;
+        });
+        return so && !nodes.empty();
+    }
+
+    Result<bool> operator()(const ExpectZnode& s) {
+        const auto nodes = nodesOf(s.node);
+        const bool so = std::all_of(nodes.begin(), nodes.end(), [&](NodeId n) {
+            const tree::Tree* tree = m_witness.treeOf(n);  // null on a node of Paxos
+            if (!tree || !m_witness.serving(n)) return false;
+            const tree::Znode* znode = tree->find(s.path);
+            if (!s.present) return znode == nullptr;
+            return znode && (!s.data || (znode->data ? *znode->data : "") == *s.data);
+        });
+        return so && !nodes.empty();
+    }
+
+    Result<bool> operator()(const ExpectSync& s) {
+        const auto nodes = nodesOf(s.node);
+        const bool so =
+            std::all_of(nodes.begin(), nodes.end(), [&](NodeId n) { return m_judge.m_observed.sync(n) == s.mode; });
+        return so && !nodes.empty();
+    }
+
+    Result<bool> operator()(const ExpectFired& s) { return m_judge.m_observed.fired(s.path) == s.times; }
+
+    Result<bool> operator()(const ExpectConverged&) { return m_witness.converged(); }
+
+    Result<bool> operator()(const ExpectEpoch& s) {
+        const NodeId leader = m_witness.leader();
+        const bool so = leader && m_witness.serving(leader) && m_judge.m_observed.epoch(leader) == Epoch{s.epoch};
+        return so;
+    }
+
+    Result<bool> operator()(const ExpectChosen& s) {
+        if (!s.value.empty()) return m_judge.m_observed.isChosen(s.value);
+        if (m_judge.m_observed.isAnyChosen()) return failed("a value is chosen");
+        return true;
+    }
+
+    Result<bool> operator()(const ExpectLearned& s) {
+        const auto nodes = nodesOf(s.node);
+        const PaxosRules& rules = m_witness.paxos();
+        for (const NodeId n : nodes)
+            if (!rules.proposers.contains(n) && !rules.learners.contains(n))
+                return failed(onlyAccepts(rules.nameOf(n)));
+        const bool so =
+            std::all_of(nodes.begin(), nodes.end(), [&](NodeId n) { return m_judge.m_observed.knows(n, s.value); });
+        return so && !nodes.empty();
+    }
+
+    Result<bool> operator()(const ExpectBallots& s) { return m_judge.m_observed.ballots() >= s.least; }
+
+    Result<bool> operator()(const ExpectViolation& s) {
+        for (const trace::CheckStatus& c : m_checks) {
+            if (c.id == s.check && c.violations > 0) m_judge.m_expected.insert(s.check);
+        }
+        return m_judge.m_expected.contains(s.check);
+    }
+
+    Result<bool> operator()(const Verify& s) {
+        for (const trace::CheckStatus& c : m_checks) {
+            const bool asked = s.checks.empty() || std::find(s.checks.begin(), s.checks.end(), c.id) != s.checks.end();
+            if (asked && c.violations > 0 && !m_judge.m_expected.contains(c.id))
+                return failed(std::string(c.id) + " found a violation");
+        }
+        return true;
+    }
+
+private:
+    static Error failed(std::string text) { return {{}, std::move(text)}; }
+    /// The nodes that a selection means at this moment; with `any`, all nodes of the set.
+    std::vector<NodeId> nodesOf(const std::string& words) const { return m_judge.nodesOf(words, m_witness); }
+
+    Judge& m_judge;
+    const Witness& m_witness;
+    const std::vector<trace::CheckStatus>& m_checks;
+};
+
+Result<bool> Judge::isDone(const Action& action, const Witness& witness,
+                           const std::vector<trace::CheckStatus>& checks) {
+    return std::visit(Trial(*this, witness, checks), action);
+}
+
+bool Judge::decides(const Action& action) {
+    return std::visit([]<class S>(const S&) { return !Deed<S>; }, action);
+}
+
+VirtualTime patienceOf(const Action& action) {
+    return std::visit(
+        [](const auto& s) {
+            if constexpr (requires { s.within; }) return s.within;
+            return VirtualTime{};
+        },
+        action);
+}
+
+std::string Judge::missing(const Action& action, const Witness& witness) const {
+    const auto after = [](VirtualTime t) { return " within " + formatDuration(t) + "; "; };
+    const auto text = std::visit(
+        overload{
+            [](const Delay&) { return std::string(); },
+            [](const Do&) { return std::string(); },
+            [](const HandleEvents&) { return std::string(); },
+            [](const By&) { return std::string(); },
+            [](const Say&) { return std::string(); },
+            [](const Ask&) { return std::string(); },
+            [](const Task&) { return std::string(); },
+            [](const Explain&) { return std::string(); },
+            [](const Verify&) { return std::string(); },
+            [&](const On& s) {
+                const std::string about = s.kind ? std::string(toString(*s.kind)) : s.path.empty() ? "so far" : s.path;
+                return "no " + wordFor(EventWords, s.what) + " " + about + " at " + s.node + after(s.within);
+            },
+            [&](const ExpectLeader& s) {
+                return (s.none ? "there still is a leader" : "no such leader") + after(s.within);
+            },
+            [&](const ExpectCommitted& s) { return s.path + " was not committed" + after(s.within); },
+            [&](const ExpectAnswer& s) { return "client " + s.client + " was not answered" + after(s.within); },
+            [&](const ExpectAnswers& s) {
+                return "client " + s.client + " still waits for " + std::to_string(m_observed.pending(s.client)) +
+                       " answers" + after(s.within);
+            },
+            [&](const ExpectRole& s) {
+                return "node " + s.node + " is not " + wordFor(RoleWords, s.role) + after(s.within);
+            },
+            [&](const ExpectZnode& s) {
+                const std::string what = !s.present ? " is still there, or not served, on node "
+                                         : s.data   ? " does not have the data \"" + *s.data + "\" on node "
+                                                    : " is not there on node ";
+                return s.path + what + s.node + after(s.within);
+            },
+            [&](const ExpectSync& s) {
+                return "node " + s.node + " was not brought up to date by " + wordFor(SyncWords, s.mode) +
+                       after(s.within);
+            },
+            [&](const ExpectFired& s) {
+                return std::to_string(m_observed.fired(s.path)) + " watches fired on " + s.path + ", not " +
+                       std::to_string(s.times) + "," + after(s.within);
+            },
+            [&](const ExpectConverged& s) { return "not converged" + after(s.within); },
+            [&](const ExpectEpoch& s) { return "nobody leads epoch " + std::to_string(s.epoch) + after(s.within); },
+            [&](const ExpectChosen& s) { return s.value + " was not chosen" + after(s.within); },
+            [&](const ExpectLearned& s) {
+                return "node " + s.node + " does not know that " + s.value + " is chosen" + after(s.within);
+            },
+            [&](const ExpectBallots& s) {
+                return "only " + std::to_string(m_observed.ballots()) + " ballots began" + after(s.within);
+            },
+            [&](const WaitClient& s) {
+                return "no client " + s.client + " has connected" + after(s.within) +
+                       "connected: " + namesOf(witness.clients()) + "; ";
+            },
+            [&](const ExpectViolation& s) { return s.check + " found no violation" + after(s.within); },
+        },
+        action);
+    return text + "now: " + witness.status();
+}
+
+}  // namespace qs::scenario

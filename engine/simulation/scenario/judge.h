@@ -1,0 +1,56 @@
+// Decides whether a step that waits is done: an `on`, an `expect`, a `verify` or a `wait client`. It sees the trace and
+// the answers to clients, and asks the ensemble through a Witness.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "engine/simulation/scenario/observed.h"
+#include "engine/simulation/scenario/scenario.h"
+#include "engine/simulation/scenario/witness.h"
+
+namespace qs::scenario {
+
+class Judge {
+public:
+    /// Takes the records of the last event or command. An `on` looks for its event among them.
+    void take(const std::vector<trace::Record>& records, const trace::Tables& tables);
+    void killed(const std::string& client) { m_observed.killed(client); }
+    const Observed& observed() const { return m_observed; }
+    void take(std::vector<client::NamedAnswer> answers) { m_observed.take(std::move(answers)); }
+    /// The scenario has told this client to ask something.
+    void asked(const std::string& client) { m_observed.asked(client); }
+    /// The last request of this client is the pupil's own, and no step examines its answer.
+    void setAside(const std::string& client) { m_observed.setAside(client); }
+    /// To be called before each event and each command. A leader that dies was the leader before. `on`: the first `on`
+    /// step that can be completed by what comes; null: there is none.
+    void noteNodesBefore(const On* on, const Witness& witness);
+
+    /// Whether the step is done. Errors: it has failed. Requires: decides(action).
+    Result<bool> isDone(const Action& action, const Witness& witness, const std::vector<trace::CheckStatus>& checks);
+    static bool decides(const Action& action);
+    /// Text for a step whose time limit is over: what it waited for, and the state of all nodes.
+    std::string missing(const Action& action, const Witness& witness) const;
+
+    /// Nodes that the scenario has bound to names.
+    const command::Bindings& names() const { return m_names; }
+    /// Number of violations that the scenario did not expect.
+    std::uint64_t violations(const std::vector<trace::CheckStatus>& checks) const;
+
+private:
+    class Trial;
+    std::vector<NodeId> nodesOf(const std::string& words, const Witness& witness) const;
+
+    Observed m_observed;
+    command::Bindings m_names;
+    std::vector<trace::Record> m_fresh;             ///< records of the last event or command, for On steps
+    std::vector<NodeId> m_nodesBefore;              ///< nodes that the next On step meant before that event or command
+    std::set<std::string, std::less<>> m_expected;  ///< checks with a violation that the scenario expected
+};
+
+/// Time limit of a step that waits: zero for one that does not, never() for one without a limit.
+VirtualTime patienceOf(const Action& action);
+
+}  // namespace qs::scenario

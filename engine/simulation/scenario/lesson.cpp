@@ -1,0 +1,86 @@
+// The form of a lesson: which of its steps make a page, and what each page must have.
+#include <algorithm>
+
+#include "engine/simulation/scenario/scenario.h"
+
+namespace qs::scenario {
+
+namespace {
+
+constexpr std::size_t MostChoices = 4;
+
+template <class... Kinds>
+bool isOneOf(const Action& action) {
+    return (std::holds_alternative<Kinds>(action) || ...);
+}
+
+/// Whether the step makes sure of something about the run.
+bool isExpectation(const Action& action) {
+    return isOneOf<ExpectLeader, ExpectCommitted, ExpectAnswer, ExpectAnswers, ExpectRole, ExpectZnode, ExpectSync,
+                   ExpectFired, ExpectConverged, ExpectEpoch, ExpectChosen, ExpectLearned, ExpectBallots,
+                   ExpectViolation>(action);
+}
+
+/// Reads the steps one after the other, and says what is wrong with the first that does not fit.
+class Form {
+public:
+    const char* problem(const Action& action) {
+        if (const auto* ask = std::get_if<Ask>(&action)) return asked(*ask);
+        if (const auto* task = std::get_if<Task>(&action)) {
+            if (!m_open || std::exchange(m_hasTask, true)) return "a page has one task, after its question";
+            return task->commands.empty() ? "expected the commands that do the task, indented below it" : nullptr;
+        }
+        m_isShown = m_isShown || isExpectation(action);
+        if (!isOneOf<Explain>(action)) return nullptr;
+        if (!std::exchange(m_open, false)) return "an explanation belongs to a question: expected ask before it";
+        return m_isShown ? nullptr : "the run must show the answer: expected an `expect` between ask and explain";
+    }
+    bool isOpen() const { return m_open; }
+
+private:
+    const char* asked(const Ask& ask) {
+        if (m_open) return "the question before this one has no explanation: expected explain";
+        m_open = true;
+        m_hasTask = false;
+        m_isShown = false;
+        const auto right = std::ranges::count_if(ask.choices, &Choice::isRight);
+        const bool good = right == 1 && ask.choices.size() >= 2 && ask.choices.size() <= MostChoices;
+        return good ? nullptr : "expected 2 to 4 choices, indented below the question, one of them right";
+    }
+
+    bool m_open = false;  ///< a question was asked, and not explained yet
+    bool m_hasTask = false;
+    bool m_isShown = false;
+};
+
+}  // namespace
+
+std::optional<Error> lessonProblem(const Scenario& scenario) {
+    Form form;
+    const auto at = [&](const Step& step, const char* text) { return Error{std::to_string(step.line) + ":1", text}; };
+    const Step* last = nullptr;
+    for (const Step& step : scenario.steps) {
+        if (const char* problem = form.problem(step.action)) return at(step, problem);
+        if (!isOneOf<Ask>(step.action)) continue;
+        last = &step;
+        if (!scenario.branches.empty()) return at(step, "a lesson has no branches");
+    }
+    if (form.isOpen()) return at(*last, "this question has no explanation: expected explain after it");
+    return std::nullopt;
+}
+
+std::vector<LessonPage> lessonPages(const Scenario& scenario) {
+    std::vector<LessonPage> pages;
+    for (const Step& step : scenario.steps) {
+        if (const auto* ask = std::get_if<Ask>(&step.action)) {
+            pages.push_back({ask->question, ask->choices, {}, {}});
+        } else if (const auto* task = std::get_if<Task>(&step.action)) {
+            pages.back().task = task->words;
+        } else if (const auto* explain = std::get_if<Explain>(&step.action)) {
+            pages.back().explanation = explain->words;
+        }
+    }
+    return pages;
+}
+
+}  // namespace qs::scenario

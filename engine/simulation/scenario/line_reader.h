@@ -1,0 +1,104 @@
+// Reads one line of a scenario word by word. It keeps the first error, with its place as "line:column"; after an error
+// each function returns some value, and the caller goes on.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/simulation/scenario/words.h"
+#include "engine/trace/command/protocol_words.h"
+#include "engine/trace/command/tokens.h"
+
+namespace qs::scenario {
+
+/// Whether the name of a parameter may hold the character: a letter or a digit.
+bool isParameterChar(char c);
+
+/// The limit for the text that parameters, `repeat` and branches together add to one file.
+inline constexpr std::size_t MaxExpansionBytes = std::size_t{16} << 20U;
+
+class LineReader {
+public:
+    /// `names`: node names bound so far; they must outlive the reader. The reader replaces $NAME by the value of the
+    /// parameter NAME. It refuses words and nodes that `ensemble` does not have; null: it takes those of all ensembles.
+    /// `expansion` is the expansion() of the previous line.
+    LineReader(std::string_view line, int number, const command::Bindings& names,
+               const std::vector<Parameter>& parameters, const sim::LabConfig* ensemble = nullptr,
+               std::size_t expansion = 0);
+
+    /// Adds `bytes` to expansion(). Fails at `at` and returns false if that would exceed MaxExpansionBytes.
+    bool expand(const command::Token& at, std::uint64_t bytes);
+    /// The number of bytes by which the file has expanded, up to and including this line.
+    std::size_t expansion() const { return m_expansion; }
+
+    const std::optional<Error>& error() const { return m_error; }
+    bool atEnd() const { return m_error || m_at >= m_tokens.size(); }
+    /// Column of the first word; 1 for an empty line.
+    int indent() const { return m_tokens.empty() ? 1 : m_tokens.front().column; }
+
+    void fail(const command::Token& at, const std::string& text);
+    /// Fails at the next word, or at the end of the line, and says what was found there.
+    void failHere(const std::string& text);
+    void expectEnd();
+
+    command::Token next(const std::string& expected);
+    command::Token peek() const;
+    void back() { --m_at; }
+    /// Consumes the next word if it is `word`, without quotes.
+    bool take(std::string_view word);
+    /// Takes the word KEY=VALUE out of the rest of the line, wherever it stands there; nullopt: there is none.
+    std::optional<command::Token> takeOut(std::string_view key);
+
+    VirtualTime duration();
+    std::uint64_t number(const std::string& expected, std::uint64_t low, std::uint64_t high);
+    /// Reads a selection of nodes; `any` alone means all nodes.
+    std::string nodes();
+    MessageKind messageKind();
+    bool nextIsMessageKind() const { return !atEnd() && parseMessageKind(m_tokens[m_at].text).has_value(); }
+    /// Reads a name that can be bound to a node: a letter, then letters, digits, _ and -.
+    std::string name();
+    std::string client();
+    /// Reads an answer that a step expects for a client: ok, lost, or the name of an error.
+    std::string answer();
+    /// Returns the rest of the line after a check that it is a command. Bound names stay in the text: their nodes are
+    /// known only during the run.
+    std::string commandText();
+    /// Fails at `word` if the protocol does not know it. Of a word KEY=VALUE only the key counts.
+    void expectKnown(command::WordKind kind, const command::Token& word);
+    template <class T, std::size_t N>
+    T word(const Words<T, N>& words) {
+        const command::Token t = next(choices(words));
+        for (const auto& [text, value] : words) {
+            if (t.text == text) return value;
+        }
+        fail(t, "expected " + choices(words) + ", found " + command::quote(t.text));
+        return words.front().second;
+    }
+
+    // The functions below read words of the form KEY=VALUE.
+    static bool hasKey(const command::Token& t, std::string_view key);
+    bool nextHasKey(std::string_view key) const { return !atEnd() && hasKey(m_tokens[m_at], key); }
+    /// Reads the next word, which must be KEY=VALUE, and returns VALUE. A path must begin with a slash.
+    std::string valueOf(std::string_view key);
+    std::uint64_t numberIn(const command::Token& t, std::string_view key, std::uint64_t low, std::uint64_t high);
+    /// The duration in a word KEY=VALUE; it must be above zero.
+    VirtualTime durationIn(const command::Token& t, std::string_view key);
+
+private:
+    void replaceParameters(command::Token& token, const std::vector<Parameter>& parameters);
+    void failAt(int column, std::string text);
+    void expectKnown(const std::optional<command::ForeignWord>& foreign, std::size_t from);
+
+    int m_number;
+    const command::Bindings& m_names;
+    const sim::LabConfig* m_ensemble;
+    std::vector<command::Token> m_tokens;
+    std::size_t m_at = 0;
+    int m_endColumn = 1;
+    std::size_t m_expansion;
+    std::optional<Error> m_error;
+};
+
+}  // namespace qs::scenario

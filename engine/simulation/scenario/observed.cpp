@@ -1,0 +1,110 @@
+#include "engine/simulation/scenario/observed.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/zookeeper/tree/path_pattern.h"
+
+namespace qs::scenario {
+
+void Observed::committed(trace::TxnRef txn, const trace::Tables& tables) {
+    const tree::TxnPtr& known = tables.txn(txn);
+    if (!known) return;
+    for (const std::string_view path : tree::pathsOf(known->body))
+        if (!m_committed.contains(path)) m_committed.emplace(path);
+}
+
+void Observed::take(const std::vector<trace::Record>& records, const trace::Tables& tables) {
+    for (const std::uint64_t received : std::exchange(m_receivedAcks, {}))
+        m_acks.erase(received);
+    for (const trace::Record& r : records) {
+        for (const trace::TxnRef txn : m_order.advance(r, tables))
+            committed(txn, tables);
+        if (const auto* decided = trace::as<trace::Committed>(r)) {
+            committed(decided->txn, tables);  // in a run outside the model, it may not continue the committed order
+        } else if (const auto* proposed = trace::as<trace::Proposed>(r)) {
+            m_proposed.insert_or_assign(proposed->zxid, proposed->txn);
+        } else if (const auto* sent = trace::as<trace::MessageSent>(r)) {
+            if (sent->kind == MessageKind::Ack) m_acks.emplace(r.seq, sent->zxid());
+        } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
+            if (received->kind == MessageKind::Ack) m_receivedAcks.push_back(received->sent);
+        } else if (const auto* watch = trace::as<trace::WatchFired>(r)) {
+            ++m_fired[tables.text(watch->path)];
+        } else if (const auto* sync = trace::as<trace::SyncChosen>(r)) {
+            m_sync.insert_or_assign(sync->learner, sync->mode);
+        } else if (const auto* serving = trace::as<trace::ServingStarted>(r)) {
+            m_epochs.insert_or_assign(r.node, serving->epoch);
+        } else if (trace::as<trace::NodeKilled>(r)) {
+            m_sync.erase(r.node);
+            m_learned.erase(r.node);
+        } else if (const auto* chosen = trace::as<trace::ValueChosen>(r)) {
+            m_chosen.insert(tables.text(chosen->value));
+        } else if (const auto* learned = trace::as<trace::ValueLearned>(r)) {
+            m_learned.insert_or_assign(r.node, tables.text(learned->value));
+        } else if (const auto* begun = trace::as<trace::BallotBegun>(r)) {
+            m_ballots.insert(begun->ballot);
+        }
+    }
+}
+
+void Observed::take(std::vector<client::NamedAnswer> answers) {
+    if (answers.empty()) return;
+    const auto count = [this](const client::NamedAnswer& answer) {
+        m_responseBytes += answer.data.size();
+        for (const std::string& child : answer.children)
+            m_responseBytes += sizeof child + child.size();
+    };
+    for (client::NamedAnswer& a : answers) {
+        auto& of = m_answers[a.client];
+        --m_pending[a.client];
+        --m_totalPending;
+        if (m_aside.erase({a.client, a.request}) > 0) continue;
+        count(of.emplace_back(std::move(a)));
+    }
+    if (!holdsTooMuchData()) return;
+    m_responseBytes = 0;  // Steps have removed responses since the last count.
+    for (const auto& [client, kept] : m_answers)
+        std::ranges::for_each(kept, count);
+}
+
+void Observed::killed(const std::string& client) {
+    int& abandoned = m_abandoned[client];
+    m_totalPending -= pending(client) - abandoned;
+    abandoned = pending(client);
+}
+
+int Observed::pending(const std::string& client) const {
+    const auto it = m_pending.find(client);
+    return it == m_pending.end() ? 0 : it->second;
+}
+
+bool Observed::committed(std::string_view pattern) const {
+    return std::ranges::any_of(m_committed, [&](const auto& path) { return tree::isNamedBy(path, pattern); });
+}
+
+Zxid Observed::ack(std::uint64_t sent) const {
+    const auto it = m_acks.find(sent);
+    return it == m_acks.end() ? Zxid{} : it->second;
+}
+
+int Observed::fired(const std::string& path) const {
+    const auto it = m_fired.find(path);
+    return it == m_fired.end() ? 0 : it->second;
+}
+
+std::optional<trace::SyncMode> Observed::sync(NodeId node) const {
+    const auto it = m_sync.find(node);
+    return it == m_sync.end() ? std::nullopt : std::optional(it->second);
+}
+
+Epoch Observed::epoch(NodeId node) const {
+    const auto it = m_epochs.find(node);
+    return it == m_epochs.end() ? Epoch{} : it->second;
+}
+
+trace::TxnRef Observed::proposed(Zxid zxid) const {
+    const auto it = m_proposed.find(zxid);
+    return it == m_proposed.end() ? trace::TxnRef{} : it->second;
+}
+
+}  // namespace qs::scenario

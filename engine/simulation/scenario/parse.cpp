@@ -1,0 +1,434 @@
+#include <algorithm>
+#include <map>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/check.h"
+#include "engine/simulation/scenario/ensemble_line.h"
+#include "engine/simulation/scenario/line_reader.h"
+#include "engine/simulation/scenario/scenario.h"
+#include "engine/simulation/scenario/words.h"
+
+namespace qs::scenario {
+
+namespace {
+
+using command::Token;
+
+constexpr VirtualTime DefaultPatience = VirtualTime::ofMs(10000);
+constexpr std::uint64_t MostEvents = 1'000'000'000;
+constexpr std::uint64_t MostRepeats = 10000;
+constexpr std::size_t MaxParameters = 100;
+constexpr std::size_t MaxBranches = 100;
+constexpr std::string_view ByteOrderMark = "\xef\xbb\xbf";
+
+}  // namespace
+
+class Reading::Parser {
+public:
+    Parser(std::string_view text, std::string file, Settings settings, bool ofAll)
+        : m_text(text), m_settings(std::move(settings)), m_ofAll(ofAll) {
+        m_out.file = std::move(file);
+        if (text.size() > LongestText) {
+            m_error = Error{m_out.file, say<Phrase::ScenarioTooLong>(LongestText >> 20U)};
+        } else if (text.starts_with(ByteOrderMark)) {
+            m_text.remove_prefix(ByteOrderMark.size());
+        }
+    }
+
+    bool goOn(std::size_t bytes) {
+        const std::size_t rest = m_text.size() - std::min(m_text.size(), bytes);
+        while (!m_error && m_text.size() > rest) {
+            const auto end = m_text.find('\n');
+            const std::string_view text = m_text.substr(0, end);
+            LineReader line(text, ++m_line, m_names, m_out.parameters, m_ofAll ? nullptr : &m_out.config, m_expansion);
+            m_text.remove_prefix(end == std::string_view::npos ? m_text.size() : end + 1);
+            // futures() copies the whole scenario once for each branch.
+            const std::size_t size = text.size() + (line.expansion() - m_expansion);
+            m_size += size;
+            line.expand(line.peek(), size * m_out.branches.size());
+            parseLine(line);
+            m_expansion = line.expansion();
+            if (line.error()) m_error = inFile(*line.error());
+        }
+        return !m_error && !m_text.empty();
+    }
+
+    Result<Scenario> finish() {
+        if (m_error) return *m_error;
+        if (m_out.steps.empty())
+            return Error{m_out.file + ":" + std::to_string(m_line + 1) + ":1",
+                         "expected at least one step, found the end of the file"};
+        for (const auto& [name, value] : m_settings) {
+            if (!isParameter(name))
+                return Error{m_out.file, "there is no parameter " + command::quote(name) + " to set"};
+        }
+        if (const auto problem = lessonProblem(m_out)) return inFile(*problem);
+        return std::move(m_out);
+    }
+
+private:
+    Error inFile(const Error& e) const {
+        return {m_out.file.empty() ? e.place : m_out.file + ":" + e.place.english, e.text};
+    }
+
+    void parseLine(LineReader& in) {
+        if (in.atEnd()) return;
+        m_indent = in.indent();
+        while (!m_blocks.empty() && m_indent <= m_blocks.back())
+            m_blocks.pop_back();
+        if (m_blocks.empty()) {
+            m_branch = 0;
+            if (m_indent > 1) return in.failHere("an indented line belongs under `on` or `branch`");
+        }
+        if (!partOfLesson(in)) statement(in, in.next("a step"));
+        in.expectEnd();
+    }
+
+    void statement(LineReader& in, Token verb) {
+        for (; !verb.quoted && (verb.text == "at" || verb.text == "after"); verb = in.next("a step")) {
+            add(in, Delay{verb.text == "at", in.duration()});
+            if (in.atEnd()) return;
+        }
+        if (verb.quoted) return addCommand(in);  // a verb is not a text
+        if (verb.text == "scenario") return header(in, verb);
+        if (verb.text == "question") return question(in, verb);
+        if (verb.text == "ensemble") return ensemble(in, verb);
+        if (verb.text == "param") return parameter(in);
+        if (verb.text == "branch") return branch(in, verb);
+        if (verb.text == "wait" && in.take("client")) {
+            const std::string client = in.client();
+            return add(in, WaitClient{client, within(in)});
+        }
+        if (verb.text == "wait") return add(in, Delay{false, in.duration()});
+        if (verb.text == "say") return add(in, Say{sentence(in, "a sentence in quotes")});
+        if (verb.text == "ask" || verb.text == "task") return openLesson(in, verb.text == "ask");
+        if (verb.text == "explain") return add(in, Explain{sentence(in, "a sentence in quotes")});
+        if (verb.text == "step") {
+            return add(in, HandleEvents{in.atEnd() ? 1 : in.number("a number of events", 1, MostEvents)});
+        }
+        if (verb.text == "settle") return add(in, HandleEvents{0});
+        if (verb.text == "by") return add(in, By{in.word(SourceWords)});
+        if (verb.text == "verify") return verify(in);
+        if (verb.text == "expect") return expect(in);
+        if (verb.text == "on") return on(in);
+        if (verb.text == "repeat") {
+            const auto times = static_cast<int>(in.number("a number of times", 1, MostRepeats));
+            Do repeated{in.commandText(), times};
+            in.expand(verb, repeated.text.size() * static_cast<std::uint64_t>(times - 1));
+            return add(in, std::move(repeated));
+        }
+        addCommand(in);
+    }
+
+    /// Reads a command whose verb was read.
+    void addCommand(LineReader& in) {
+        in.back();
+        add(in, Do{in.commandText(), 1});
+    }
+
+    /// Reads a choice of the `ask`, or a command of the `task`, whose block the line stands in. False: there is none.
+    bool partOfLesson(LineReader& in) {
+        if (m_out.steps.empty() || static_cast<int>(m_blocks.size()) <= m_out.steps.back().depth) return false;
+        Action& owner = m_out.steps.own().back().action;
+        if (auto* task = std::get_if<Task>(&owner)) {
+            task->commands.push_back(in.commandText());
+            return true;
+        }
+        auto* ask = std::get_if<Ask>(&owner);
+        if (!ask) return false;
+        const bool right = in.take("right");
+        if (!right && !in.take("wrong")) {
+            in.failHere("expected a choice: right TEXT, or wrong TEXT because TEXT");
+            return true;
+        }
+        Choice choice{sentence(in, "an answer in quotes")};
+        if (!right && !in.take("because")) in.failHere("expected because, and why this is wrong");
+        if (!right) choice.because = sentence(in, "a reason in quotes");
+        ask->choices.push_back(std::move(choice));
+        return true;
+    }
+
+    void add(LineReader& in, Action action) {
+        if (!in.error())
+            m_out.steps.push_back({m_line, static_cast<int>(m_blocks.size()), std::move(action), m_branch});
+    }
+
+    void openLesson(LineReader& in, bool asks) {
+        const BilingualText text = sentence(in, asks ? "a question in quotes" : "a task in quotes");
+        add(in, asks ? Action(Ask{text, {}}) : Action(Task{text, {}}));
+        m_blocks.push_back(m_indent);
+    }
+
+    /// Reads a text and, after the word zh_CN, its translation.
+    static BilingualText words(LineReader& in, const std::string& expected) {
+        BilingualText out{in.next(expected).text};
+        if (in.take("zh_CN")) out.chinese = in.next(expected).text;
+        return out;
+    }
+
+    /// The same for a text that must not be empty.
+    static BilingualText sentence(LineReader& in, const std::string& expected) {
+        const Token first = in.peek();
+        BilingualText out = words(in, expected);
+        if (out.text.empty()) in.fail(first, "expected " + expected + ", found an empty one");
+        return out;
+    }
+
+    // --- Header ----------------------------------------------------------------------------------------------------
+
+    void header(LineReader& in, const Token& verb) {
+        if (!m_out.name.text.empty()) return in.fail(verb, "a scenario has one name");
+        m_out.name = words(in, "a name in quotes");
+    }
+
+    void question(LineReader& in, const Token& verb) {
+        if (!m_out.question.text.empty()) return in.fail(verb, "a scenario has one question");
+        m_out.question = words(in, "a question in quotes");
+    }
+
+    void ensemble(LineReader& in, const Token& verb) {
+        if (m_ensemble || !m_out.steps.empty()) return in.fail(verb, "one ensemble, before the first step");
+        m_ensemble = true;
+        readEnsemble(in, m_out.config);
+    }
+
+    bool isParameter(std::string_view name) const {
+        return std::any_of(m_out.parameters.begin(), m_out.parameters.end(),
+                           [&](const auto& p) { return p.name == name; });
+    }
+
+    void parameter(LineReader& in) {
+        const Token t = in.next("NAME=VALUE");
+        const auto equals = t.text.find('=');
+        const std::string name = t.text.substr(0, equals);
+        const bool good = equals != std::string::npos && !name.empty() && std::ranges::all_of(name, isParameterChar);
+        if (!good)
+            return in.fail(t, "expected NAME=VALUE, a name of letters and digits, found " + command::quote(t.text));
+        if (isParameter(name)) return in.fail(t, "there is a parameter " + command::quote(name) + " already");
+        if (m_out.parameters.size() == MaxParameters)
+            return in.fail(t, "a scenario has at most " + std::to_string(MaxParameters) + " parameters");
+        const auto set = m_settings.find(name);
+        const std::string value = set == m_settings.end() ? t.text.substr(equals + 1) : set->second;
+        if (value.find('$') != std::string::npos) return in.fail(t, "a value holds no $");
+        m_out.parameters.push_back({name, value});
+    }
+
+    void branch(LineReader& in, const Token& verb) {
+        const Token first = in.peek();
+        const BilingualText name = words(in, "the name of the branch");
+        if (!m_blocks.empty()) return in.fail(verb, "a branch begins at the margin");
+        if (std::any_of(m_out.branches.begin(), m_out.branches.end(),
+                        [&](const auto& b) { return b.text == name.text; }))
+            return in.fail(first, "there is a branch " + command::quote(name.text) + " already");
+        if (m_out.branches.size() == MaxBranches)
+            return in.fail(verb, "a scenario has at most " + std::to_string(MaxBranches) + " branches");
+        in.expand(verb, m_size);
+        m_out.branches.push_back(name);
+        m_branch = m_out.branches.size();
+        m_blocks.push_back(m_indent);
+    }
+
+    // --- Steps that wait -------------------------------------------------------------------------------------------
+
+    static VirtualTime within(LineReader& in) { return in.take("within") ? in.duration() : DefaultPatience; }
+
+    void on(LineReader& in) {
+        On out;
+        out.node = in.nodes();
+        in.expectKnown(command::WordKind::Event, in.peek());
+        out.what = in.word(EventWords);
+        const bool sent = out.what == On::What::Sent;
+        if (sent || out.what == On::What::Received) {
+            if (in.nextIsMessageKind()) out.kind = in.messageKind();
+            if (in.take(sent ? "to" : "from")) out.peer = in.nodes();
+        }
+        const Token detail = in.peek();
+        if (out.what <= On::What::Sent) aboutTxn(in, out);
+        if (sent && out.kind && !out.path.empty() && !isAboutTxn(*out.kind))
+            in.fail(detail, std::string(toString(*out.kind)) + " tells no path");
+        out.within = within(in);
+        add(in, out);
+        m_blocks.push_back(m_indent);
+    }
+
+    static void aboutTxn(LineReader& in, On& out) {
+        if (in.nextHasKey("path") || in.nextHasKey("zxid")) in.expectKnown(command::WordKind::Content, in.peek());
+        if (in.nextHasKey("path")) out.path = in.valueOf("path");
+        if (in.nextHasKey("zxid")) {
+            const Token t = in.peek();
+            out.zxid = parseZxid(in.valueOf("zxid"));
+            if (!out.zxid) in.fail(t, "expected zxid=EPOCH:COUNTER, found " + command::quote(t.text));
+        }
+    }
+
+    std::string checkId(LineReader& in) {
+        struct Known {
+            std::vector<trace::CheckStatus> checks;
+            std::string agreement;
+        };
+        static const std::map<Protocol, Known> all{{Protocol::Zab, {check::checksOf(Protocol::Zab), "Z-03"}},
+                                                   {Protocol::Paxos, {check::checksOf(Protocol::Paxos), "P-01"}},
+                                                   {Protocol::Eventual, {check::checksOf(Protocol::Eventual), "A-02"}}};
+        const Protocol protocol = m_out.config.protocol;
+        const Known& known = all.at(protocol);
+        const Token t = in.next("the id of a check such as Z-01");
+        if (t.text == "agreement") return known.agreement;
+        if (t.text == "linearizable" && protocol == Protocol::Zab) return "S-01";
+        const auto is = [&](const trace::CheckStatus& c) { return c.id == t.text; };
+        if (std::ranges::none_of(known.checks, is))
+            in.fail(t, "expected the id of a check such as " + std::string(known.checks.front().id) +
+                           " (list checks), found " + command::quote(t.text));
+        return t.text;
+    }
+
+    void verify(LineReader& in) {
+        Verify out;
+        while (!in.atEnd())
+            out.checks.push_back(checkId(in));
+        add(in, out);
+    }
+
+    void expect(LineReader& in) {
+        const Token what = in.next("what to expect");
+        const bool isNegative = what.text == "no" || what.text == "nothing";
+        in.expectKnown(command::WordKind::Expectation, isNegative ? in.peek() : what);
+        if (what.text == "leader" || what.text == "no") return expectLeader(in, what.text == "no");
+        if (what.text == "chosen" || what.text == "nothing" || what.text == "learned" || what.text == "ballots")
+            return expectPaxos(in, what.text);
+        if (what.text == "present" || what.text == "discarded") return expectZnode(in, what.text == "present");
+        if (what.text == "answer") return expectAnswer(in);
+        if (what.text == "committed") {
+            const std::string path = in.valueOf("path");
+            add(in, ExpectCommitted{path, within(in)});
+        } else if (what.text == "answers") {
+            const std::string client = in.client();
+            const std::string answer = in.answer();
+            add(in, ExpectAnswers{client, answer, within(in)});
+        } else if (what.text == "role") {
+            const std::string node = in.nodes();
+            in.expectKnown(command::WordKind::Role, in.peek());
+            const trace::Role role = in.word(RoleWords);
+            add(in, ExpectRole{node, role, within(in)});
+        } else if (what.text == "sync") {
+            const std::string node = in.nodes();
+            const trace::SyncMode mode = in.word(SyncWords);
+            add(in, ExpectSync{node, mode, within(in)});
+        } else if (what.text == "fired") {
+            const std::string path = in.valueOf("path");
+            const auto times = static_cast<int>(in.number("how often", 0, MostRepeats));
+            add(in, ExpectFired{path, times, within(in)});
+        } else if (what.text == "converged") {
+            add(in, ExpectConverged{within(in)});
+        } else if (what.text == "epoch") {
+            const auto epoch = static_cast<std::uint32_t>(in.number("an epoch", 1, UINT32_MAX));
+            add(in, ExpectEpoch{epoch, within(in)});
+        } else if (what.text == "violation") {
+            const std::string id = checkId(in);
+            add(in, ExpectViolation{id, within(in)});
+        } else {
+            in.fail(what,
+                    "expected leader, no leader, committed, answer, answers, role, present, discarded, sync, fired, "
+                    "converged, epoch, chosen, nothing chosen, learned, ballots or violation, found " +
+                        command::quote(what.text));
+        }
+    }
+
+    void expectPaxos(LineReader& in, const std::string& what) {
+        if (what == "nothing") {
+            if (!in.take("chosen")) return in.failHere("expected chosen");
+            add(in, ExpectChosen{});  // fails at once if a value is chosen, so it has no time limit
+        } else if (what == "ballots") {
+            if (!in.take(">=")) return in.failHere("expected >=");
+            const std::uint64_t least = in.number("a number of ballots", 1, MostEvents);
+            add(in, ExpectBallots{least, within(in)});
+        } else {
+            const std::string value = in.next("a value").text;
+            if (what == "chosen") return add(in, ExpectChosen{value, within(in)});
+            if (!in.take("on")) return in.failHere("expected on NODE");
+            const std::string node = in.nodes();
+            add(in, ExpectLearned{value, node, within(in)});
+        }
+    }
+
+    void expectLeader(LineReader& in, bool none) {
+        ExpectLeader e;
+        e.none = none;
+        if (none && !in.take("leader")) return in.failHere("expected leader");
+        if (!none && in.take("not")) e.except = in.nodes();
+        e.within = within(in);
+        if (!none && in.take("as")) {
+            e.as = in.name();
+            m_names.insert_or_assign(e.as, NodeId{1});
+        }
+        add(in, e);
+    }
+
+    void expectAnswer(LineReader& in) {
+        ExpectAnswer e;
+        e.client = in.client();
+        e.answer = in.answer();
+        if (in.nextHasKey("data")) e.data = in.valueOf("data");
+        if (in.nextHasKey("path")) e.path = in.valueOf("path");
+        e.within = within(in);
+        add(in, e);
+    }
+
+    void expectZnode(LineReader& in, bool present) {
+        ExpectZnode e;
+        e.present = present;
+        e.path = in.valueOf("path");
+        if (present && in.nextHasKey("data")) e.data = in.valueOf("data");
+        if (!in.take("on")) return in.failHere("expected on NODE");
+        e.node = in.nodes();
+        e.within = within(in);
+        add(in, e);
+    }
+
+    std::string_view m_text;  ///< the lines that are still to be read
+    const Settings m_settings;
+    const bool m_ofAll;
+    std::optional<Error> m_error;
+    int m_line = 0;               ///< number of the last line that was read
+    std::size_t m_size = 0;       ///< Bytes read so far, including the values of parameters.
+    std::size_t m_expansion = 0;  ///< LineReader::expansion() of the previous line.
+    int m_indent = 1;
+    std::vector<int> m_blocks;  ///< indents of the lines that opened the current blocks
+    std::size_t m_branch = 0;
+    bool m_ensemble = false;
+    command::Bindings m_names;  ///< names bound so far; the nodes behind them are known only during the run
+    Scenario m_out;
+};
+
+Reading::Reading(std::string_view text, std::string file, Settings settings, bool ofAll)
+    : m_parser(std::make_unique<Parser>(text, std::move(file), std::move(settings), ofAll)) {}
+Reading::~Reading() = default;
+bool Reading::goOn(std::size_t bytes) {
+    return m_parser->goOn(bytes);
+}
+Result<Scenario> Reading::finish() {
+    return m_parser->finish();
+}
+
+Result<Scenario> parse(std::string_view text, const std::string& file, const Settings& settings, bool ofAll) {
+    Reading reading(text, file, settings, ofAll);
+    reading.goOn(text.size());
+    return reading.finish();
+}
+
+std::vector<Scenario> futures(const Scenario& scenario) {
+    if (scenario.branches.empty()) return {scenario};
+    std::vector<Scenario> out;
+    for (std::size_t i = 0; i < scenario.branches.size(); ++i) {
+        Scenario& one = out.emplace_back(scenario);
+        const BilingualText& branch = scenario.branches[i];
+        if (!one.name.chinese.empty()) one.name.chinese += "：" + branch.forChinese();
+        one.name.text += (one.name.text.empty() ? "" : ": ") + branch.text;
+        one.branches.clear();
+        std::erase_if(one.steps.own(), [&](const Step& s) { return s.branch != 0 && s.branch != i + 1; });
+        for (Step& s : one.steps.own())
+            s.branch = 0;
+    }
+    return out;
+}
+
+}  // namespace qs::scenario

@@ -1,0 +1,195 @@
+// Runs a scenario on a Lab while the checks observe its trace: step by step for the window, or as a whole for the
+// command line and the tests. The runner tries a step when it begins and again after every event of the Lab, until the
+// step succeeds or its time limit is over.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/invariants/check.h"
+#include "engine/simulation/scenario/deeds.h"
+#include "engine/simulation/scenario/judge.h"
+#include "engine/simulation/scenario/report.h"
+#include "engine/simulation/scenario/scenario.h"
+#include "engine/simulation/scenario/transcript.h"
+
+namespace qs::scenario {
+
+/// One command of a run, or a text for the audience, and its place in the run. The configuration and all executed
+/// commands reproduce the run.
+struct ExecutedCommand {
+    VirtualTime at;
+    std::uint64_t events = 0;  ///< events handled before the command
+    bool amidst = false;       ///< other events due at the time `at` had not been handled yet
+    trace::CommandSource source = trace::CommandSource::Scenario;
+    command::Command command;
+    bool settles = false;       ///< the Lab settled (sim::Lab::settle()); `command` does not count
+    BilingualText saying = {};  ///< text for the audience; `command` does not count. Empty: a command
+};
+/// The ExecutedCommand for a command that is about to be executed on `lab`.
+ExecutedCommand placed(const sim::Lab& lab, const command::Command& command, trace::CommandSource source);
+
+class Runner {
+public:
+    /// Content of the transcript. Sayings: the lines of the scenario itself. Transcript: also violations and notable
+    /// trace records.
+    enum class Keeps { Transcript, Sayings };
+
+    explicit Runner(Scenario scenario, Keeps keeps = Keeps::Transcript);
+
+    /// Fails the current step as soon as the trace has grown by more than `records` from now on. Callers that keep the
+    /// whole trace in memory need this. `purpose` completes the error message, for example "for a screenshot".
+    void limitTrace(std::uint64_t records, std::string purpose);
+    /// Describes the exceeded limit on trace records, messages in flight or pending requests. Returns nullopt if the
+    /// run is within all limits.
+    std::optional<std::string> exceededLimit() const;
+    /// Calls `isCanceled` after every event and command, and ends the run with a failure as soon as it returns true.
+    void cancelWhen(std::function<bool()> isCanceled) { m_isCanceled = std::move(isCanceled); }
+
+    /// Runs steps and events up to and including `until`. After the last step the events of the Lab go on, unless
+    /// `until` is never(). Stops at a step that fails, and when a limit is exceeded.
+    void runUntil(VirtualTime until);
+    /// Whether all steps are done, or one has failed.
+    bool finished() const { return m_next >= m_scenario.steps.size() || m_failure.has_value(); }
+    /// Handles one event, then takes all steps that are possible. If no event comes before the time limit of the
+    /// current step, the clock advances to that limit instead. The first call only takes steps. Returns false if there
+    /// is nothing to do.
+    bool step();
+    /// Time at which step() does its next work; nullopt: nothing is left to do.
+    std::optional<VirtualTime> nextAt() const;
+    /// On: the runner stands after each text, before the next step that says or does something, until read() is called.
+    /// It then handles no event, and time stands. Off, as at the start: texts hold nothing up.
+    void waitForReaders(bool on);
+    /// The text for which the runner stands or will stand; null: there is none.
+    const BilingualText* unread() const;
+    void read() { m_unread.reset(); }
+    /// Whether the next step waits for read(). Only then does nextAt() leave out what is pending.
+    bool stands() const;
+    /// Gives the lesson a pupil: plays up to the question of this page, and waits from there on at each question, task
+    /// and explanation. While it waits, time stands. Requires: the run has not begun, and 1 <= page <= number of pages.
+    void teach(std::size_t page);
+    const LessonPlace& place() const { return m_place; }
+    /// The pupil has made a guess, or has read the explanation. What stands before the next question is played at once.
+    void goOn();
+    /// Does what is missing of the task for the pupil. A command that is impossible ends the lesson.
+    void doTask();
+    /// To be called after each command that was executed on lab() directly, as withNumbers() returned it before. It may
+    /// do the task. A fault that is no part of it ends the lesson, as its explanation could be false.
+    void noteDeed(const command::Command& command);
+    /// Runs the scenario to its end.
+    void run() { runUntil(VirtualTime::never()); }
+
+    /// Reason why a step failed; nullopt if none has. The place is "file:line" of the step, or "step N" if the scenario
+    /// has no file.
+    const std::optional<Error>& failure() const { return m_failure; }
+    /// Number of violations that the scenario did not expect.
+    std::uint64_t violations() const { return m_judge.violations(m_suite.statuses()); }
+    std::vector<trace::CheckStatus> checks() const { return m_suite.statuses(); }
+    const sim::Lab& lab() const { return m_lab; }
+    /// The ensemble, for commands outside the scenario between two calls of the runner.
+    sim::Lab& lab() { return m_lab; }
+    /// Hands over the ensemble and its checks, which can go on without the scenario. The runner must not be used
+    /// afterwards.
+    std::pair<sim::Lab, check::Suite> letGo() && { return {std::move(m_lab), std::move(m_suite)}; }
+    const Scenario& scenario() const { return m_scenario; }
+    /// Commands that the scenario has executed since the last call, and its texts, with the reason of a failure.
+    std::vector<ExecutedCommand> takeCommands() { return std::exchange(m_commands, {}); }
+    /// Answers to simulated clients since the last call.
+    std::vector<client::NamedAnswer> takeAnswers() { return std::exchange(m_answers, {}); }
+    /// Processes the trace records of commands that were executed on lab() directly.
+    void collect();
+    /// Trace records, findings, sayings and the state of all checks since the last call.
+    trace::Batch takeBatch();
+    /// The whole transcript since the start of the run.
+    const std::string& transcript() const { return m_transcript.text(); }
+    /// How the run has ended. Requires: finished().
+    Report report() const;
+    /// Report::exitCode() so far.
+    int exitCode() const { return violations() > 0 ? 3 : m_failure ? 1 : 0; }
+
+private:
+    enum class Progress { Done, Waiting };
+    struct TraceLimit {
+        std::uint64_t fromSeq = 0;
+        std::uint64_t records = UINT64_MAX;
+        std::string purpose = {};
+    };
+
+    void enforceLimits();
+    void skipToQuestion();
+    void runSteps(VirtualTime until);
+    bool waitForEvent(VirtualTime deadline, VirtualTime until);
+    void takeSteps();
+    void stepLab();
+    void fail(std::string text);
+    void tell(const BilingualText& words);
+    Progress refused(std::string text);
+    VirtualTime deadlineOf(const Action& action) const;
+    bool execute(const std::string& text);
+    void note(const command::Command& done);
+    bool hasPupil() const { return m_firstPage != 0 && m_place.page >= m_firstPage; }
+    Progress waitFor(LessonPlace::Stage stage);
+    void leaveStop();
+    Result<std::vector<command::Command>> commandsOf(const Task& task) const;
+    bool explainsMore() const;
+    bool knowsFaults() const;
+    Progress waitForTask();
+    const On* nextOn() const;
+    void noteNodesBefore();
+
+    Progress attempt(const Delay& s);
+    Progress attempt(const Do& s);
+    Progress attempt(const HandleEvents& s);
+    Progress attempt(const By& s);
+    Progress attempt(const Say& s);
+    Progress attempt(const Ask& s);
+    Progress attempt(const Task& s);
+    Progress attempt(const Explain& s);
+    Progress look(const Action& action);
+    /// The steps that wait are for m_judge.
+    template <class S>
+    Progress attempt(const S&) {
+        return look(m_scenario.steps[m_next].action);
+    }
+
+    Scenario m_scenario;
+    sim::Lab m_lab;
+    check::Suite m_suite;
+    Judge m_judge;
+    Keeps m_keeps;
+    Transcript m_transcript;
+    std::size_t m_next = 0;
+    bool m_waitsForReaders = false;
+    std::optional<std::size_t> m_unread;  ///< the Say step whose text is unread()
+    VirtualTime m_stepStart;              ///< time at which the current step was first tried
+    std::uint64_t m_stepStartEvents = 0;  ///< events handled before the current step was first tried
+    bool m_started = false;               ///< the current step was tried at least once
+    trace::CommandSource m_source = trace::CommandSource::Scenario;
+    std::vector<ExecutedCommand> m_commands;
+    std::vector<client::NamedAnswer> m_answers;
+    std::uint64_t m_lastSeq = 0;
+    TraceLimit m_traceLimit;
+    std::function<bool()> m_isCanceled;
+    trace::Batch m_pending;
+    std::optional<Error> m_failure;
+    std::size_t m_firstPage = 0;  ///< page from which on a pupil follows the lesson; 0: there is none
+    LessonPlace m_place;
+    std::vector<command::Command> m_task;  ///< commands of the page's task, with nodes by number, once they are known
+    bool m_strayed = false;                ///< the pupil gave a fault after the explanation
+    Deeds m_deeds;
+};
+
+/// Result of a whole run of a scenario without branches.
+struct Outcome {
+    int exitCode = 0;
+    std::string transcript;
+    std::string trace;  ///< the trace in the format of engine/trace/stream/stream_writer.h
+    std::optional<Error> failure;
+    std::vector<trace::CheckStatus> checks;
+    VirtualTime end;
+};
+Outcome run(const Scenario& scenario);
+
+}  // namespace qs::scenario

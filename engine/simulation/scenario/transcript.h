@@ -1,0 +1,27 @@
+// The transcript of a scenario: one line for each `say` step, failed step, violation and notable trace record. Within
+// one step it shows only the first records of each kind and counts the others, so that a thousand writes stay readable.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "engine/trace/record/batch.h"
+
+namespace qs::scenario {
+
+class Transcript {
+public:
+    void add(const trace::Batch& batch, const trace::Tables& tables);
+    /// Adds a line of the scenario itself: the text of a `say` step, or a failure.
+    void line(VirtualTime at, const std::string& text);
+    /// Ends a step: writes how many records were left out, and starts to count again.
+    void stepDone();
+    const std::string& text() const { return m_text; }
+
+private:
+    std::string m_text;
+    std::map<std::size_t, int> m_lines;  ///< number of records in this step, by index of their event type
+    int m_leftOut = 0;
+};
+
+}  // namespace qs::scenario

@@ -1,0 +1,502 @@
+// The command language: every action on an ensemble is a value with a text form. The window, the console, standard
+// input and scenario files share these values, their parser and their formatter. The trace records each command as the
+// cause of its effects.
+//
+// A * marks faults outside the fault model (verification.md 3): they can lose committed transactions.
+//
+// Processes and computers
+//   kill NODES            end the process, as in a crash; its connections break
+//   restart NODES         start dead nodes from their disks
+//   freeze NODES          stop the process without closing its connections (SIGSTOP)
+//   thaw NODES            let a frozen process go on
+//   poweroff NODES        switch the computer off: its peers are not told, and unsynced writes may be lost
+//   slow NODES TIME       let the node spend TIME on each event; `slow NODES ok` ends this
+//   skew NODES TIME       set the wall clock ahead by TIME (-TIME: behind; 0ms: right)
+//   drift NODES N         run the clocks at N thousandths of the true speed, 500 to 2000
+//   fire TIMER NODES      let an armed timer run out now: notification, finalizeWait, initLimit, leaderTick, syncLimit,
+//                         redial, sessionTick, containers or readOnlyWait; with Paxos repeat, backoff or ask
+//   hold timers NODES     let timers that run out wait until they are fired or released
+//   release timers NODES  end that hold; timers that ran out meanwhile fire now
+//
+// Links and messages
+//   cut LINK              hold all bytes of that direction silently
+//   heal LINK | heal all  end cuts; `all` also ends every hold, delay and clog
+//   hold [KIND] LINK [zxid=Z] [path=P]
+//                         hold matching messages, also those under way, and all messages behind them
+//   release [KIND] LINK [zxid=Z] [path=P] | release all
+//                         end the hold that has exactly this selection; `all` ends all holds, also of timers
+//   deliver [KIND] LINK [sent=N]
+//                         deliver the first message of each connection now, if it is held and matches; sent=N: only the
+//                         message whose MessageSent record has the number N in the trace, be it held or not
+//   drop [KIND] LINK [zxid=Z] [path=P] [sent=N]
+//                         * lose matching messages, under way or held; losing a NOTIFICATION is inside the fault model
+//   duplicate [KIND] LINK [zxid=Z] [path=P] [sent=N]
+//                         * repeat matching messages, under way or held, behind all others (fault model: as for drop)
+//   delay LINK TIME [exp | pareto] | delay LINK ok
+//                         add TIME to the latency of each message, or a random time with that mean and distribution
+//   clog LINK TIME        let no message of that direction arrive before TIME has passed
+//   reset LINK [after N]  break the quorum connections between these nodes, with the loss of all messages under way on
+//                         them; after N: once N more messages of that direction have arrived
+//   reset client NAME [after N]
+//                         break the client's connection; after N: once N more bytes have passed. `drop client NAME` is
+//                         the same command
+//   cut client NAME [at NODES]
+//                         hold all bytes between the client and these nodes, or all nodes, silently. A client that
+//                         comes back is cut off, too
+//   heal client NAME [at NODES]
+//                         end that; `heal all` ends every cut and delay of clients, too
+//   delay client NAME TIME | delay client NAME ok
+//                         let what the client sends arrive later by TIME, and what it gets, too
+//
+// Disks
+//   disk NODES full       let each creation of a file and each append fail
+//   disk NODES nofiles    let no file be created
+//   disk NODES failing    let every sync fail
+//   disk NODES short      split each write into two operations
+//   disk NODES lying      * let syncs return success without effect
+//   disk NODES slow N     let each sync take N times as long
+//   disk NODES hold       let each sync wait for `disk NODES sync`
+//   disk NODES crash N    end the process after N more file operations
+//   disk NODES poweroff N switch the computer off after N more file operations
+//   disk NODES ok         end all faults above, also a crash or poweroff still to come
+//   disk NODES rot [zxid=Z]
+//                         flip a bit in the log of a dead node, in the record Z if given (outside the fault model if
+//                         the next start does not detect it)
+//   disk NODES garbage    fill a sector of a dead node's log or snapshot with noise
+//   disk NODES misdirected
+//                         copy a sector of a dead node's log or snapshot over another sector of the same file
+//   disk NODES vanish     * remove a file of a dead node
+//   disk NODES tail       * make the last log record of a dead node look like an interrupted write
+//   disk NODES wipe       * give a dead node a new, empty disk
+//   disk NODE swap NODE   * exchange the disks of two dead nodes
+//
+// Clients
+//   conn N open NODE      open connection N, of an outside client, to a node
+//   conn N send HEX       send bytes on connection N
+//   conn N close
+//   name conn N NAME      give the outside client of connection N a name, which its session keeps; `reset client NAME`
+//                         takes it, too
+//   client NAME at NODES [chroot PATH] [readonly] [rude] [patience TIME]
+//                         start a client of this program, which tries these nodes in turn; readonly: it accepts a
+//                         server that has no leader and serves only reads; rude: see client::ClientConfig::rude;
+//                         patience: it withdraws a request that it could not send within TIME. The same command
+//                         a second time changes nothing
+//   client NAME: create [-e] [-s] [-c] [-t MS] PATH [DATA [ACL]] | set PATH DATA [VERSION] | delete PATH [VERSION] |
+//                get [-w] PATH | exists [-w] PATH | ls [-w] PATH | sync PATH | close | multi PART; PART... |
+//                setacl PATH ACL [VERSION] | getacl PATH | auth digest USER:PASSWORD | auth hashed USER:HASH |
+//                addwatch [-r] PATH | removewatches PATH
+//
+//   kill client NAME | freeze client NAME | thaw client NAME
+//                         the same for the process of a client of this program. When a client is killed its connection
+//                         ends, and its session lives on until its timeout
+//
+// Recipes
+//   recipe RECIPE PATH [clients=N] [SETTING...]
+//                         let N clients of this program run a recipe below the znode PATH. Given again, the command
+//                         changes what it names. RECIPE is one of these, each with its settings:
+//     lock [wake=next|all] [fence=on|off]
+//                         at first 4 clients share a lock. wake: whether a release wakes the next in line alone, or all
+//                         that wait. fence: whether the file to which the holder writes refuses older tokens
+//     election [wake=next|all]
+//                         at first 4 clients elect one of them, which leads until it resigns or its session ends
+//     registry            at first 5 clients: two look services up, and each other one offers a service
+//     config [value=VALUE]
+//                         at first 4 clients: one publishes the value, and the others read it
+//     names [each=N]      at first 4 clients take unique names, N each (1)
+//   release lock          let the holder give the lock back, and wait for it again
+//   release client NAME   the same for the leader of an election, or for any holder
+//   kill holder | freeze holder
+//                         kill or freeze the client that holds the lock
+//
+// Paxos
+//   propose NODES VALUE   hand a value of at most 100 bytes to proposers
+//
+// PART   create [-e] [-s] PATH [DATA] | set PATH DATA [VERSION] | delete PATH [VERSION] | check PATH [VERSION]
+// flags  -e ephemeral, -s sequential, -c container, -t TTL of MS milliseconds, -w with a watch, -r recursive
+// DATA   a word or "quoted text"
+// ACL    SCHEME:ID:PERMS, several joined by commas; PERMS are letters of cdrwa
+// NODES  [any] SET [not SET]; `any` takes the first node of the set that the command can act on
+// SET    a node number, a name bound by a scenario, leader, followers, follower (the first), observers, minority (the
+//        leader and further voters, as long as the rest is a quorum), majority (the voters outside the minority), all
+//        or *, or several joined by commas; with Paxos also proposers, acceptors, learners, P1, A2 and L1
+// LINK   SET->SET, or SET<->SET for both directions
+#pragma once
+
+#include <cstdint>
+#include <initializer_list>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "engine/base/ids.h"
+#include "engine/base/message_kind.h"
+#include "engine/base/result.h"
+#include "engine/base/timer_kind.h"
+#include "engine/base/virtual_time.h"
+
+namespace qs::command {
+
+/// Nodes by number or by role. A role is resolved when the command is executed.
+struct NodeSelector {
+    enum class Kind : std::uint8_t {
+        Node,
+        Leader,
+        Follower,
+        Followers,
+        Observers,
+        Minority,
+        Majority,
+        All,
+        Proposer,
+        Acceptor,
+        Learner,
+    };
+    Kind kind = Kind::All;
+    /// Node: its number. Proposer, Acceptor, Learner: the number among the nodes with that role, as in A2; no node: all
+    /// of them.
+    NodeId node;
+    static NodeSelector of(NodeId n) { return {Kind::Node, n}; }
+    static NodeSelector leader() { return {Kind::Leader, {}}; }
+    static NodeSelector all() { return {Kind::All, {}}; }
+    bool operator==(const NodeSelector&) const = default;
+};
+std::string toString(const NodeSelector& s);  ///< "3", "leader", "A2", "acceptors" ...
+/// A selection of nodes, in text `[any] SET [not SET]`.
+struct Selection {
+    Selection() = default;
+    Selection(std::initializer_list<NodeSelector> nodes) : set(nodes) {}
+    std::vector<NodeSelector> set;
+    std::vector<NodeSelector> except;
+    bool any = false;
+    bool operator==(const Selection&) const = default;
+    /// Whether the nodes are selected as a group: with `any`, with `not`, or by a single word for several nodes, such
+    /// as followers. A command skips those nodes of a group that it cannot act on. If the nodes are no group, it fails
+    /// when it cannot act on one of them.
+    bool isGroup() const;
+};
+/// The selection of one node.
+inline Selection only(NodeId node) {
+    return {NodeSelector::of(node)};
+}
+
+struct Kill {
+    Selection nodes;
+    bool operator==(const Kill&) const = default;
+};
+struct Restart {
+    Selection nodes;
+    bool operator==(const Restart&) const = default;
+};
+struct Freeze {
+    Selection nodes;
+    bool operator==(const Freeze&) const = default;
+};
+struct Thaw {
+    Selection nodes;
+    bool operator==(const Thaw&) const = default;
+};
+struct Cut {
+    Selection from;
+    Selection to;
+    bool bothWays = false;
+    bool operator==(const Cut&) const = default;
+};
+struct Heal {
+    Selection from;
+    Selection to;
+    bool bothWays = false;
+    bool operator==(const Heal&) const = default;
+};
+struct HealAll {
+    bool operator==(const HealAll&) const = default;
+};
+
+struct DiskFault {
+    enum class What : std::uint8_t {
+        Full,
+        NoFiles,
+        Failing,
+        Short,
+        Lying,
+        Ok,
+        Slow,
+        Hold,
+        Sync,
+        Crash,
+        PowerOff,
+        Rot,
+        Garbage,
+        Misdirected,
+        Vanish,
+        Tail,
+        Wipe,
+        Swap,
+    };
+    Selection nodes;
+    What what = What::Ok;
+    std::uint32_t number = 0;  ///< Slow: factor, 2 to 1000; Crash, PowerOff: file operations that are still done
+    std::optional<Zxid> zxid;  ///< Rot: zxid of the log record to damage; none: any place in a log
+    Selection other = {};      ///< Swap: the node with the other disk
+    bool operator==(const DiskFault&) const = default;
+    bool hasNumber() const { return what == What::Slow || what == What::Crash || what == What::PowerOff; }
+};
+std::string_view toString(DiskFault::What what);
+
+/// The messages that a command acts on.
+struct MessageSelector {
+    Selection from;
+    Selection to;
+    bool bothWays = false;
+    std::optional<MessageKind> kind;
+    std::optional<Zxid> zxid;  ///< zxid of the packet; none: any
+    std::string path;          ///< path of the transaction in a PROPOSAL or INFORM; empty: any
+    std::uint64_t sent = 0;    ///< seq of the MessageSent record of one message; 0: any. Always 0 in Hold and Release
+    bool operator==(const MessageSelector&) const = default;
+};
+struct Hold {
+    MessageSelector messages;
+    bool operator==(const Hold&) const = default;
+};
+struct Release {
+    MessageSelector messages;
+    bool operator==(const Release&) const = default;
+};
+struct ReleaseAll {
+    bool operator==(const ReleaseAll&) const = default;
+};
+struct Deliver {
+    MessageSelector messages;
+    bool operator==(const Deliver&) const = default;
+};
+struct Drop {
+    MessageSelector messages;
+    bool operator==(const Drop&) const = default;
+};
+struct Duplicate {
+    MessageSelector messages;
+    bool operator==(const Duplicate&) const = default;
+};
+/// Distribution of a latency around its mean: none, exponential, or Pareto with shape 3/2.
+enum class Spread : std::uint8_t { None, Exponential, Pareto };
+std::string_view toString(Spread spread);  ///< "exactly", "exp", "pareto"
+struct Delay {
+    Selection from;
+    Selection to;
+    bool bothWays = false;
+    VirtualTime by;  ///< added to the latency of each message; 0: ends the delay
+    Spread spread = Spread::None;
+    bool operator==(const Delay&) const = default;
+};
+struct Clog {
+    Selection from;
+    Selection to;
+    bool bothWays = false;
+    VirtualTime time;
+    bool operator==(const Clog&) const = default;
+};
+struct Reset {
+    Selection from;
+    Selection to;
+    bool bothWays = false;    ///< counts only for `after`: a connection always breaks in both directions
+    std::uint32_t after = 0;  ///< messages from `from` to `to` that still arrive before the break
+    bool operator==(const Reset&) const = default;
+};
+struct ResetClient {
+    std::string client;
+    std::uint32_t after = 0;  ///< bytes that still pass before the break, both directions together
+    bool operator==(const ResetClient&) const = default;
+};
+/// Whether the client is one of this program or another program, it is known by its name.
+struct CutClient {
+    std::string client;
+    Selection nodes;  ///< the nodes from which the client is cut off; an empty set: all
+    bool operator==(const CutClient&) const = default;
+};
+struct HealClient {
+    std::string client;
+    Selection nodes;  ///< an empty set: all
+    bool operator==(const HealClient&) const = default;
+};
+struct DelayClient {
+    std::string client;
+    VirtualTime by;  ///< added to the latency of each direction; 0: ends the delay
+    bool operator==(const DelayClient&) const = default;
+};
+/// The leader ends a session, as if it had heard nothing of it for the session's timeout.
+struct ExpireSession {
+    std::string client;  ///< name of the client that has the session; empty: `session` tells it
+    SessionId session;
+    bool operator==(const ExpireSession&) const = default;
+};
+struct PowerOff {
+    Selection nodes;
+    bool operator==(const PowerOff&) const = default;
+};
+struct Slow {
+    Selection nodes;
+    VirtualTime cost;  ///< virtual time that each event takes; 0: none
+    bool operator==(const Slow&) const = default;
+};
+struct Skew {
+    Selection nodes;
+    VirtualTime ahead;  ///< lead of the wall clock over the true time; may be negative
+    bool operator==(const Skew&) const = default;
+};
+struct Drift {
+    Selection nodes;
+    std::uint32_t perMille = 1000;  ///< speed of the clocks in thousandths, 500 to 2000
+    bool operator==(const Drift&) const = default;
+};
+
+struct FireTimer {
+    TimerKind timer = TimerKind::Notification;
+    Selection nodes;
+    bool operator==(const FireTimer&) const = default;
+};
+
+/// Hands a value to proposers of Paxos, as a client does.
+struct Propose {
+    Selection nodes;
+    std::string value;
+    bool operator==(const Propose&) const = default;
+};
+
+struct HoldTimers {
+    Selection nodes;
+    bool operator==(const HoldTimers&) const = default;
+};
+struct ReleaseTimers {
+    Selection nodes;
+    bool operator==(const ReleaseTimers&) const = default;
+};
+
+struct ConnectionOpen {
+    ConnectionId connection;
+    NodeId node;
+    bool operator==(const ConnectionOpen&) const = default;
+};
+struct ConnectionSend {
+    ConnectionId connection;
+    std::string bytes;
+    bool operator==(const ConnectionSend&) const = default;
+};
+struct ConnectionClose {
+    ConnectionId connection;
+    bool operator==(const ConnectionClose&) const = default;
+};
+
+/// Gives an outside client a name, by a connection that it has now. Its session keeps the name.
+struct NameClient {
+    ConnectionId connection;
+    std::string name;
+    bool operator==(const NameClient&) const = default;
+};
+
+/// Operations of a client. Check occurs only as part of a multi.
+enum class ClientVerb : std::uint8_t {
+    Create,
+    Set,
+    Delete,
+    Get,
+    Exists,
+    List,
+    Sync,
+    Close,
+    Multi,
+    Check,
+    SetAcl,
+    GetAcl,
+    Auth,
+    AddWatch,
+    RemoveWatches,
+};
+struct ClientStart {
+    std::string name;
+    Selection nodes;
+    std::string chroot = {};    ///< prefix of all paths of this client; empty: none
+    bool readOnly = false;      ///< the client accepts a server that serves only reads
+    bool rude = false;          ///< see client::ClientConfig::rude
+    VirtualTime patience = {};  ///< time after which a request that was not sent is withdrawn; 0: never
+    bool operator==(const ClientStart&) const = default;
+};
+/// One operation of a multi.
+struct ClientPart {
+    ClientVerb verb = ClientVerb::Check;
+    std::string path;
+    std::string data;
+    std::int32_t version = -1;
+    bool ephemeral = false;
+    bool sequential = false;
+    bool operator==(const ClientPart&) const = default;
+};
+struct ClientRequest {
+    std::string client;
+    ClientVerb verb = ClientVerb::Get;
+    std::string path;
+    std::string data;     ///< Auth: "user:password"
+    bool hashed = false;  ///< Auth: `data` is "user:hash" as in an ACL, which only the servers of a Lab take
+    std::int32_t version = -1;
+    bool ephemeral = false;
+    bool sequential = false;
+    bool watch = false;
+    bool container = false;
+    std::int64_t ttlMs = 0;  ///< time to live of a TTL znode; 0: another kind of znode
+    std::string acl;         ///< ACL in the format of tree/acl_text.h; empty: open to everyone
+    bool recursive = false;
+    std::vector<ClientPart> parts;
+    bool operator==(const ClientRequest&) const = default;
+};
+
+/// A use of ZooKeeper for which the Lab has clients (engine/client/recipes/member.h).
+enum class Recipe : std::uint8_t { Lock, Election, Registry, Config, Names };
+std::string_view toString(Recipe recipe);  ///< the word in a command: "lock", "election", "registry" ...
+/// Lets clients of this program run a recipe, or changes how they run it. A setting without a value stays as it is.
+struct RunRecipe {
+    static constexpr std::uint32_t MostClients = 100;
+    static constexpr std::uint32_t MostNames = 100;
+    Recipe recipe = Recipe::Lock;
+    std::string path;                           ///< Config: the znode with the value; others: parent of the znodes
+    std::optional<std::uint32_t> clients = {};  ///< number of clients that run, 1 to MostClients
+    std::optional<bool> wakesAll = {};  ///< Lock, Election: a place that gets free wakes all that wait; at first false
+    std::optional<bool> hasFence = {};  ///< Lock: the file of the holder refuses older tokens; at first true
+    std::optional<std::string> value = {};   ///< Config: value to publish, 1 to 100 bytes; at first none
+    std::optional<std::uint32_t> each = {};  ///< Names: names that each client takes, 1 to MostNames; at first 1
+    bool operator==(const RunRecipe&) const = default;
+};
+/// Acts on the process of a client of this program.
+struct ClientAct {
+    enum class What : std::uint8_t { Release, Kill, Freeze, Thaw };
+    What what = What::Release;
+    /// Name of the client; empty: the one that holds the lock. Invariant: not empty for Thaw.
+    std::string client;
+    bool operator==(const ClientAct&) const = default;
+};
+
+using Command =
+    std::variant<Kill, Restart, Freeze, Thaw, Cut, Heal, HealAll, ConnectionOpen, ConnectionSend, ConnectionClose,
+                 ClientStart, ClientRequest, DiskFault, Hold, Release, ReleaseAll, Deliver, Drop, Delay, Clog, Reset,
+                 ResetClient, ExpireSession, PowerOff, Slow, Skew, Drift, FireTimer, HoldTimers, ReleaseTimers,
+                 Duplicate, NameClient, Propose, RunRecipe, ClientAct, CutClient, HealClient, DelayClient>;
+
+/// Nodes that a scenario has bound to names (`expect leader as A`).
+using Bindings = std::map<std::string, NodeId, std::less<>>;
+
+/// Parses one command. Errors: place is "column N"; text says what was expected and names the offending word.
+Result<Command> parse(std::string_view text, const Bindings& bindings = {});
+/// Canonical text of a command: parse(format(c)) == c.
+std::string format(const Command& command);
+/// The same text with the hash of a password in its place: for records, logs and files, which keep no password.
+std::string recordText(const Command& command);
+/// The request with the hash of its password; a request without a password stays as it is.
+ClientRequest withoutPassword(ClientRequest request);
+/// Parses a selection of nodes alone, as scenario steps contain it.
+Result<Selection> parseSelection(std::string_view text, const Bindings& bindings = {});
+/// Whether the word selects nodes by role, as "leader" or "followers" do. Such a word cannot be bound to a node.
+bool isSetWord(std::string_view word);
+/// Whether the word can name a client: letters, digits, _ and -, at least one.
+bool isClientName(std::string_view word);
+
+}  // namespace qs::command

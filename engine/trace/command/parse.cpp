@@ -1,0 +1,217 @@
+#include <algorithm>
+#include <array>
+
+#include "engine/trace/command/parser.h"
+#include "engine/trace/command/words.h"
+
+namespace qs::command {
+
+namespace {
+
+constexpr std::array DiskFaults = [] {
+    using enum DiskFault::What;
+    return std::array{Full,  NoFiles,  Failing, Short,   Lying,       Ok,     Slow, Hold, Sync,
+                      Crash, PowerOff, Rot,     Garbage, Misdirected, Vanish, Tail, Wipe, Swap};
+}();
+}  // namespace
+
+bool Parser::take(std::string_view word) {
+    if (!nextIs(word)) return false;
+    ++m_at;
+    return true;
+}
+
+void Parser::failAt(int column, Text text) {
+    if (m_failed) return;
+    m_failed = true;
+    m_error = errorAt(column, std::move(text));
+}
+
+Result<Command> Parser::parseCommand() {
+    const Token verb = keyword(Phrase::ACommand);
+    return finish(dispatch(verb));
+}
+
+Result<Selection> Parser::parseNodes() {
+    return finish(nodes());
+}
+
+Command Parser::dispatch(const Token& verb) {
+    if (m_failed) return HealAll{};
+    const std::string_view word = verb.text;
+    if (const auto act = clientAct(verb.text)) return *act;
+    if (word == "kill") return Kill{nodes()};
+    if (word == "restart") return Restart{nodes()};
+    if (word == "freeze") return Freeze{nodes()};
+    if (word == "thaw") return Thaw{nodes()};
+    if (word == "poweroff") return command::PowerOff{nodes()};
+    if (word == "cut" && take("client")) return ofClient<CutClient>();
+    if (word == "cut") return link<Cut>(keyword(Phrase::ALinkOfEitherForm));
+    if (word == "heal") {
+        if (take("client")) return ofClient<HealClient>();
+        const Token t = keyword(Phrase::ALinkOrAll);
+        if (t.text == "all") return HealAll{};
+        return link<Heal>(t);
+    }
+    if (word == "hold" || word == "release" || word == "deliver" || word == "drop" || word == "duplicate") {
+        return hold(verb.text);
+    }
+    if (word == "delay") return delay();
+    if (word == "clog") return clog();
+    if (word == "reset") return reset();
+    if (word == "expire") return expire();
+    if (word == "slow") return slow();
+    if (word == "skew") return skew();
+    if (word == "drift") return drift();
+    if (word == "conn") return connection();
+    if (word == "disk") return disk();
+    if (word == "fire") return fire();
+    if (word == "propose") return propose();
+    if (word == "client") return client();
+    if (word == "name") return nameClient();
+    if (word == "recipe") return recipe();
+    fail(verb, Phrase::ACommandOfList);
+    return HealAll{};
+}
+
+Selection Parser::nodes() {
+    Selection out;
+    out.any = take("any");
+    if (out.any && (atEnd() || nextIs("not"))) {
+        out.set = {NodeSelector::all()};
+    } else {
+        const Token t = next(Phrase::ANodeOrRole);
+        out.set = set(t.text, t);
+    }
+    if (take("not")) {
+        const Token t = next(Phrase::TheNodesToLeaveOut);
+        out.except = set(t.text, t);
+    }
+    return out;
+}
+
+std::vector<NodeSelector> Parser::set(std::string_view words, const Token& token) {
+    std::vector<NodeSelector> out;
+    while (!m_failed) {
+        const auto comma = words.find(',');
+        out.push_back(selector(words.substr(0, comma), token));
+        if (comma == std::string_view::npos) break;
+        words.remove_prefix(comma + 1);
+    }
+    return out;
+}
+
+NodeSelector Parser::selector(std::string_view word, const Token& token) {
+    if (word == "*") return NodeSelector::all();
+    for (const auto& [text, kind] : SetWords) {
+        if (word == text) return {kind, {}};
+    }
+    const auto bound = m_bindings.find(word);
+    if (bound != m_bindings.end()) return NodeSelector::of(bound->second);
+    const auto role =
+        std::ranges::find(RoleLetters, word.empty() ? '?' : word.front(), &std::pair<char, NodeSelector::Kind>::first);
+    const bool hasRole = role != RoleLetters.end();
+    std::uint32_t id = 0;
+    if (!number(word.substr(hasRole ? 1 : 0), id) || id < 1 || id > NodeId::MaxTraced) fail(token, Phrase::ANodeOfList);
+    return {hasRole ? role->second : NodeSelector::Kind::Node, NodeId{static_cast<std::uint8_t>(id)}};
+}
+
+Command Parser::disk() {
+    DiskFault out;
+    out.nodes = nodes();
+    const Token what = keyword(Phrase::ADiskFault);
+    for (const auto w : DiskFaults) {
+        if (what.text != toString(w)) continue;
+        out.what = w;
+        if (w == DiskFault::What::Rot && !atEnd()) out.zxid = zxidIn(next("zxid="));
+        if (w == DiskFault::What::Swap) out.other = nodes();
+        if (!out.hasNumber()) return out;
+        const Token n = next(Phrase::ANumber);
+        const bool isFactor = w == DiskFault::What::Slow;
+        if (!number(n.text, out.number) || out.number > (isFactor ? 1000 : 1000000) || (isFactor && out.number < 2))
+            fail(n, isFactor ? Phrase::AFactor : Phrase::ANumberOfOperations);
+        return out;
+    }
+    fail(what, Phrase::ADiskFault);
+    return out;
+}
+
+Command Parser::fire() {
+    FireTimer out;
+    const Token timer = keyword(Phrase::TheNameOfATimer);
+    const auto kind = parseTimerKind(timer.text);
+    if (!kind) fail(timer, Phrase::TheNameOfATimer);
+    out.timer = kind.value_or(out.timer);
+    out.nodes = nodes();
+    return out;
+}
+
+Command Parser::propose() {
+    Propose out{nodes(), {}};
+    const Token value = next(Phrase::AValue);
+    if (value.text.empty() || value.text.size() > LongestValue) fail(value, Phrase::AValue);
+    out.value = value.text;
+    return out;
+}
+
+ConnectionId Parser::connectionId() {
+    const Token t = next(Phrase::TheNumberOfAConnection);
+    std::uint32_t id = 0;
+    if (!number(t.text, id) || id == 0) fail(t, Phrase::TheNumberOfAConnection);
+    return ConnectionId{id};
+}
+
+Command Parser::connection() {
+    const ConnectionId id = connectionId();
+    const Token what = keyword(Phrase::AConnectionAct);
+    if (what.text == "open") {
+        const Token node = next(Phrase::ANode);
+        const NodeSelector s = selector(node.text, node);
+        if (s.kind != NodeSelector::Kind::Node) fail(node, Phrase::TheNumberOfANode);
+        return ConnectionOpen{id, s.node};
+    }
+    if (what.text == "send") return ConnectionSend{id, hexBytes(next(Phrase::BytesInHex))};
+    if (what.text != "close") fail(what, Phrase::AConnectionAct);
+    return ConnectionClose{id};
+}
+
+Command Parser::nameClient() {
+    const Token word = keyword("conn");
+    if (word.text != "conn") fail(word, "conn");
+    NameClient out{connectionId(), {}};
+    const Token name = next(Phrase::TheNameOfAClient);
+    checkName(name, name.text);
+    out.name = name.text;
+    return out;
+}
+
+std::string Parser::hexBytes(const Token& token) {
+    std::string out;
+    out.reserve(token.text.size() / 2);
+    for (std::size_t i = 0; i + 1 < token.text.size(); i += 2) {
+        const int high = hexDigit(token.text[i]);
+        const int low = hexDigit(token.text[i + 1]);
+        if (high < 0 || low < 0) break;
+        out += static_cast<char>(high * 16 + low);
+    }
+    if (out.empty() || out.size() * 2 != token.text.size()) fail(token, Phrase::BytesInHex);
+    return out;
+}
+
+Result<Command> parse(std::string_view text, const Bindings& bindings) {
+    auto tokens = tokenize(text);
+    if (!tokens) return tokens.error();
+    return Parser(std::move(tokens).value(), static_cast<int>(text.size()) + 1, bindings).parseCommand();
+}
+
+bool isSetWord(std::string_view word) {
+    return std::any_of(SetWords.begin(), SetWords.end(), [&](const auto& w) { return w.first == word; });
+}
+
+Result<Selection> parseSelection(std::string_view text, const Bindings& bindings) {
+    auto tokens = tokenize(text);
+    if (!tokens) return tokens.error();
+    return Parser(std::move(tokens).value(), static_cast<int>(text.size()) + 1, bindings).parseNodes();
+}
+
+}  // namespace qs::command

@@ -1,0 +1,180 @@
+// The part of the parser for simulated clients and their requests.
+#include <algorithm>
+#include <array>
+
+#include "engine/trace/command/parser.h"
+#include "engine/trace/command/words.h"
+#include "engine/zookeeper/tree/acl.h"
+#include "engine/zookeeper/tree/acl_text.h"
+#include "engine/zookeeper/tree/tree.h"
+
+namespace qs::command {
+
+namespace {
+
+std::optional<ClientVerb> verbOf(std::string_view word) {
+    const auto* known =
+        std::find_if(ClientVerbs.begin(), ClientVerbs.end(), [&](const auto& v) { return v.first == word; });
+    return known == ClientVerbs.end() ? std::nullopt : std::optional(known->second);
+}
+
+bool isPart(ClientVerb verb) {
+    using enum ClientVerb;
+    return verb == Create || verb == Set || verb == Delete || verb == Check;
+}
+
+}  // namespace
+
+bool isClientName(std::string_view word) {
+    return !word.empty() && std::all_of(word.begin(), word.end(), [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '-';
+    });
+}
+
+Command Parser::client() {
+    const Token name = next(Phrase::TheNameOfAClient);
+    if (!name.text.empty() && name.text.back() == ':') return request(name);
+    checkName(name, name.text);
+    const Token at = keyword("at");
+    if (at.text != "at") fail(at, "at");
+    ClientStart out{name.text, nodes()};
+    if (take("chroot")) {
+        const Token chroot = next(Phrase::APath);
+        if (tree::pathProblem(chroot.text) || chroot.text == "/") fail(chroot, Phrase::APathBelowRoot);
+        out.chroot = chroot.text;
+    }
+    out.readOnly = take("readonly");
+    out.rude = take("rude");
+    if (take("patience")) out.patience = duration();
+    return out;
+}
+
+void Parser::checkName(const Token& token, std::string_view name) {
+    if (!isClientName(name)) fail(token, Phrase::AClientName);
+}
+
+Command Parser::request(const Token& name) {
+    ClientRequest out;
+    out.client = name.text.substr(0, name.text.size() - 1);
+    checkName(name, out.client);
+    const Token word = keyword(Phrase::AClientVerb);
+    const auto verb = verbOf(word.text);
+    if (!verb || *verb == ClientVerb::Check) {
+        fail(word, Phrase::AClientVerb);
+        return out;
+    }
+    out.verb = *verb;
+    if (out.verb == ClientVerb::Close) return out;
+    if (out.verb == ClientVerb::Multi) {
+        multi(out);
+    } else if (out.verb == ClientVerb::Auth) {
+        const Token scheme = keyword("digest");
+        out.hashed = scheme.text == "hashed";
+        if (!out.hashed && scheme.text != "digest") fail(scheme, "digest");
+        const Token proof = next(out.hashed ? "user:hash" : "user:password");
+        std::size_t room = proof.text.size() + 100;
+        if (out.hashed && !tree::resolveAcl({{0, "digest", proof.text}}, {}, room)) fail(proof, "user:hash");
+        out.data = proof.text;
+    } else {
+        flags(out);
+        out.path = next(Phrase::APath).text;
+        operands(out);
+    }
+    return out;
+}
+
+/// Parses the words after the path: data, ACL and version.
+void Parser::operands(ClientRequest& out) {
+    if (out.verb == ClientVerb::Create && !atEnd()) {
+        out.data = next(Phrase::SomeData).text;
+        if (!atEnd()) acl(out);
+    }
+    if (out.verb == ClientVerb::Set) out.data = next(Phrase::SomeData).text;
+    if (out.verb == ClientVerb::SetAcl) acl(out);
+    using enum ClientVerb;
+    const bool versioned = out.verb == Set || out.verb == Delete || out.verb == SetAcl;
+    if (versioned && !atEnd()) version(out.version);
+}
+
+void Parser::version(std::int32_t& out) {
+    const Token token = next(Phrase::AVersion);
+    if (!number(token.text, out)) fail(token, Phrase::AVersion);
+}
+
+void Parser::acl(ClientRequest& out) {
+    const Token token = next(Phrase::AnAcl);
+    const auto acl = tree::parseAcl(token.text);
+    if (!acl) {
+        fail(token, Phrase::AnAclOfEitherForm);
+        return;
+    }
+    out.acl = tree::formatAcl(*acl);
+}
+
+/// Parses the parts of a multi. A semicolon separates them, as a word of its own or at the end of an unquoted word.
+void Parser::multi(ClientRequest& out) {
+    std::vector<Token> words(m_tokens.begin(), m_tokens.begin() + static_cast<std::ptrdiff_t>(m_at));
+    for (std::size_t i = m_at; i < m_tokens.size(); ++i) {
+        Token t = m_tokens[i];
+        const bool ends = !t.quoted && t.text.size() > 1 && t.text.back() == ';';
+        if (ends) t.text.pop_back();
+        const int column = t.column + static_cast<int>(t.text.size());
+        words.push_back(std::move(t));
+        if (ends) words.push_back({";", column, false});
+    }
+    m_tokens = std::move(words);
+    do {
+        const Token word = keyword(Phrase::APartVerb);
+        const auto verb = verbOf(word.text);
+        if (!verb || !isPart(*verb)) return fail(word, Phrase::APartVerb);
+        part(out, *verb);
+    } while (take(";"));
+}
+
+void Parser::part(ClientRequest& out, ClientVerb verb) {
+    const auto ends = [this] { return atEnd() || (nextIs(";") && !m_tokens[m_at].quoted); };
+    ClientRequest flagged;
+    flagged.verb = verb;
+    flags(flagged);
+    if (flagged.container || flagged.ttlMs != 0) fail(m_tokens[m_at - 1], Phrase::AFlagOfPart);
+    ClientPart p{verb, {}, {}, -1, flagged.ephemeral, flagged.sequential};
+    p.path = next(Phrase::APath).text;
+    if (verb == ClientVerb::Set || (verb == ClientVerb::Create && !ends())) p.data = next(Phrase::SomeData).text;
+    if (verb != ClientVerb::Create && !ends()) version(p.version);
+    out.parts.push_back(std::move(p));
+}
+
+void Parser::flags(ClientRequest& out) {
+    using enum ClientVerb;
+    const bool creates = out.verb == Create;
+    const bool reads = out.verb == Get || out.verb == Exists || out.verb == List;
+    while (!atEnd() && !m_tokens[m_at].quoted && m_tokens[m_at].text.starts_with('-')) {
+        const Token t = next(Phrase::AFlag);
+        // A container goes with no other flag, and an ephemeral has no TTL, as in zkCli.
+        const bool clashes =
+            t.text == "-c" ? out.ephemeral || out.sequential || out.ttlMs != 0
+                           : out.container || (t.text == "-t" && out.ephemeral) || (t.text == "-e" && out.ttlMs != 0);
+        if (clashes) return fail(t, Phrase::APath);
+        if (t.text == "-e" && creates) {
+            out.ephemeral = true;
+        } else if (t.text == "-s" && creates) {
+            out.sequential = true;
+        } else if (t.text == "-c" && creates) {
+            out.container = true;
+        } else if (t.text == "-t" && creates) {
+            const Token ms = next(Phrase::Milliseconds);
+            if (!number(ms.text, out.ttlMs) || out.ttlMs < 1) fail(ms, Phrase::Milliseconds);
+        } else if (t.text == "-w" && reads) {
+            out.watch = true;
+        } else if (t.text == "-r" && out.verb == AddWatch) {
+            out.recursive = true;
+        } else {
+            if (creates) return fail(t, Phrase::AFlagOfCreate);
+            if (reads) return fail(t, "-w");
+            if (out.verb == AddWatch) return fail(t, "-r");
+            return fail(t, Phrase::APath);
+        }
+    }
+}
+
+}  // namespace qs::command

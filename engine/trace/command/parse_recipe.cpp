@@ -1,0 +1,90 @@
+// The part of the parser for recipes and for the processes of clients.
+#include <algorithm>
+#include <array>
+
+#include "engine/trace/command/parser.h"
+#include "engine/zookeeper/tree/tree.h"
+
+namespace qs::command {
+
+namespace {
+
+constexpr std::array Recipes{Recipe::Lock, Recipe::Election, Recipe::Registry, Recipe::Config, Recipe::Names};
+
+Phrase settingsOf(Recipe recipe) {
+    switch (recipe) {
+        case Recipe::Lock:
+            return Phrase::ALockSetting;
+        case Recipe::Election:
+            return Phrase::AnElectionSetting;
+        case Recipe::Registry:
+            return Phrase::ARegistrySetting;
+        case Recipe::Config:
+            return Phrase::AConfigSetting;
+        case Recipe::Names:
+            return Phrase::ANamesSetting;
+    }
+    return Phrase::None;
+}
+
+}  // namespace
+
+Command Parser::recipe() {
+    const Token kind = keyword(Phrase::ARecipe);
+    const auto known = std::ranges::find(Recipes, std::string_view(kind.text), [](Recipe r) { return toString(r); });
+    if (known == Recipes.end()) {
+        fail(kind, Phrase::ARecipe);
+        return HealAll{};
+    }
+    const Token path = next(Phrase::APath);
+    // Names may stand below the root, whose first number a scenario can choose.
+    const bool isRoot = path.text == "/" && *known != Recipe::Names;
+    if (tree::pathProblem(path.text) || isRoot) fail(path, Phrase::APathBelowRoot);
+    RunRecipe out{*known, path.text};
+    while (!atEnd() && !m_failed)
+        recipeSetting(out);
+    return out;
+}
+
+void Parser::recipeSetting(RunRecipe& out) {
+    const Phrase expected = settingsOf(out.recipe);
+    const Token token = next(expected);
+    const std::string_view text = token.text;
+    const bool isQueue = out.recipe == Recipe::Lock || out.recipe == Recipe::Election;
+    /// Takes the number behind `name`, if the word begins so and the setting has no value yet.
+    const auto takeNumber = [&](std::string_view name, std::optional<std::uint32_t>& setting, std::uint32_t most) {
+        std::uint32_t count = 0;
+        if (setting || !text.starts_with(name) || !number(text.substr(name.size()), count)) return false;
+        if (count >= 1 && count <= most) setting = count;
+        return setting.has_value();
+    };
+    if (takeNumber("clients=", out.clients, RunRecipe::MostClients)) return;
+    if (out.recipe == Recipe::Names && takeNumber("each=", out.each, RunRecipe::MostNames)) return;
+    if (isQueue && !out.wakesAll && (text == "wake=next" || text == "wake=all")) {
+        out.wakesAll = text == "wake=all";
+    } else if (out.recipe == Recipe::Lock && !out.hasFence && (text == "fence=on" || text == "fence=off")) {
+        out.hasFence = text == "fence=on";
+    } else if (out.recipe == Recipe::Config && !out.value && text.starts_with("value=") && text.size() > 6 &&
+               text.size() <= 6 + LongestValue) {
+        out.value = text.substr(6);
+    } else {
+        fail(token, expected);
+    }
+}
+
+/// Parses an act on a client, such as `kill holder` or `freeze client ada`. None: another command. A scenario may have
+/// bound the words `holder` and `client` to nodes.
+std::optional<Command> Parser::clientAct(std::string_view verb) {
+    using enum ClientAct::What;
+    if (verb == "release" && take("lock")) return ClientAct{Release, {}};
+    if (verb != "kill" && verb != "freeze" && verb != "thaw" && verb != "release") return std::nullopt;
+    const ClientAct::What what = verb == "kill" ? Kill : verb == "freeze" ? Freeze : verb == "thaw" ? Thaw : Release;
+    const bool hasHolder = what == Kill || what == Freeze;
+    if (hasHolder && !m_bindings.contains("holder") && take("holder")) return ClientAct{what, {}};
+    if (m_bindings.contains("client") || !take("client")) return std::nullopt;
+    const Token name = next(Phrase::TheNameOfAClient);
+    checkName(name, name.text);
+    return ClientAct{what, name.text};
+}
+
+}  // namespace qs::command

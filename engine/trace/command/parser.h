@@ -1,0 +1,139 @@
+// Recursive-descent parser for one command. It keeps the first error; after an error each function returns some valid
+// value, and the caller goes on.
+#pragma once
+
+#include <charconv>
+
+#include "engine/base/phrases.h"
+#include "engine/trace/command/command.h"
+#include "engine/trace/command/tokens.h"
+
+namespace qs::command {
+
+class Parser {
+public:
+    Parser(std::vector<Token> tokens, int endColumn, const Bindings& bindings)
+        : m_tokens(std::move(tokens)), m_endColumn(endColumn), m_bindings(bindings) {}
+
+    Result<Command> parseCommand();
+    Result<Selection> parseNodes();
+
+private:
+    static constexpr std::size_t LongestValue = 100;  ///< of a value that is proposed or published, in bytes
+
+    Command dispatch(const Token& verb);
+    Command disk();
+    Command fire();
+    Command propose();
+    Command connection();
+    Command nameClient();
+    Command client();
+    Command request(const Token& name);
+    void flags(ClientRequest& out);
+    void operands(ClientRequest& out);
+    void version(std::int32_t& out);
+    void acl(ClientRequest& out);
+    void multi(ClientRequest& out);
+    void part(ClientRequest& out, ClientVerb verb);
+    // The functions from recipe() to clientAct() are defined in parse_recipe.cpp.
+    Command recipe();
+    void recipeSetting(RunRecipe& out);
+    std::optional<Command> clientAct(std::string_view verb);
+    // The functions from hold() to after() are defined in parse_network.cpp.
+    Command hold(std::string_view verb);
+    Command delay();
+    Command clog();
+    Command reset();
+    Command expire();
+    std::string clientName();
+    /// Parses `NAME [at NODES]`. C: CutClient or HealClient.
+    template <class C>
+    Command ofClient() {
+        C out{clientName(), {}};
+        if (take("at")) out.nodes = nodes();
+        return out;
+    }
+    Command slow();
+    Command skew();
+    Command drift();
+    MessageSelector messages(std::string_view verb);
+    VirtualTime duration();
+    std::optional<Zxid> zxidIn(const Token& token);
+    std::uint32_t after(Phrase what);
+
+    template <class T>
+    Result<T> finish(T out) {
+        if (!m_failed && m_at < m_tokens.size()) fail(m_tokens[m_at], Phrase::TheEndOfTheCommand);
+        if (m_failed) return m_error;
+        return out;
+    }
+    /// The next word. Behind the last one this is an error, which says what was expected: a phrase, or a word of the
+    /// command language.
+    template <class E>
+    Token next(E expected) {
+        if (m_at < m_tokens.size()) return m_tokens[m_at++];
+        if (!m_failed) failAt(m_endColumn, say<Phrase::ExpectedFoundEnd>(textOf(expected)));
+        return {"", m_endColumn, false};
+    }
+    /// The next word, which must be one of the command language: what stands in quotes is a text.
+    template <class E>
+    Token keyword(E expected) {
+        Token out = next(expected);
+        if (out.quoted) failAt(out.column, say<Phrase::ExpectedFound>(textOf(expected), quote(quote(out.text))));
+        return out;
+    }
+    bool atEnd() const { return m_at >= m_tokens.size(); }
+    /// A word in quotes is a value, and never a word of the command language.
+    bool nextIs(std::string_view word) const {
+        return !atEnd() && !m_tokens[m_at].quoted && m_tokens[m_at].text == word;
+    }
+    bool take(std::string_view word);
+    /// Notes that something else than `token` was expected.
+    template <class E>
+    void fail(const Token& token, E expected) {
+        if (!m_failed) failAt(token.column, say<Phrase::ExpectedFound>(textOf(expected), quote(token.text)));
+    }
+    void failAt(int column, Text text);
+    static Text textOf(Phrase phrase) { return {phrase, {}}; }
+    static Text textOf(const char* word) { return word; }
+
+    Selection nodes();
+    std::vector<NodeSelector> set(std::string_view words, const Token& token);
+    NodeSelector selector(std::string_view word, const Token& token);
+    ConnectionId connectionId();
+    std::string hexBytes(const Token& token);
+    void checkName(const Token& token, std::string_view name);
+
+    template <class T>
+    static bool number(std::string_view word, T& out) {
+        const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), out);
+        return error == std::errc{} && end == word.data() + word.size() && !word.empty();
+    }
+
+    static bool isLink(std::string_view text) { return text.find("->") != std::string_view::npos; }
+    /// Splits a link such as 1->2 into its fields from, to and bothWays.
+    template <class L>
+    L link(const Token& token) {
+        L out;
+        const std::string_view text = token.text;
+        const auto both = text.find("<->");
+        const auto one = text.find("->");
+        if (one == std::string_view::npos) {
+            fail(token, Phrase::ALinkOfEitherForm);
+            return out;
+        }
+        out.bothWays = both != std::string_view::npos;
+        out.from.set = set(text.substr(0, out.bothWays ? both : one), token);
+        out.to.set = set(text.substr(one + 2), token);
+        return out;
+    }
+
+    std::vector<Token> m_tokens;
+    int m_endColumn;
+    const Bindings& m_bindings;
+    std::size_t m_at = 0;
+    bool m_failed = false;
+    Error m_error;
+};
+
+}  // namespace qs::command

@@ -1,0 +1,136 @@
+#include "engine/trace/record/tables.h"
+
+#include <algorithm>
+
+#include "engine/zookeeper/tree/stand_in.h"
+
+namespace qs::trace {
+
+Tables::Tables() : m_txns(1) {}
+
+const Text& Tables::noText() {
+    static const Text none;
+    return none;
+}
+
+void Tables::append(const std::vector<Text>& texts, const std::vector<TxnEntry>& txns) {
+    for (const Text& each : texts)
+        m_texts.push_back(each);
+    m_txns.insert(m_txns.end(), txns.begin(), txns.end());
+}
+
+const TxnEntry& Tables::pastEntry(TxnRef ref) const {
+    const auto again = m_again.find(ref.index);
+    return again == m_again.end() ? m_txns.front() : again->second;
+}
+
+// --- Texts ---------------------------------------------------------------------------------------------------------
+
+int Interner::TextLess::order(const Text& a, const Text& b) {
+    if (a.english.size() != b.english.size()) return a.english.size() < b.english.size() ? -1 : 1;
+    if (const int words = a.english.compare(b.english); words != 0) return words;
+    return a == b ? 0 : a < b ? -1 : 1;
+}
+
+TextRef Interner::intern(const Text& text) {
+    if (text.empty()) return {};
+    if (const std::uint32_t* known = m_textIndex.find(text)) return {*known};
+    const auto index = static_cast<std::uint32_t>(textCount());
+    m_texts.push_back(text);
+    m_textIndex.insertNew(text, index);
+    m_textBytes += text.english.size();
+    if (m_textIndex.size() > MostTexts || m_textBytes > MostTextBytes) retireTexts();
+    return {index};
+}
+
+void Interner::retireTexts() {
+    if (!m_roles.all().empty()) return;
+    const auto newest = static_cast<std::uint32_t>(textCount() - 1);
+    const auto isFull = [this] { return m_textIndex.size() > MostTexts / 2 || m_textBytes > MostTextBytes / 2; };
+    while (isFull() && m_textsRetired + 1 < newest) {
+        const Text& oldest = said({++m_textsRetired});
+        m_textBytes -= oldest.english.size();
+        m_textIndex.erase(oldest);
+    }
+}
+
+// --- Transactions --------------------------------------------------------------------------------------------------
+
+TxnRef Interner::intern(const tree::TxnPtr& txn, TxnRef previous, const TreePtr& state) {
+    if (tree::isStandIn(*txn)) {
+        if (const TxnRef known = find(txn->zxid)) return known;
+    }
+    const auto seen = [this](std::uint32_t index) {
+        m_unheld = std::min(m_unheld, index - 1);
+        return TxnRef{index};
+    };
+    if (const std::uint32_t known = indexOfObject(txn)) return seen(known);
+    const TxnKey key{txn->zxid, tree::contentHash(*txn)};
+    if (const std::uint32_t* known = m_txnIndex.find(key)) {
+        if (!isHeldElsewhere(*known)) m_txns[*known - m_past.size()].txn = txn;
+        return seen(*known);
+    }
+    if (const TxnRef old = m_past.find(txn->zxid)) {
+        m_again.insert_or_assign(old.index, Again{{txn, m_past.previous(old)}});
+        return old;
+    }
+    const auto index = static_cast<std::uint32_t>(txnCount());
+    m_txns.push_back({txn, previous, state});
+    m_txnIndex.insertNew(key, index);
+    return {index};
+}
+
+/// Index of the entry that holds this very object; 0: there is none. Most transactions come again as the same object,
+/// and then need no hash.
+std::uint32_t Interner::indexOfObject(const tree::TxnPtr& txn) const {
+    std::uint32_t out = 0;
+    m_txnIndex.forEachFrom(TxnKey{txn->zxid, 0}, [&](const TxnKey& key, std::uint32_t each) {
+        if (key.first == txn->zxid && m_txns[each - m_past.size()].txn == txn) out = each;
+        return key.first == txn->zxid && out == 0;
+    });
+    return out;
+}
+
+TxnRef Interner::find(Zxid zxid) const {
+    TxnRef out;
+    m_txnIndex.forEachFrom(TxnKey{zxid, 0}, [&](const TxnKey& key, std::uint32_t each) {
+        if (key.first == zxid && !tree::isStandIn(*txn({each}))) out = {each};
+        return key.first == zxid && !out;
+    });
+    return out ? out : m_past.find(zxid);
+}
+
+void Interner::forget() {
+    if (m_retiredBefore > m_textsGone) {
+        m_texts.dropFront(m_retiredBefore - m_textsGone);
+        m_textsGone = m_retiredBefore;
+    }
+    m_retiredBefore = m_textsRetired;
+
+    constexpr std::uint32_t AtOnce = 4'096;
+    if (m_unheld >= m_past.size() + AtOnce) forgetTxns();
+    while (m_unheld + LeastTxns + 1 < txnCount() && !isHeldElsewhere(m_unheld + 1))
+        ++m_unheld;
+}
+
+/// Forgets the oldest transactions up to m_unheld, or up to the first one that somebody else holds again.
+void Interner::forgetTxns() {
+    const std::uint32_t before = m_past.size();
+    std::ptrdiff_t count = 0;
+    while (before + count < m_unheld && m_txns[static_cast<std::size_t>(count) + 1].txn.use_count() == 1)
+        ++count;
+    for (std::ptrdiff_t i = 1; i <= count; ++i) {
+        const TxnEntry& entry = m_txns[static_cast<std::size_t>(i)];
+        m_txnIndex.erase(TxnKey{entry.txn->zxid, tree::contentHash(*entry.txn)});
+        m_past.add(entry.txn->zxid, entry.previous, !tree::isStandIn(*entry.txn));
+    }
+    m_txns.erase(m_txns.begin() + 1, m_txns.begin() + 1 + count);
+    m_unheld = m_past.size();
+    for (auto each = m_again.begin(); each != m_again.end();) {
+        const bool isUnheld = each->second.txn.use_count() == 1;
+        const bool wasUnheld = std::exchange(each->second.isUnheld, isUnheld);
+        each = wasUnheld && isUnheld ? m_again.erase(each) : std::next(each);
+    }
+}
+
+}  // namespace qs::trace

@@ -1,0 +1,55 @@
+#include "engine/zookeeper/codec/reply_writer.h"
+
+#include "engine/zookeeper/codec/request_records.h"
+
+namespace qs::codec {
+
+ReplyWriter::ReplyWriter() : m_pieces(1) {
+    constexpr std::size_t Usual = 256;  // bytes
+    m_pieces.front().reserve(Usual);
+    writeFrameHead(m_pieces.front(), 0, {});
+}
+
+void ReplyWriter::beginNames() {
+    m_count = {m_pieces.size() - 1, m_pieces.back().bytes().size(), 0};
+    m_pieces.back().i32(0);
+}
+
+void ReplyWriter::name(std::string_view name) {
+    m_pieces.back().string(name);
+    ++m_count.names;
+}
+
+void ReplyWriter::endNames() {
+    Writer count;
+    count.i32(m_count.names);
+    m_pieces[m_count.piece].overwrite(m_count.offset, count);
+}
+
+void ReplyWriter::result(const ReplyBody::Part& part) {
+    writeResult(m_pieces.back(), part);
+}
+
+void ReplyWriter::beginChildrenResult() {
+    writeMultiHeader(m_pieces.back(), {static_cast<std::int32_t>(Opcode::GetChildren), false, 0});
+}
+
+void ReplyWriter::endResults() {
+    writeMultiHeader(m_pieces.back(), {});
+}
+
+std::list<std::string> ReplyWriter::frame(const ReplyHeader& header) && {
+    if (header.error != tree::ErrorCode::Ok) *this = {};
+    std::size_t size = 0;
+    for (const Writer& each : m_pieces)
+        size += each.bytes().size();
+    Writer head;
+    writeFrameHead(head, size - LengthSize, header);
+    m_pieces.front().overwrite(0, head);
+    std::list<std::string> out;
+    for (Writer& each : m_pieces)
+        if (!each.bytes().empty()) out.push_back(each.take());
+    return out;
+}
+
+}  // namespace qs::codec

@@ -1,0 +1,354 @@
+#include "engine/zookeeper/codec/snapshot.h"
+
+#include <libdeflate.h>
+
+#include <utility>
+
+#include "engine/zookeeper/codec/jute.h"
+#include "engine/zookeeper/codec/txn_record.h"
+#include "engine/zookeeper/tree/acl.h"
+
+namespace qs::codec {
+
+namespace {
+
+constexpr std::int32_t Magic = 0x5a4b534e;
+constexpr std::int32_t Version = 2;
+constexpr std::int64_t DbId = -1;
+constexpr std::int64_t OpenAclKey = -1;
+constexpr std::string_view EndMark = "/";
+constexpr std::size_t SealBytes = 13;
+constexpr std::size_t DigestTrailerBytes = 20;
+constexpr std::size_t ZxidTrailerBytes = 8;
+
+/// Adler-32 of all bytes added so far.
+class Checksum {
+public:
+    void add(std::string_view bytes) { m_value = libdeflate_adler32(m_value, bytes.data(), bytes.size()); }
+    std::int64_t value() const { return m_value; }
+
+private:
+    std::uint32_t m_value = 1;
+};
+
+void writeZnode(Writer& w, std::string_view path, const tree::Znode& n, std::int64_t aclKey) {
+    w.string(path == "/" ? std::string_view() : path);
+    w.buffer(n.data);
+    w.i64(aclKey);
+    w.zxid(n.czxid);
+    w.zxid(n.mzxid);
+    w.i64(n.ctimeMs);
+    w.i64(n.mtimeMs);
+    w.i32(n.version);
+    w.i32(n.cversion);
+    w.i32(n.aversion);
+    w.i64(n.owner.value);
+    w.zxid(n.pzxid);
+}
+
+void readStat(Reader& r, tree::Znode& n) {
+    n.czxid = r.zxid();
+    n.mzxid = r.zxid();
+    n.ctimeMs = r.i64();
+    n.mtimeMs = r.i64();
+    n.version = r.i32();
+    n.cversion = r.i32();
+    n.aversion = r.i32();
+    n.owner = SessionId{r.i64()};
+    n.pzxid = r.zxid();
+}
+
+/// Collects the bytes of a file and passes them to the sink in pieces.
+class PieceWriter {
+public:
+    explicit PieceWriter(const std::function<bool(std::string_view)>& sink) : m_sink(sink) {}
+    Writer& writer() { return m_writer; }
+    void giveWhenLarge() {
+        if (m_writer.bytes().size() >= TreeWriter::PieceBytes) give();
+    }
+    void seal() {
+        give();
+        m_writer.i64(m_checksum.value());
+        m_writer.string(EndMark);
+    }
+    /// Passes the collected bytes on. Returns false once the sink has refused a piece.
+    bool give() {
+        m_checksum.add(m_writer.bytes());
+        m_wanted = m_wanted && (m_writer.bytes().empty() || m_sink(m_writer.bytes()));
+        m_writer.clear();
+        return m_wanted;
+    }
+
+private:
+    const std::function<bool(std::string_view)>& m_sink;
+    Writer m_writer;
+    Checksum m_checksum;
+    bool m_wanted = true;
+};
+
+/// Reads one snapshot file from front to back, up to the first error.
+class SnapshotReader {
+public:
+    SnapshotReader(NextBytes next, Zxid zxid, bool extendedTypes)
+        : m_file(std::move(next)), m_tree(zxid, extendedTypes) {}
+
+    Result<tree::Tree> read() {
+        take([this](Reader& r) { header(r); });
+        while (good() && !m_tree.done())
+            take([this](Reader& r) {
+                m_tree.takeItem(r);
+                if (!m_tree.problem().empty()) fail(m_tree.problem(), r.offset());
+            });
+        checkSeal();
+        // The digest is not compared. It is advisory in ZooKeeper too: a snapshot taken under load may hold newer
+        // znodes than its digest.
+        if (has(DigestTrailerBytes + SealBytes)) skipSealed(DigestTrailerBytes);
+        if (has(1)) skipSealed(ZxidTrailerBytes);
+        if (has(1)) fail("bytes behind the end of the snapshot", 0);
+        if (m_file.error()) return *m_file.error();
+        if (m_error) return *m_error;
+        return m_tree.tree();
+    }
+
+private:
+    bool good() const { return !m_error && !m_file.error(); }
+    void fail(std::string problem, std::size_t offset) {
+        if (good()) m_error = Error{"byte " + std::to_string(m_file.offset() + offset), std::move(problem)};
+    }
+
+    /// Calls f(Reader&) to read one item, and calls it again with more bytes while the item is incomplete.
+    template <class F>
+    void take(F&& f) {
+        while (good()) {
+            Reader r(m_file.bytes());
+            f(r);
+            if (!good()) return;
+            if (r.ok()) {
+                m_checksum.add(m_file.bytes().substr(0, r.offset()));
+                m_file.drop(r.offset());
+                return;
+            }
+            if (!m_file.more()) fail(r.error("snapshot").text.english, r.offset());
+        }
+    }
+    /// Whether at least that many bytes of the file are left, and nothing was wrong before them.
+    bool has(std::size_t bytes) {
+        while (good() && m_file.bytes().size() < bytes && m_file.more()) {
+        }
+        return good() && m_file.bytes().size() >= bytes;
+    }
+    void skipSealed(std::size_t bytes) {
+        take([bytes](Reader& r) { r.skip(bytes); });
+        checkSeal();
+    }
+
+    void header(Reader& r) {
+        if (r.i32() != Magic && r.ok()) fail("not a snapshot: it does not begin with ZKSN", 0);
+        if (r.i32() != Version && r.ok()) fail("the snapshot is not of version 2", 0);
+        r.i64();
+    }
+    void checkSeal() {
+        const std::int64_t expected = m_checksum.value();
+        take([&](Reader& r) {
+            const std::int64_t found = r.i64();
+            const std::string mark = r.string();
+            if (r.ok() && found != expected) fail("wrong checksum", r.offset());
+            if (r.ok() && mark != EndMark) fail("no end mark behind the checksum", r.offset());
+        });
+    }
+
+    FileWindow m_file;
+    TreeReader m_tree;
+    Checksum m_checksum;  ///< checksum of the bytes read
+    std::optional<Error> m_error;
+};
+
+}  // namespace
+
+// --- The tree in a snapshot ----------------------------------------------------------------------------------------
+
+TreeReader::TreeReader(Zxid zxid, bool extendedTypes) : m_zxid(zxid), m_extendedTypes(extendedTypes) {
+    m_acls.emplace(OpenAclKey, tree::openAcl());
+}
+
+bool TreeReader::takeItem(Reader& r) {
+    switch (m_part) {
+        case Part::SessionCount:
+            takeCount(r, Part::Sessions);
+            break;
+        case Part::Sessions:
+            takeSession(r);
+            break;
+        case Part::AclCount:
+            takeCount(r, Part::Acls);
+            break;
+        case Part::Acls:
+            takeAcl(r);
+            break;
+        case Part::Znodes:
+            takeZnode(r);
+            break;
+        case Part::Done:
+            return false;
+    }
+    return r.ok() && m_problem.empty();
+}
+
+void TreeReader::takeCount(Reader& r, Part next) {
+    const std::int32_t count = r.i32();
+    if (!r.ok()) return;
+    m_left = std::int64_t{count} + 1;
+    m_part = next;
+    goOn();
+}
+
+/// Counts one item, and goes to the next part of the snapshot after the last item of the present part.
+void TreeReader::goOn() {
+    if (--m_left > 0) return;
+    m_part = m_part == Part::Sessions ? Part::AclCount : Part::Znodes;
+}
+
+void TreeReader::takeSession(Reader& r) {
+    const SessionId id{r.i64()};
+    const tree::SessionInfo info{r.i32()};
+    if (!r.ok()) return;
+    m_parts.addSession(id, info);
+    goOn();
+}
+
+void TreeReader::takeAcl(Reader& r) {
+    const std::int64_t key = r.i64();
+    tree::AclList list = tree::makeAcl(r.acl());
+    if (!r.ok()) return;
+    m_acls.emplace(key, std::move(list));
+    goOn();
+}
+
+void TreeReader::takeZnode(Reader& r) {
+    std::string path = r.string();
+    if (!r.ok()) return;
+    if (path == EndMark) {
+        finish();
+        return;
+    }
+    tree::Znode node;
+    node.data = r.buffer();
+    const std::int64_t aclKey = r.i64();
+    readStat(r, node);
+    if (!r.ok()) return;
+    const auto acl = m_acls.find(aclKey);
+    if (path.empty()) path = "/";
+    // Characters are not checked: ZooKeeper 3.4 took some in names that later releases forbid.
+    if (tree::shapeProblem(path)) m_problem = "not a path: " + path;
+    if (!m_problem.empty()) return;
+    node.acl = acl == m_acls.end() ? tree::unknownAcl() : acl->second;
+    node.kind = tree::kindOf(node.owner, m_extendedTypes);
+    m_parts.add(path, std::move(node));
+}
+
+void TreeReader::finish() {
+    auto tree = std::move(m_parts).build(m_zxid);
+    m_part = Part::Done;
+    if (!tree) {
+        m_problem = tree.error().text.english;
+        return;
+    }
+    m_tree = std::move(tree).value();
+}
+
+void writeTree(const tree::Tree& tree, Writer& w) {
+    TreeWriter pieces(tree);
+    while (pieces.next(w)) {
+    }
+}
+
+/// Adds the bytes that it has encoded to `encoded`.
+std::int64_t TreeWriter::keyOf(const tree::AclList& acl, std::size_t& encoded) {
+    if (acl == tree::openAcl() || *acl == *tree::openAcl()) return OpenAclKey;
+    Writer w;
+    w.acl(*acl);
+    encoded += w.bytes().size();
+    const auto next = static_cast<std::int64_t>(m_keys.size()) + 1;
+    const auto [it, isNew] = m_keys.try_emplace(w.bytes(), next);
+    if (isNew) m_acls.push_back(acl);
+    return it->second;
+}
+
+void TreeWriter::writeSessions(Writer& w) const {
+    w.i32(static_cast<std::int32_t>(m_tree.sessions().size()));
+    m_tree.sessions().forEach([&w](SessionId id, const tree::SessionInfo& info) {
+        w.i64(id.value);
+        w.i32(info.timeoutMs);
+    });
+}
+
+bool TreeWriter::next(Writer& w) {
+    const std::size_t full = w.bytes().size() + PieceBytes;
+    while (m_hasAcls && m_aclsWritten < m_acls.size()) {
+        if (w.bytes().size() >= full) return true;
+        const tree::AclList& acl = m_acls[m_aclsWritten++];
+        w.i64(static_cast<std::int64_t>(m_aclsWritten));
+        w.acl(*acl);
+    }
+    std::size_t seen = 0;
+    std::size_t encoded = 0;  // bytes of the ACLs that this step has looked up
+    bool isAll = true;
+    m_tree.forEachFrom(m_at, [&](std::string_view path, const tree::Znode& node) {
+        isAll = seen < MostZnodes && w.bytes().size() + encoded < full;
+        if (!isAll) {
+            m_at = path;
+            return false;
+        }
+        ++seen;
+        const std::int64_t key = keyOf(node.acl, encoded);
+        if (m_hasAcls) writeZnode(w, path, node, key);
+        return true;
+    });
+    if (!isAll) return true;
+    if (m_hasAcls) {
+        w.string(EndMark);
+        return false;
+    }
+    m_at = "/";
+    m_hasAcls = true;
+    writeSessions(w);
+    w.i32(static_cast<std::int32_t>(m_acls.size()));
+    return true;
+}
+
+// --- The snapshot file ---------------------------------------------------------------------------------------------
+
+bool writeSnapshot(const tree::Tree& tree, const std::function<bool(std::string_view)>& sink) {
+    PieceWriter out(sink);
+    Writer& w = out.writer();
+    w.i32(Magic);
+    w.i32(Version);
+    w.i64(DbId);
+    for (TreeWriter pieces(tree); pieces.next(w);)
+        out.giveWhenLarge();
+    out.seal();
+    w.zxid(tree.lastZxid());
+    w.i32(DigestVersion);
+    w.i64(static_cast<std::int64_t>(tree.digest()));
+    out.seal();
+    return out.give();
+}
+
+std::string encodeSnapshot(const tree::Tree& tree) {
+    std::string out;
+    writeSnapshot(tree, [&out](std::string_view piece) {
+        out += piece;
+        return true;
+    });
+    return out;
+}
+
+Result<tree::Tree> readSnapshot(NextBytes next, Zxid zxid, bool extendedTypes) {
+    return SnapshotReader(std::move(next), zxid, extendedTypes).read();
+}
+
+Result<tree::Tree> decodeSnapshot(std::string_view file, Zxid zxid, bool extendedTypes) {
+    return readSnapshot(bytesOf(file), zxid, extendedTypes);
+}
+
+}  // namespace qs::codec

@@ -1,0 +1,105 @@
+// A tree as a snapshot file: sessions, ACL table and znodes under one checksum, then the digest under a second one.
+// Source: ZooKeeper 3.8 FileSnap, SnapStream, DataTree.serialize; zookeeper-protocol.md 6.3, 3.4.
+//
+//   header    i32 "ZKSN", i32 version 2, i64 dbid -1                              16 bytes
+//   sessions  i32 count, { i64 id, i32 timeout in ms }
+//   ACLs      i32 count, { i64 key, vector ACL }; key -1 is world:anyone and not in the table
+//   znodes    { ustring path ("" is the root), buffer data, i64 ACL key, StatPersisted }, parents first; ustring "/"
+//             The ACL of a znode that changed while ZooKeeper wrote the snapshot may be missing in the table. Then a
+//             transaction behind the snapshot creates the znode or sets its ACL; until it is applied, nobody may use
+//             it.
+//   seal      i64 Adler-32 of all bytes before, ustring "/"
+//   digest    i64 zxid, i32 digest version 2, i64 tree digest; with a second seal; both may be absent
+//   zxid      i64 last zxid of the tree, with a seal of its own; only ZooKeeper 3.9 writes it
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/base/result.h"
+#include "engine/zookeeper/codec/file_window.h"
+#include "engine/zookeeper/tree/tree.h"
+
+namespace qs::codec {
+
+class Reader;
+class Writer;
+
+/// Encodes a snapshot file and passes it to `sink` piece by piece, in order. When `sink` returns false it is not called
+/// again, and writeSnapshot() returns false.
+bool writeSnapshot(const tree::Tree& tree, const std::function<bool(std::string_view)>& sink);
+std::string encodeSnapshot(const tree::Tree& tree);
+/// Reads a snapshot file. `zxid`: zxid in the file's name, which becomes Tree::lastZxid(). The file's content may lack
+/// it. `extendedTypes`: see tree::kindOf().
+/// Errors: damage, with its byte offset, and errors of `next`.
+Result<tree::Tree> readSnapshot(NextBytes next, Zxid zxid, bool extendedTypes = true);
+Result<tree::Tree> decodeSnapshot(std::string_view file, Zxid zxid, bool extendedTypes = true);
+
+/// Writes sessions, ACLs and znodes up to the end mark "/": the part that a snapshot file and the stream to a learner
+/// share.
+void writeTree(const tree::Tree& tree, Writer& w);
+
+/// Does the same as writeTree() in steps, so that others can have their turn between them.
+class TreeWriter {
+public:
+    static constexpr std::size_t MostZnodes = 4096;        ///< most znodes that one step looks at
+    static constexpr std::size_t PieceBytes = 256 * 1024;  ///< bytes after which a step takes no further znode or ACL
+
+    explicit TreeWriter(const tree::Tree& tree) : m_tree(tree) {}
+    /// Adds the next piece to `w`. The piece is empty while the ACLs are being collected, which come before the znodes.
+    /// Returns false after the last piece.
+    bool next(Writer& w);
+
+private:
+    std::int64_t keyOf(const tree::AclList& acl, std::size_t& encoded);
+    void writeSessions(Writer& w) const;
+
+    tree::Tree m_tree;
+    std::string m_at = "/";  ///< path of the znode with which the next step begins
+    bool m_hasAcls = false;  ///< the ACLs of all znodes are collected
+    // Keys of the encoded ACLs, which count from 1 in the order of the first znode with each.
+    std::map<std::string, std::int64_t> m_keys;
+    std::vector<tree::AclList> m_acls;  ///< ACLs in the order of their keys
+    std::size_t m_aclsWritten = 0;      ///< number of those in m_acls that are written
+};
+
+/// Reads what writeTree() wrote, item by item as the bytes arrive.
+class TreeReader {
+public:
+    TreeReader(Zxid zxid, bool extendedTypes);
+
+    /// Reads one item: a count, a session, an ACL, a znode or the end mark. Returns false if `r` has too few bytes for
+    /// it; the next call then expects the same item from its beginning. Also returns false if the item is invalid;
+    /// problem() then describes it. Requires: !done().
+    bool takeItem(Reader& r);
+    bool done() const { return m_part == Part::Done; }
+    /// Describes the first invalid item; empty: none.
+    const std::string& problem() const { return m_problem; }
+    /// Requires: done(), and problem() is empty.
+    const tree::Tree& tree() const { return *m_tree; }
+
+private:
+    enum class Part : std::uint8_t { SessionCount, Sessions, AclCount, Acls, Znodes, Done };
+
+    void takeCount(Reader& r, Part next);
+    void takeSession(Reader& r);
+    void takeAcl(Reader& r);
+    void takeZnode(Reader& r);
+    void goOn();
+    void finish();
+
+    Zxid m_zxid;
+    bool m_extendedTypes;
+    Part m_part = Part::SessionCount;
+    std::int64_t m_left = 0;
+    std::string m_problem;
+    std::map<std::int64_t, tree::AclList> m_acls;
+    tree::Tree::Builder m_parts;
+    std::optional<tree::Tree> m_tree;  ///< the whole tree; nullopt until done()
+};
+
+}  // namespace qs::codec

@@ -1,0 +1,258 @@
+#include "engine/zookeeper/codec/txn_log.h"
+
+#include <libdeflate.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/mutant.h"
+#include "engine/zookeeper/codec/jute.h"
+
+namespace qs::codec {
+
+namespace {
+
+constexpr std::size_t RecordHeadBytes = 12;
+constexpr std::size_t MinimumEntryBytes = 32;
+constexpr char EndOfRecord = 'B';
+
+std::uint64_t adler32Of(std::string_view bytes) {
+    return libdeflate_adler32(1, bytes.data(), bytes.size());
+}
+
+bool allZero(std::string_view bytes) {
+    return std::ranges::all_of(bytes, [](char c) { return c == 0; });
+}
+
+/// Result of reading a record at one offset.
+struct Slot {
+    std::uint64_t checksum = 0;
+    std::int64_t length = 0;
+    std::string_view entry;         ///< empty unless the whole record lies in the file
+    std::size_t end = 0;            ///< length of the whole record in bytes; 0: it is cut off, or its length is invalid
+    bool cut = false;               ///< the record may become whole with more bytes of the file
+    const char* problem = nullptr;  ///< description of the damage; null: the record is valid
+};
+
+Slot slotAt(std::string_view rest) {
+    Slot s;
+    if (rest.size() < RecordHeadBytes) {
+        s.problem = "the record ends too early";
+        s.cut = true;
+        return s;
+    }
+    Reader r(rest);
+    s.checksum = static_cast<std::uint64_t>(r.i64());
+    s.length = r.i32();
+    if (s.length <= 0) {
+        s.problem = s.length == 0 ? "a record of no length" : "a negative length";
+        return s;
+    }
+    const auto length = static_cast<std::size_t>(s.length);
+    if (rest.size() - RecordHeadBytes < length + 1) {
+        s.problem = "the record reaches beyond the end of the file";
+        s.cut = true;
+        return s;
+    }
+    s.entry = rest.substr(RecordHeadBytes, length);
+    s.end = RecordHeadBytes + length + 1;
+    if (adler32Of(s.entry) != s.checksum) {
+        s.problem = "wrong checksum";
+    } else if (rest[s.end - 1] != EndOfRecord) {
+        s.problem = "no 'B' behind the record";
+    }
+    return s;
+}
+
+/// Reads a create of ZooKeeper 3.3, which lacks the last field. Errors: the entry is none.
+Result<tree::Txn> decodeOldCreate(std::string_view entry) {
+    Writer missing;
+    missing.i32(tree::CreateTxn::OneMore);
+    auto txn = decodeTxn(std::string(entry) + missing.bytes());
+    const auto* create = txn ? std::get_if<tree::CreateTxn>(&txn->body) : nullptr;
+    if (txn && (!create || create->parentCversion != tree::CreateTxn::OneMore || txn->treeDigest != 0))
+        return Error{{}, "not a create of ZooKeeper 3.3"};
+    return txn;
+}
+
+/// Reads an entry of the log. `behind`: as logRecord() got it.
+Result<tree::Txn> decodeEntry(std::string_view entry, std::size_t& behind) {
+    std::string_view rest;
+    auto txn = decodeTxn(entry, &rest);
+    if (!txn) {
+        if (auto old = decodeOldCreate(entry)) return old;
+    }
+    Reader r(rest);
+    behind = rest.empty() ? 0 : static_cast<std::uint32_t>(r.i32());
+    if (r.remaining() > 0) r.refuse("bytes behind the transaction");
+    if (txn && !r.ok()) return r.error("end of the entry");
+    return txn;
+}
+
+enum class Write : std::uint8_t {
+    Any,
+    Later,  ///< a write that began only once the damaged one was synced
+};
+
+/// Whether a whole record stands in `file`, which begins `distance` bytes behind the beginning of a damaged record.
+/// Tries every offset, because the length in the damaged record may be corrupt.
+bool holdsRecord(std::string_view file, std::size_t distance, Write of) {
+    for (std::size_t at = 0; at + RecordHeadBytes + MinimumEntryBytes < file.size(); ++at) {
+        // The checksum field has 64 bits, and Adler-32 fills the lower 32, so a record begins with four zero bytes.
+        if (file.substr(at, 4) != std::string_view("\0\0\0\0", 4)) continue;
+        const Slot s = slotAt(file.substr(at));
+        if (s.problem || s.entry.size() < MinimumEntryBytes) continue;
+        std::size_t behind = 0;
+        if (of == Write::Any || QS_MUTANT(LostSectorIsDamage) || !decodeEntry(s.entry, behind) ||
+            behind < distance + at)
+            return true;
+        at += s.end - 1;
+    }
+    return false;
+}
+
+/// End of the sector that holds the byte at `offset`.
+std::size_t sectorEnd(std::size_t offset) {
+    return (offset / SectorBytes + 1) * SectorBytes;
+}
+
+/// Whether a part of the damaged record with which `file` begins was never written, so that it reads as zeros up to the
+/// end of a sector. `offset`: that of the record in its log.
+bool lacksSector(std::string_view file, const Slot& s, std::size_t offset) {
+    constexpr std::size_t ZerosOfARecord = 4;  // its first bytes are zeros in any case
+    const std::size_t length = std::min(std::max(s.end, RecordHeadBytes), file.size());
+    for (std::size_t begin = 0; begin < length;) {
+        const std::size_t end = std::min(sectorEnd(offset + begin) - offset, file.size());
+        if (end - begin > ZerosOfARecord && allZero(file.substr(begin, end - begin))) return true;
+        begin = end;
+    }
+    return false;
+}
+
+/// Whether the damage with which `file` begins can be a write that was cut short: nothing was synced after it.
+bool isTornEnd(std::string_view file, const Slot& s, std::size_t offset) {
+    if (lacksSector(file, s, offset)) return !holdsRecord(file.substr(1), 1, Write::Later);
+    if (s.end != 0) return allZero(file.substr(s.end));
+    if (file.size() >= RecordHeadBytes && s.length == 0) return allZero(file.substr(RecordHeadBytes));
+    return !holdsRecord(file.substr(1), 1, Write::Any);
+}
+
+constexpr std::size_t MagicBytes = 8;  ///< length of the part of the header that is the same in every log
+
+/// Whether the write of the header was cut short: `file` holds only its first bytes and then zeros, or lacks its first
+/// sector.
+bool isTornHeader(std::string_view file, std::string_view header) {
+    if (file.size() > SectorBytes && allZero(file.substr(0, SectorBytes)))
+        return !holdsRecord(file.substr(SectorBytes), SectorBytes - LogHeaderBytes, Write::Later);
+    while (file.ends_with('\0'))
+        file.remove_suffix(1);
+    return file.size() <= LogHeaderBytes && header.starts_with(file.substr(0, MagicBytes));
+}
+
+}  // namespace
+
+std::string logHeader(std::optional<Zxid> before) {
+    Writer w;
+    w.i32(0x5a4b4c47);
+    w.i32(2);
+    w.i64(before ? static_cast<std::int64_t>(~before->value) : 0);
+    return w.take();
+}
+
+std::string logRecord(const tree::Txn& txn, std::size_t behind) {
+    std::string entry = encodeTxn(txn);
+    if (behind > 0) {
+        Writer w;
+        w.i32(static_cast<std::int32_t>(behind));
+        entry += w.bytes();
+    }
+    Writer head;
+    head.i64(static_cast<std::int64_t>(adler32Of(entry)));
+    head.i32(static_cast<std::int32_t>(entry.size()));
+    entry.insert(0, head.bytes());
+    return entry += EndOfRecord;
+}
+
+LogReader::LogReader(NextBytes file, bool mayBeTorn) : m_file(std::move(file)), m_mayBeTorn(mayBeTorn) {
+    const std::string header = logHeader();
+    if (has(header.size()) && m_file.bytes().starts_with(header.substr(0, MagicBytes))) {
+        Reader r(m_file.bytes().substr(MagicBytes));
+        if (const Zxid before = r.zxid(); before.value != 0) m_before = Zxid{~before.value};
+        m_file.drop(header.size());
+        m_valid = header.size();
+        return;
+    }
+    if (mayBeTorn) m_file.toTheEnd();
+    end(mayBeTorn && isTornHeader(m_file.bytes(), header), "not the header of a transaction log, version 2");
+}
+
+std::optional<LogRecord> LogReader::next() {
+    if (m_torn || error() || atEnd()) return std::nullopt;
+    Slot s = slotAt(m_file.bytes());
+    while (s.cut && m_file.more())
+        s = slotAt(m_file.bytes());
+    if (error()) return std::nullopt;
+    if (s.problem) {
+        if (QS_MUTANT(RotIsEndOfFile)) return std::nullopt;
+        if (m_mayBeTorn) m_file.toTheEnd();
+        end(m_mayBeTorn && isTornEnd(m_file.bytes(), s, m_valid), s.problem);
+        return std::nullopt;
+    }
+    std::size_t behind = 0;
+    auto txn = decodeEntry(s.entry, behind);
+    if (!txn) {
+        end(false, txn.error().message());
+        return std::nullopt;
+    }
+    m_file.drop(s.end);
+    m_valid = m_file.offset();
+    return LogRecord{std::make_shared<const tree::Txn>(std::move(txn).value()), m_valid};
+}
+
+/// Whether at least that many bytes of the file are left.
+bool LogReader::has(std::size_t bytes) {
+    while (m_file.bytes().size() < bytes && m_file.more()) {
+    }
+    return m_file.bytes().size() >= bytes;
+}
+
+/// Whether no record is left: the rest of the file is empty or begins with a record head of zeros. Only zeros may
+/// follow such a head, as padding, unless the write of that record was cut short. Any other byte is damage.
+bool LogReader::atEnd() {
+    has(RecordHeadBytes);
+    if (!allZero(m_file.bytes().substr(0, RecordHeadBytes))) return false;
+    while (allZero(m_file.bytes())) {
+        // The last zeros stay, because they may be the first bytes of a record.
+        if (m_file.bytes().size() > RecordHeadBytes) m_file.drop(m_file.bytes().size() - RecordHeadBytes);
+        if (!m_file.more()) return true;
+    }
+    if (QS_MUTANT(RotIsEndOfFile)) return true;
+    const std::size_t content = m_file.offset() + m_file.bytes().find_first_not_of('\0');
+    const bool lacksSector = sectorEnd(m_valid + RecordHeadBytes - 1) <= content;
+    if (m_mayBeTorn && lacksSector) m_file.toTheEnd();
+    end(m_mayBeTorn && lacksSector && !holdsRecord(m_file.bytes(), m_file.offset() - m_valid, Write::Later),
+        "a record of no length");
+    return true;
+}
+
+/// Ends the reading at the damage behind the last whole record.
+void LogReader::end(bool torn, const std::string& what) {
+    (torn ? m_torn : m_error) = Error{"byte " + std::to_string(m_valid), what};
+}
+
+Result<LogContent> readLog(NextBytes file, bool mayBeTorn) {
+    LogReader reader(std::move(file), mayBeTorn);
+    LogContent out;
+    while (auto record = reader.next())
+        out.records.push_back(std::move(*record));
+    if (reader.error()) return *reader.error();
+    out.torn = reader.torn().has_value();
+    out.validBytes = reader.validBytes();
+    return out;
+}
+
+Result<LogContent> readLog(std::string_view file, bool mayBeTorn) {
+    return readLog(bytesOf(file), mayBeTorn);
+}
+
+}  // namespace qs::codec

@@ -1,0 +1,409 @@
+#include "engine/zookeeper/config/zoo_config.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <limits>
+#include <map>
+#include <utility>
+
+#include "engine/zookeeper/config/properties.h"
+
+namespace qs::config {
+
+namespace {
+
+constexpr std::string_view SystemPrefix = "zookeeper.";
+constexpr std::int64_t LeastRetained = 3;
+constexpr std::int64_t LeastSnapCount = 2;
+constexpr std::int64_t MostInt = std::numeric_limits<std::int32_t>::max();
+constexpr std::int64_t LeastBuffer = 1024;
+constexpr std::int64_t MostBuffer = 1 << 30;  // a transaction may take twice that, and its length is an i32
+
+/// Keys that Apache knows and that have no effect here: the feature does not exist, is always on, or has fixed values.
+constexpr std::string_view Ignored[] = {
+    "admin.enableServer",
+    "admin.serverPort",
+    "admin.serverAddress",
+    "electionAlg",
+    "peerType",
+    "localSessionsEnabled",
+    "localSessionsUpgradingEnabled",
+    "syncEnabled",
+    "digest.enabled",
+    "cnxTimeout",
+    "clientPortListenBacklog",
+    "fastleader.minNotificationInterval",
+    "fastleader.maxNotificationInterval",
+    "metricsProvider.className",
+    "metricsProvider.httpPort",
+    "metricsProvider.exportJvmInfo",
+};
+
+/// Switches that demand authentication or encryption, which this server does not have. It refuses to start with them,
+/// because it would run open where its operator believes it protected.
+constexpr std::string_view Protections[] = {
+    "sslQuorum",
+    "quorum.auth.enableSasl",
+    "quorum.auth.learnerRequireSasl",
+    "quorum.auth.serverRequireSasl",
+    "enforce.auth.enabled",
+    "sessionRequireClientSASLAuth",
+};
+
+/// Java's names of the hashes, in lower case and without hyphens.
+struct HashName {
+    std::string_view name;
+    PasswordHash hash;
+};
+constexpr HashName PasswordHashes[] = {
+    {"sha", PasswordHash::Sha1},
+    {"sha1", PasswordHash::Sha1},
+    {"sha256", PasswordHash::Sha256},
+    {"sha512", PasswordHash::Sha512},
+};
+
+/// The words that a switch takes.
+enum class Words : std::uint8_t {
+    TrueOrFalse,  ///< true or false, in any case; others are refused
+    OnlyTrue,     ///< true, in any case, turns it on, and all else off
+    OnlyYes,      ///< yes turns it on, and all else off
+    OnlyNo,       ///< no turns it off, and all else on
+};
+struct Switch {
+    std::string_view key;
+    Words words;
+    bool ZooConfig::*place;
+};
+constexpr Switch Switches[] = {
+    {"quorumListenOnAllIPs", Words::TrueOrFalse, &ZooConfig::listenOnAllAddresses},
+    {"standaloneEnabled", Words::TrueOrFalse, &ZooConfig::standaloneEnabled},
+    {"reconfigEnabled", Words::TrueOrFalse, &ZooConfig::reconfigEnabled},
+    {"readonlymode.enabled", Words::OnlyTrue, &ZooConfig::readOnlyMode},
+    {"extendedTypesEnabled", Words::OnlyTrue, &ZooConfig::extendedTypes},
+    {"enforceQuota", Words::OnlyTrue, &ZooConfig::enforceQuota},
+    {"snapshot.trust.empty", Words::OnlyTrue, &ZooConfig::readsLogsAlone},
+    {"skipACL", Words::OnlyYes, &ZooConfig::skipAcl},
+    {"forceSync", Words::OnlyNo, &ZooConfig::forceSync},
+    {"leaderServes", Words::OnlyNo, &ZooConfig::leaderServes},
+};
+
+/// The four-letter words in a list that is separated by commas; nullopt: the list has a *, which stands for all.
+std::optional<WordSet> wordsIn(std::string_view list) {
+    WordSet out{"srvr"};  // Apache answers it always, because zkServer.sh asks it
+    while (!list.empty()) {
+        const std::size_t end = std::min(list.find(','), list.size());
+        const std::string_view word = trimmed(list.substr(0, end));
+        if (word == "*") return std::nullopt;
+        if (!word.empty()) out.emplace(word);
+        list.remove_prefix(std::min(end + 1, list.size()));
+    }
+    return out;
+}
+
+/// A number as Java's Integer.decode() reads it: decimal, hexadecimal after 0x or #, or octal after 0.
+std::optional<std::int64_t> decoded(std::string_view text) {
+    const bool negative = text.starts_with('-');
+    if (negative || text.starts_with('+')) text.remove_prefix(1);
+    int base = 10;
+    if (text.starts_with("0x") || text.starts_with("0X") || text.starts_with('#')) {
+        text.remove_prefix(text.front() == '#' ? 1 : 2);
+        base = 16;
+    } else if (text.size() > 1 && text.front() == '0') {
+        text.remove_prefix(1);
+        base = 8;
+    }
+    std::uint32_t n = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), n, base);
+    if (text.empty() || error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
+    if (n > MostInt + (negative ? 1 : 0)) return std::nullopt;
+    return negative ? -std::int64_t{n} : std::int64_t{n};
+}
+
+class Parser {
+public:
+    Parser(std::string file, const ReadFile& read) : m_file(std::move(file)), m_read(read) {}
+
+    Result<ZooConfig> parse(std::string_view text) {
+        for (const Property& property : readProperties(text)) {
+            goTo(property);
+            take(property);
+        }
+        if (m_dynamicFile && !m_error) takeDynamic();
+        finish();
+        m_out.file = m_file;
+        if (m_error) return *m_error;
+        return std::move(m_out);
+    }
+
+private:
+    /// Makes `p` the place of errors and warnings.
+    void goTo(const Property& p) {
+        m_line = p.line;
+        m_lines[std::string(bareKey(p.key))] = p.line;
+        if (!ServerList::hasKey(p.key)) return;
+        for (const int line : p.overrides) {
+            m_out.warnings.push_back(
+                {m_file, line,
+                 p.key + " has no effect here, because it stands again on line " + std::to_string(p.line)});
+        }
+    }
+    void fail(std::string text) {
+        if (!m_error) m_error = Error{m_file + ":" + std::to_string(m_line), std::move(text)};
+    }
+    void failWhole(std::string text) {
+        if (!m_error) m_error = Error{m_file, std::move(text)};
+    }
+    /// Fails at the line of `key`, or at the file if it has no such line.
+    void failAt(const std::string& key, std::string text) {
+        const auto line = m_lines.find(key);
+        if (line == m_lines.end()) return failWhole(std::move(text));
+        m_line = line->second;
+        fail(std::move(text));
+    }
+    void warn(std::string text) { m_out.warnings.push_back({m_file, m_line, std::move(text)}); }
+
+    std::int64_t number(const Property& p, std::int64_t least, std::int64_t most) {
+        const auto n = numberOf(p.value);
+        if (n && *n >= least && *n <= most) return *n;
+        fail(p.key + ": expected a number from " + std::to_string(least) + " to " + std::to_string(most) +
+             ", found \"" + p.value + "\"");
+        return least;
+    }
+    /// The number that was read from `p`, or `usual` if there is none: Apache goes on with the default, too, where the
+    /// value of a system property is not a number.
+    std::int64_t numberOr(std::int64_t usual, std::optional<std::int64_t> read, const Property& p) {
+        if (!read) warn(p.key + ": \"" + p.value + "\" cannot be taken, so it is " + std::to_string(usual));
+        return read.value_or(usual);
+    }
+    std::optional<std::uint16_t> port(std::string_view text) {
+        const auto n = numberOf(text);
+        if (n && *n >= 1 && *n <= 65535) return static_cast<std::uint16_t>(*n);
+        fail("expected a port from 1 to 65535, found \"" + std::string(text) + "\"");
+        return std::nullopt;
+    }
+    void take(const Property& p) {
+        const std::string_view key = bareKey(p.key);
+        if (takeMember(key, p)) return;
+        if (key == "dynamicConfigFile") {
+            m_dynamicFile = {m_line, p.value};
+            return;
+        }
+        if (takeTime(key, p) || takeStore(key, p) || takeClients(key, p) || takeSwitch(key, p)) return;
+        const bool protects = std::ranges::find(Protections, key) != std::end(Protections);
+        if (protects && lowered(p.value) == "true")
+            return fail(p.key + ": this server has neither SASL nor TLS and would run without that protection");
+        const bool ignored = protects || std::ranges::find(Ignored, key) != std::end(Ignored);
+        warn(ignored ? p.key + " has no effect here" : p.key + " is not known here and has no effect");
+    }
+    bool takeMember(std::string_view key, const Property& p) {
+        if (!ServerList::hasKey(key)) return false;
+        const std::string problem = m_out.ensemble.take(key, p.value);
+        if (!problem.empty()) fail(problem);
+        return true;
+    }
+    /// Reads the servers of the ensemble from the dynamicConfigFile.
+    void takeDynamic() {
+        m_line = m_dynamicFile->line;
+        if (!m_out.ensemble.servers.empty()) return fail("dynamicConfigFile: there are servers in this file, too");
+        const std::string& path = m_out.dynamicFile = m_dynamicFile->path;
+        const auto text = m_read ? m_read(path) : Error{path, "cannot be read from here"};
+        if (!text) return fail("dynamicConfigFile: " + text.error().message());
+        const std::string ending = path.substr(path.rfind('.') + 1);
+        const auto [end, error] =
+            std::from_chars(ending.data(), ending.data() + ending.size(), m_out.ensemble.version, 16);
+        if (error != std::errc{} || end != ending.data() + ending.size()) m_out.ensemble.version = 0;
+        const std::string mainFile = std::exchange(m_file, path);
+        for (const Property& p : readProperties(*text)) {
+            goTo(p);
+            if (!takeMember(p.key, p)) fail("expected server.N, group.N or weight.N, found \"" + p.key + "\"");
+        }
+        m_file = mainFile;
+    }
+    bool takeTime(std::string_view key, const Property& p) {
+        if (key == "tickTime") {
+            m_out.tick = VirtualTime::ofMs(number(p, 1, MostInt / 20));
+        } else if (key == "initLimit") {
+            m_out.initLimit = static_cast<int>(number(p, 0, 100'000));
+        } else if (key == "syncLimit") {
+            m_out.syncLimit = static_cast<int>(number(p, 0, 100'000));
+        } else if (key == "finalizeWait") {
+            m_out.finalizeWait = VirtualTime::ofMs(number(p, 0, 60'000));
+        } else if (key == "minSessionTimeout") {
+            m_out.minSessionTimeoutMs = sessionTimeout(p);
+        } else if (key == "maxSessionTimeout") {
+            m_out.maxSessionTimeoutMs = sessionTimeout(p);
+        } else if (key == "znode.container.checkIntervalMs") {
+            const auto ms = decoded(p.value);
+            m_out.containerCheckInterval =
+                VirtualTime::ofMs(numberOr(m_out.containerCheckInterval.ms(), ms > 0 ? ms : std::nullopt, p));
+        } else {
+            return false;
+        }
+        return true;
+    }
+    /// A session timeout in ms; nullopt for -1, which stands for the default in ticks.
+    std::optional<std::int32_t> sessionTimeout(const Property& p) {
+        const auto ms = static_cast<std::int32_t>(number(p, -1, MostInt));
+        return ms < 0 ? std::nullopt : std::optional(ms);
+    }
+    bool takeStore(std::string_view key, const Property& p) {
+        if (key == "dataDir") {
+            m_out.dataDir = p.value;
+        } else if (key == "dataLogDir") {
+            m_out.dataLogDir = p.value;
+        } else if (key == "snapCount") {
+            const std::int64_t count = numberOr(static_cast<std::int64_t>(m_out.snapCount), decoded(p.value), p);
+            if (count < LeastSnapCount) warn(p.key + ": it is at least " + std::to_string(LeastSnapCount));
+            m_out.snapCount = static_cast<std::size_t>(std::max(count, LeastSnapCount));
+        } else if (key == "autopurge.snapRetainCount") {
+            const std::int64_t count = number(p, -MostInt, MostInt);
+            m_retain = static_cast<std::size_t>(std::max<std::int64_t>(count, LeastRetained));
+            if (count < LeastRetained) warn(p.key + ": at least " + std::to_string(LeastRetained) + " are kept");
+        } else if (key == "autopurge.purgeInterval") {
+            m_purges = number(p, -MostInt, MostInt) > 0;
+        } else if (key == "preAllocSize") {
+            const std::int64_t kib = numberOr(64 * 1024, numberOf(p.value), p);
+            m_out.preAllocBytes = static_cast<std::uint64_t>(std::clamp<std::int64_t>(kib, 0, MostInt)) * 1024;
+        } else if (key == "jute.maxbuffer") {
+            const auto bytes = decoded(p.value);
+            const auto usual = static_cast<std::int64_t>(m_out.maxBuffer);
+            m_out.maxBuffer = static_cast<std::size_t>(
+                std::min(numberOr(usual, bytes >= LeastBuffer ? bytes : std::nullopt, p), MostBuffer));
+        } else {
+            return false;
+        }
+        return true;
+    }
+    bool takeClients(std::string_view key, const Property& p) {
+        if (key == "clientPort") {
+            m_clientPort = numberOf(p.value) == 0 ? std::nullopt : port(p.value);
+        } else if (key == "clientPortAddress") {
+            m_clientAddress = p.value.empty() ? "127.0.0.1" : std::string(withoutBrackets(p.value));
+        } else if (key == "maxClientCnxns") {
+            m_out.maxClientConnections = static_cast<int>(number(p, -MostInt, MostInt));
+        } else if (key == "globalOutstandingLimit") {
+            const auto usual = static_cast<std::int64_t>(m_out.globalOutstandingLimit);
+            m_out.globalOutstandingLimit =
+                static_cast<std::size_t>(std::max<std::int64_t>(0, numberOr(usual, decoded(p.value), p)));
+        } else if (key == "4lw.commands.whitelist") {
+            m_out.fourLetterWords = wordsIn(p.value);
+        } else if (key == "DigestAuthenticationProvider.superDigest") {
+            m_out.superDigest = p.value;
+        } else if (key == "sessionSecret") {
+            m_out.sessionSecret = p.value;
+        } else if (key == "DigestAuthenticationProvider.digestAlg") {
+            takePasswordHash(p);
+        } else {
+            return false;
+        }
+        return true;
+    }
+    /// Fails for an unknown hash: with another one than that of the ACLs, no client could use its znodes.
+    void takePasswordHash(const Property& p) {
+        std::string name = lowered(p.value);
+        std::erase(name, '-');
+        const auto* const known = std::ranges::find(PasswordHashes, name, &HashName::name);
+        if (known == std::end(PasswordHashes))
+            return fail(p.key + ": expected SHA1, SHA-256 or SHA-512, found \"" + p.value + "\"");
+        m_out.passwordHash = known->hash;
+    }
+    bool takeSwitch(std::string_view key, const Property& p) {
+        const auto* const known = std::ranges::find(Switches, key, &Switch::key);
+        if (known == std::end(Switches)) return false;
+        const std::string word = lowered(p.value);
+        const bool isTrue = word == "true";
+        const bool isFalse = word == "false";
+        bool& on = m_out.*known->place;
+        switch (known->words) {
+            case Words::TrueOrFalse:
+                if (!isTrue && !isFalse) fail(p.key + ": expected true or false, found \"" + p.value + "\"");
+                on = isTrue;
+                return true;
+            case Words::OnlyTrue:
+                on = isTrue;
+                break;
+            case Words::OnlyYes:
+                on = p.value == "yes";
+                break;
+            case Words::OnlyNo:
+                on = p.value != "no";
+                break;
+        }
+        const bool asMeant = on ? isTrue || word == "yes" : isFalse || word == "no";
+        if (!asMeant)
+            warn(p.key + ": \"" + p.value + "\" leaves it " + (on ? "on: only no turns it off" : offBut(*known)));
+        return true;
+    }
+    static std::string offBut(const Switch& one) {
+        return std::string("off: only ") + (one.words == Words::OnlyYes ? "yes" : "true") + " turns it on";
+    }
+
+    void finish() {
+        if (m_error) return;
+        if (m_out.dataDir.empty()) return failWhole("dataDir is not set");
+        if (m_purges) m_out.snapshotsToKeep = m_retain;
+        if (m_clientPort) m_out.client = HostPort{m_clientAddress.value_or("0.0.0.0"), *m_clientPort};
+        if (!m_clientPort && m_clientAddress)
+            return failAt("clientPortAddress", "clientPortAddress is set, and clientPort is not");
+        const auto least = m_out.minSessionTimeoutMs.value_or(static_cast<std::int32_t>(m_out.tick.ms() * 2));
+        const auto most = m_out.maxSessionTimeoutMs.value_or(static_cast<std::int32_t>(m_out.tick.ms() * 20));
+        if (least > most) {
+            return failAt(m_out.minSessionTimeoutMs ? "minSessionTimeout" : "maxSessionTimeout",
+                          "minSessionTimeout is larger than maxSessionTimeout");
+        }
+        if (!m_out.isEnsemble()) {
+            for (const auto& [id, line] : m_out.ensemble.servers)
+                if (line.client) m_out.client = line.client;
+            return;
+        }
+        if (m_out.initLimit == 0) return failAt("initLimit", "initLimit is not set");
+        if (m_out.syncLimit == 0) return failAt("syncLimit", "syncLimit is not set");
+        const Membership membership = m_out.ensemble.membership();
+        if (membership.voters.empty()) return failWhole("no server is a participant");
+        if (const Text problem = membership.problem(); !problem.empty()) return failWhole(problem.english);
+    }
+
+    struct DynamicFile {
+        int line;
+        std::string path;
+    };
+
+    std::string m_file;
+    const ReadFile& m_read;
+    int m_line = 0;
+    std::map<std::string, int> m_lines;  ///< line of each key
+    std::optional<DynamicFile> m_dynamicFile;
+    ZooConfig m_out;
+    std::optional<Error> m_error;
+    std::optional<std::uint16_t> m_clientPort;
+    std::optional<std::string> m_clientAddress;
+    bool m_purges = false;
+    std::size_t m_retain = LeastRetained;
+};
+
+}  // namespace
+
+Result<ZooConfig> parseZooConfig(std::string_view text, const std::string& file, const ReadFile& read) {
+    return Parser(file, read).parse(text);
+}
+
+std::string_view bareKey(std::string_view key) {
+    return key.starts_with(SystemPrefix) ? key.substr(SystemPrefix.size()) : key;
+}
+
+Result<MyId> parseMyId(std::string_view text, const std::string& file) {
+    const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());
+    const bool more = !trimmed(text.substr(end)).empty();
+    text = trimmed(text.substr(0, end));
+    const auto n = numberOf(text);
+    if (n && *n >= 0 && *n <= NodeId::Max) {
+        MyId out{NodeId{static_cast<std::uint8_t>(*n)}, {}};
+        if (more) out.warning = Warning{file, 1, "only this line counts, and there are more"};
+        return out;
+    }
+    return Error{file, "expected the id of this server, a number from 0 to " + std::to_string(NodeId::Max) +
+                           ", found \"" + std::string(text.substr(0, 40)) + "\""};
+}
+
+}  // namespace qs::config

@@ -1,0 +1,93 @@
+#include "engine/zookeeper/tree/data.h"
+
+#include <libdeflate.h>
+
+#include <cstring>
+#include <limits>
+#include <new>
+
+#include "engine/base/check.h"
+#include "engine/base/shared.h"
+
+namespace qs::tree {
+
+namespace {
+
+/// Least size in bytes of data that carries its checksum. Each change of a znode or of its children needs the checksum
+/// of the znode's data.
+constexpr std::size_t Large = 16 * 1024;
+
+/// Product of two polynomials modulo that of CRC-32. The highest bit is the coefficient of x^0.
+std::uint32_t product(std::uint32_t a, std::uint32_t b) {
+    constexpr std::uint32_t Polynomial = 0xedb88320;
+    std::uint32_t out = 0;
+    for (int bit = 31; bit >= 0; --bit) {
+        out ^= b & (0U - ((a >> bit) & 1U));  // no branches: they could not be predicted
+        b = (b >> 1U) ^ (Polynomial & (0U - (b & 1U)));
+    }
+    return out;
+}
+
+/// Checksum of large data, behind its bytes.
+struct Checksum {
+    std::uint32_t crc32;
+    std::uint32_t shift;  ///< factor for the CRC-32 of the bytes before this data: x^(8 * size)
+};
+
+Checksum checksumOf(std::string_view bytes) {
+    Checksum out{libdeflate_crc32(0, bytes.data(), bytes.size()), 1U << 31U};
+    std::uint32_t power = 1U << 23U;  // x^8
+    for (std::size_t left = bytes.size(); left > 0; left >>= 1U) {
+        if ((left & 1U) != 0) out.shift = product(out.shift, power);
+        power = product(power, power);
+    }
+    return out;
+}
+
+std::size_t checksumSize(std::size_t size) {
+    return size < Large ? 0 : sizeof(Checksum);
+}
+
+}  // namespace
+
+/// Head of an allocation; the bytes follow it, and behind them the Checksum of large data.
+struct Data::Blob {
+    HolderCount holders;
+    std::uint32_t size;
+    char* bytes() { return reinterpret_cast<char*>(this + 1); }
+};
+
+Data::Data(std::string_view bytes) {
+    QS_CHECK(bytes.size() <= std::numeric_limits<std::uint32_t>::max());
+    m_blob = new (::operator new(sizeof(Blob) + bytes.size() + checksumSize(bytes.size())))
+        Blob{{}, static_cast<std::uint32_t>(bytes.size())};
+    if (!bytes.empty()) std::memcpy(m_blob->bytes(), bytes.data(), bytes.size());
+    if (bytes.size() < Large) return;
+    const Checksum checksum = checksumOf(bytes);
+    std::memcpy(m_blob->bytes() + bytes.size(), &checksum, sizeof checksum);
+}
+
+std::uint32_t Data::crc32Behind(std::uint32_t before) const {
+    const std::string_view bytes = **this;
+    if (bytes.empty()) return before;
+    if (bytes.size() < Large) return libdeflate_crc32(before, bytes.data(), bytes.size());
+    Checksum checksum{};
+    std::memcpy(&checksum, bytes.data() + bytes.size(), sizeof checksum);
+    return product(checksum.shift, before) ^ checksum.crc32;
+}
+
+Data::Data(const Data& other) : m_blob(other.m_blob) {
+    if (m_blob) m_blob->holders.add();
+}
+
+Data::~Data() {
+    if (!m_blob || !m_blob->holders.drop()) return;
+    m_blob->~Blob();
+    ::operator delete(m_blob);
+}
+
+std::string_view Data::operator*() const {
+    return m_blob ? std::string_view(m_blob->bytes(), m_blob->size) : std::string_view();
+}
+
+}  // namespace qs::tree

@@ -1,0 +1,251 @@
+#include "engine/zookeeper/tree/request.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdio>
+
+#include "engine/base/mutant.h"
+#include "engine/base/overload.h"
+
+namespace qs::tree {
+
+namespace {
+
+bool isSpecial(std::string_view path) {
+    return path == "/" || path == "/zookeeper" || path == "/zookeeper/quota" || path == ConfigPath;
+}
+
+/// Suffix of a sequential znode: the counter, padded with zeros to ten characters, as in ZooKeeper. After an overflow
+/// the counter is negative, and its sign counts as a character. The lowest counters then take eleven.
+std::string sequenceSuffix(std::int32_t counter) {
+    std::array<char, 16> buffer{};
+    std::snprintf(buffer.data(), buffer.size(), "%010d", counter);
+    return buffer.data();
+}
+
+/// Next value of a znode's counter, which wraps around as in Java.
+std::int32_t oneMore(std::int32_t counter) {
+    return static_cast<std::int32_t>(static_cast<std::uint32_t>(counter) + 1U);
+}
+
+struct Mode {
+    ZnodeKind kind = ZnodeKind::Persistent;
+    bool sequential = false;
+};
+
+/// Create mode of the flags; nullopt for a value that is no CreateMode.
+std::optional<Mode> modeOf(std::int32_t flags) {
+    switch (static_cast<CreateMode>(flags)) {
+        case CreateMode::Persistent:
+            return Mode{ZnodeKind::Persistent, false};
+        case CreateMode::Ephemeral:
+            return Mode{ZnodeKind::Ephemeral, false};
+        case CreateMode::PersistentSequential:
+            return Mode{ZnodeKind::Persistent, true};
+        case CreateMode::EphemeralSequential:
+            return Mode{ZnodeKind::Ephemeral, true};
+        case CreateMode::Container:
+            return Mode{ZnodeKind::Container, false};
+        case CreateMode::PersistentTtl:
+            return Mode{ZnodeKind::Ttl, false};
+        case CreateMode::PersistentSequentialTtl:
+            return Mode{ZnodeKind::Ttl, true};
+    }
+    return std::nullopt;
+}
+
+using OfAllParts = MultiPreparation::OfAllParts;
+
+/// Validates single writes against a tree. For a part of a multi, the tree is a copy with the earlier parts applied.
+class Preparer {
+public:
+    Preparer(const Tree& tree, const Caller& caller, const Rules& rules, OfAllParts& shared)
+        : m_tree(tree), m_caller(caller), m_rules(rules), m_shared(shared) {}
+
+    TxnPart operator()(const CreateRequest& r) const {
+        const auto mode = modeOf(r.flags);
+        if (!mode) return refuse(ErrorCode::BadArguments);
+        const bool ttl = mode->kind == ZnodeKind::Ttl;
+        if (ttl && !m_rules.extendedTypes) return refuse(ErrorCode::Unimplemented);
+        if (ttl ? r.ttlMs <= 0 || r.ttlMs > MaxTtlMs : r.ttlMs >= 0) return refuse(ErrorCode::BadArguments);
+        if (sessionGone()) return refuse(ErrorCode::SessionExpired);
+        if (r.path.find('/') == std::string::npos || r.path.find('\0') != std::string::npos) {
+            return refuse(ErrorCode::BadArguments);
+        }
+        auto acl = resolveAcl(r.acl, m_caller.who, m_shared.roomForAuth);
+        if (!acl) return refuse(ErrorCode::InvalidAcl);
+        const Znode* parent = m_tree.find(parentPath(r.path));
+        if (!parent) return refuse(ErrorCode::NoNode);
+        if (!may(*parent, Perm::Create)) return refuse(ErrorCode::NoAuth);
+        const std::string path = mode->sequential ? r.path + sequenceSuffix(sequenceNumber(*parent)) : r.path;
+        if (path.size() > LongestPath || pathProblem(path)) return refuse(ErrorCode::BadArguments);
+        if (m_tree.find(path)) return refuse(ErrorCode::NodeExists);
+        if (parent->kind == ZnodeKind::Ephemeral) return refuse(ErrorCode::NoChildrenForEphemerals);
+        if (overQuota(path, 1, r.data.length())) return refuse(ErrorCode::QuotaExceeded);
+        if (isTooDeepQuota(path)) return refuse(ErrorCode::BadArguments);
+        if (isQuotaStats(path) && ++m_shared.newQuotas > MostNewQuotas) return refuse(ErrorCode::BadArguments);
+        return CreateTxn{
+            path, r.data, makeAcl(std::move(*acl)), mode->kind, oneMore(parent->cversion), ttl ? r.ttlMs : 0};
+    }
+
+    TxnPart operator()(const DeleteRequest& r) const {
+        if (sessionGone()) return refuse(ErrorCode::SessionExpired);
+        if (r.path.find('/') == std::string::npos || isSpecial(r.path)) return refuse(ErrorCode::BadArguments);
+        const Znode* parent = m_tree.find(parentPath(r.path));
+        if (!parent) return refuse(ErrorCode::NoNode);
+        if (!may(*parent, Perm::Delete) && !QS_MUTANT(DeleteIgnoresAcl)) return refuse(ErrorCode::NoAuth);
+        const Znode* node = m_tree.find(r.path);
+        if (!node) return refuse(ErrorCode::NoNode);
+        if (r.version != -1 && r.version != node->version) return refuse(ErrorCode::BadVersion);
+        if (node->childCount > 0) return refuse(ErrorCode::NotEmpty);
+        return DeleteTxn{r.path, false};
+    }
+
+    TxnPart operator()(const SetDataRequest& r) const {
+        if (sessionGone()) return refuse(ErrorCode::SessionExpired);
+        if (pathProblem(r.path)) return refuse(ErrorCode::BadArguments);
+        const Znode* node = m_tree.find(r.path);
+        if (!node) return refuse(ErrorCode::NoNode);
+        if (!may(*node, Perm::Write)) return refuse(ErrorCode::NoAuth);
+        if (overQuota(r.path, 0, r.data.length() - node->data.length())) return refuse(ErrorCode::QuotaExceeded);
+        if (r.version != -1 && r.version != node->version) return refuse(ErrorCode::BadVersion);
+        return SetDataTxn{r.path, r.data, oneMore(node->version)};
+    }
+
+    TxnPart operator()(const CheckRequest& r) const {
+        if (sessionGone()) return refuse(ErrorCode::SessionExpired);
+        if (pathProblem(r.path)) return refuse(ErrorCode::BadArguments);
+        const Znode* node = m_tree.find(r.path);
+        if (!node) return refuse(ErrorCode::NoNode);
+        if (!may(*node, Perm::Read)) return refuse(ErrorCode::NoAuth);
+        if (r.version != -1 && r.version != node->version) return refuse(ErrorCode::BadVersion);
+        return CheckTxn{r.path, oneMore(node->version)};
+    }
+
+    TxnBody setAcl(const SetAclRequest& r) const {
+        if (sessionGone()) return refuse(ErrorCode::SessionExpired);
+        if (pathProblem(r.path)) return refuse(ErrorCode::BadArguments);
+        auto acl = resolveAcl(r.acl, m_caller.who, m_shared.roomForAuth);
+        if (!acl) return refuse(ErrorCode::InvalidAcl);
+        const Znode* node = m_tree.find(r.path);
+        if (!node) return refuse(ErrorCode::NoNode);
+        if (!may(*node, Perm::Admin)) return refuse(ErrorCode::NoAuth);
+        if (r.version != -1 && r.version != node->aversion) return refuse(ErrorCode::BadVersion);
+        return SetAclTxn{r.path, makeAcl(std::move(*acl)), oneMore(node->aversion)};
+    }
+
+    TxnBody deleteContainer(const DeleteContainerRequest& r) const {
+        if (r.path.find('/') == std::string::npos || isSpecial(r.path)) return refuse(ErrorCode::BadArguments);
+        const Znode* node = m_tree.find(r.path);
+        if (!node) return refuse(ErrorCode::NoNode);
+        if (node->childCount > 0) return refuse(ErrorCode::NotEmpty);
+        if (node->kind != ZnodeKind::Container && node->kind != ZnodeKind::Ttl) {
+            return refuse(ErrorCode::BadArguments);
+        }
+        return DeleteTxn{r.path, true};
+    }
+
+    static ErrorTxn refuse(ErrorCode code) { return ErrorTxn{code}; }
+    bool sessionGone() const { return !m_tree.sessions().find(m_caller.session) && !QS_MUTANT(ClosedSessionWrites); }
+
+private:
+    static std::int32_t sequenceNumber(const Znode& parent) {
+        return QS_MUTANT(SequenceFromChildren) ? parent.childCount : parent.cversion;
+    }
+    bool may(const Znode& node, Perm perm) const {
+        return m_rules.skipAcl || m_shared.permissions.permits(node.acl, perm, m_caller.who);
+    }
+
+    bool overQuota(const std::string& path, std::int64_t znodes, std::int64_t bytes) const {
+        if (!m_rules.enforceQuota || path.starts_with("/zookeeper/")) return false;
+        const std::string root = m_tree.quotaAbove(path);
+        if (root.empty()) return false;
+        const QuotaNumbers limits = m_tree.quotaLimits(root);
+        const QuotaNumbers usage = m_tree.quotaUsage(root);
+        const bool tooMany = znodes > 0 && limits.countHardLimit > -1 && usage.count + znodes > limits.countHardLimit;
+        const bool tooBig = bytes > 0 && limits.byteHardLimit > -1 && usage.bytes + bytes > limits.byteHardLimit;
+        return tooMany || tooBig;
+    }
+
+    const Tree& m_tree;
+    const Caller& m_caller;
+    const Rules& m_rules;
+    OfAllParts& m_shared;
+};
+
+}  // namespace
+
+std::optional<TxnBody> MultiPreparation::goOn(const Caller& caller, const MultiRequest& request, const Rules& rules,
+                                              std::size_t changes) {
+    m_txn.parts.reserve(request.parts.size());
+    while (m_txn.parts.size() < request.parts.size()) {
+        if (m_failed) {
+            m_txn.parts.emplace_back(ErrorTxn{ErrorCode::RuntimeInconsistency});
+            continue;
+        }
+        if (changes == 0) return std::nullopt;
+        const MultiRequest::Part& part = request.parts[m_txn.parts.size()];
+        changes -= std::min(changes, std::visit([](const auto& each) { return changesFor(each.path); }, part));
+        TxnPart one = std::visit(Preparer(m_trial, caller, rules, m_shared), part);
+        m_failed = std::holds_alternative<ErrorTxn>(one);
+        if (!m_failed && !std::holds_alternative<CheckTxn>(one)) {
+            Txn step;
+            step.session = caller.session;
+            step.zxid = m_trial.lastZxid();
+            step.body = bodyOf(one);
+            m_trial.apply(step);
+        }
+        m_txn.parts.push_back(std::move(one));
+    }
+    return std::move(m_txn);
+}
+
+TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& request, const Rules& rules) {
+    OfAllParts shared;
+    const Preparer preparer(tree, caller, rules, shared);
+    return std::visit(
+        overload{
+            [&](const CreateRequest& r) { return bodyOf(preparer(r)); },
+            [&](const DeleteRequest& r) { return bodyOf(preparer(r)); },
+            [&](const SetDataRequest& r) { return bodyOf(preparer(r)); },
+            [&](const SetAclRequest& r) { return preparer.setAcl(r); },
+            [&](const MultiRequest& r) { return *MultiPreparation(tree).goOn(caller, r, rules, SIZE_MAX); },
+            [&](const DeleteContainerRequest& r) { return preparer.deleteContainer(r); },
+            [](const CreateSessionRequest& r) -> TxnBody { return CreateSessionTxn{r.timeoutMs}; },
+            [&](const CloseSessionRequest&) -> TxnBody {
+                std::vector<std::string> paths = tree.ephemeralsOf(caller.session);
+                if (QS_MUTANT(CloseLeavesEphemeral) && !paths.empty()) paths.pop_back();
+                return CloseSessionTxn{std::move(paths)};
+            },
+            [](const RefusedRequest& r) -> TxnBody { return ErrorTxn{r.code}; },
+            [](const ReconfigRequest&) -> TxnBody { return ErrorTxn{ErrorCode::ReconfigDisabled}; },
+        },
+        request);
+}
+
+std::size_t hiddenCost(const WriteRequest& request, const Identities& who) {
+    constexpr std::size_t NewQuota = std::size_t{2} << 20U;  // the size of the subtree is not known
+    constexpr std::size_t PerAuthByte = 4;                   // each server makes objects of the short entries
+    constexpr std::size_t Part = 256;                        // of a multi, besides its few bytes
+    std::size_t parts = 0;
+    std::size_t auths = 0;
+    std::size_t quotas = 0;
+    const auto add = [&](const auto& part) {
+        if constexpr (requires { part.acl; })
+            for (const Acl& entry : part.acl)
+                if (std::string_view(entry.scheme) == "auth") ++auths;
+        if constexpr (std::is_same_v<decltype(part), const CreateRequest&>)
+            if (isQuotaStats(part.path)) ++quotas;
+    };
+    std::visit(overload{[&](const MultiRequest& multi) {
+                            parts = multi.parts.size();
+                            for (const MultiRequest::Part& part : multi.parts)
+                                std::visit(add, part);
+                        },
+                        add},
+               request);
+    const std::size_t forAuth = auths == 0 ? 0 : std::min(auths * sizeOfAuth(who), RoomForAuth);
+    return parts * Part + forAuth * PerAuthByte + std::min(quotas, MostNewQuotas) * NewQuota;
+}
+
+}  // namespace qs::tree

@@ -1,0 +1,500 @@
+#include "engine/zookeeper/tree/tree.h"
+
+#include <libdeflate.h>
+
+#include <algorithm>
+#include <array>
+#include <bit>
+#include <cstring>
+#include <set>
+#include <span>
+
+#include "engine/base/mutant.h"
+#include "engine/base/overload.h"
+#include "engine/zookeeper/tree/acl.h"
+
+namespace qs::tree {
+
+namespace {
+
+template <std::size_t N>
+void putBigEndian(std::array<unsigned char, N>& out, std::size_t& at, std::uint64_t value, std::size_t bytes) {
+    value <<= 64 - 8 * bytes;
+    if constexpr (std::endian::native == std::endian::little) value = __builtin_bswap64(value);
+    std::memcpy(out.data() + at, &value, bytes);
+    at += bytes;
+}
+
+/// Prefix of the paths of the children of `path`. In PathLess order, the first of these paths comes right after it.
+std::string childrenStart(std::string_view path) {
+    return path == "/" ? "/" : std::string(path) + "/";
+}
+
+/// Difference a - b of counters that wrap around.
+std::int32_t wrappedDifference(std::int32_t a, std::int32_t b) {
+    return static_cast<std::int32_t>(static_cast<std::uint32_t>(a) - static_cast<std::uint32_t>(b));
+}
+
+/// The path of a part; empty for an error.
+std::string_view pathOf(const TxnPart& part) {
+    const auto path = [](const auto& each) -> std::string_view {
+        if constexpr (requires { each.path; }) return each.path;
+        return {};
+    };
+    return std::visit(path, part);
+}
+
+}  // namespace
+
+std::uint64_t digestOf(std::string_view path, const Znode& node) {
+    if (path.starts_with("/zookeeper/")) return 0;
+    if (path == "/") path = {};
+    std::array<unsigned char, 60> stat{};
+    std::size_t at = 0;
+    const auto u32 = [](std::int32_t v) { return static_cast<std::uint64_t>(static_cast<std::uint32_t>(v)); };
+    putBigEndian(stat, at, node.czxid.value, 8);
+    putBigEndian(stat, at, node.mzxid.value, 8);
+    putBigEndian(stat, at, node.pzxid.value, 8);
+    putBigEndian(stat, at, static_cast<std::uint64_t>(node.ctimeMs), 8);
+    putBigEndian(stat, at, static_cast<std::uint64_t>(node.mtimeMs), 8);
+    putBigEndian(stat, at, u32(node.version), 4);
+    putBigEndian(stat, at, u32(node.cversion), 4);
+    putBigEndian(stat, at, u32(node.aversion), 4);
+    putBigEndian(stat, at, static_cast<std::uint64_t>(node.owner.value), 8);
+    const std::uint32_t crc = node.data.crc32Behind(libdeflate_crc32(0, path.data(), path.size()));
+    return libdeflate_crc32(crc, stat.data(), stat.size());
+}
+
+ZnodeKind kindOf(SessionId owner, bool extendedTypes) {
+    const auto raw = static_cast<std::uint64_t>(owner.value);
+    if (raw == 0) return ZnodeKind::Persistent;
+    if (raw == ContainerOwner) return ZnodeKind::Container;
+    return extendedTypes && (raw & TtlOwner) == TtlOwner ? ZnodeKind::Ttl : ZnodeKind::Ephemeral;
+}
+
+std::int64_t Znode::ttlMs() const {
+    QS_CHECK(kind == ZnodeKind::Ttl);
+    return static_cast<std::int64_t>(static_cast<std::uint64_t>(owner.value) & ~TtlOwner);
+}
+
+Stat statOf(const Znode& n) {
+    Stat s;
+    s.czxid = n.czxid;
+    s.mzxid = n.mzxid;
+    s.pzxid = n.pzxid;
+    s.ctimeMs = n.ctimeMs;
+    s.mtimeMs = n.mtimeMs;
+    s.version = n.version;
+    // Clients see the number of creations and deletions of children, but n.cversion counts only the creations. The
+    // result wraps around, as in Java.
+    s.cversion = static_cast<std::int32_t>(2 * static_cast<std::uint32_t>(n.cversion) -
+                                           static_cast<std::uint32_t>(n.childCount));
+    s.aversion = n.aversion;
+    if (n.kind == ZnodeKind::Ephemeral) s.ephemeralOwner = n.owner;
+    s.dataLength = static_cast<std::int32_t>(n.data.size());
+    s.numChildren = n.childCount;
+    return s;
+}
+
+Tree::Tree(std::int32_t firstSequence) {
+    Znode fresh;
+    fresh.data = Data("");
+    fresh.acl = openAcl();
+    Znode root = fresh;
+    root.childCount = 1;
+    root.cversion = firstSequence;
+    Znode system = fresh;
+    system.childCount = 2;
+    Znode config = fresh;
+    config.acl = readAcl();
+    config.aversion = -1;
+    put("/", root);
+    put("/zookeeper", system);
+    put(ConfigPath, config);
+    put("/zookeeper/quota", fresh);
+}
+
+void Tree::describeEnsemble(std::string text, Zxid version, std::int64_t nowMs) {
+    change(ConfigPath, [&](Znode& n) {
+        n.data = Data(std::move(text));
+        n.version = -1;
+        n.mzxid = version;
+        n.mtimeMs = nowMs;
+    });
+}
+
+std::int64_t Tree::sizeOf(std::string_view path, const Znode& node) {
+    return static_cast<std::int64_t>(path.size() + node.data.size());
+}
+
+void Tree::countIn(std::string_view path, const Znode& node) {
+    if (m_isTrial) return;
+    m_digest += digestOf(path, node);
+    m_dataSize += sizeOf(path, node);
+}
+
+void Tree::countOut(std::string_view path, const Znode& node) {
+    if (m_isTrial) return;
+    m_digest -= digestOf(path, node);
+    m_dataSize -= sizeOf(path, node);
+}
+
+void Tree::put(std::string_view path, Znode node) {
+    countIn(path, node);
+    m_nodes.insertNew(path, std::move(node));
+}
+
+std::vector<std::string> Tree::children(std::string_view path) const {
+    std::vector<std::string> out;
+    forEachChild(path, [&out](std::string_view name, const Znode&) {
+        out.emplace_back(name);
+        return true;
+    });
+    return out;
+}
+
+void Tree::forEachChild(std::string_view path, const std::function<bool(std::string_view, const Znode&)>& f,
+                        std::string_view from) const {
+    const std::string start = childrenStart(path);
+    m_nodes.forEachFrom(start + std::string(from), [&](std::string_view key, const Znode& node) {
+        if (key == path) return true;  // the root sorts before its own children
+        const bool isChild = key.starts_with(start) && key.find('/', start.size()) == std::string_view::npos;
+        return isChild && f(key.substr(start.size()), node);
+    });
+}
+
+std::vector<std::string> Tree::ephemeralsOf(SessionId session, std::size_t most) const {
+    std::vector<std::string> out;
+    forEachEphemeral(session, {}, [&](const std::string& path) {
+        if (out.size() == most) return false;
+        out.push_back(path);
+        return true;
+    });
+    return out;
+}
+
+void Tree::forEachEphemeral(SessionId session, const std::string& from,
+                            const std::function<bool(const std::string&)>& f) const {
+    m_ephemerals.forEachFrom(std::make_pair(session, from),
+                             [&](const auto& key, bool) { return key.first == session && f(key.second); });
+}
+
+Tree::Outlived Tree::outlived(std::int64_t nowMs, std::string_view from, std::size_t most) const {
+    Outlived out;
+    m_mortals.forEachFrom(from, [&](std::string_view path, bool) {
+        if (most-- == 0) {
+            out.next = path;
+            return false;
+        }
+        const Znode& n = *find(path);
+        const bool over = n.kind == ZnodeKind::Container ? n.cversion > 0 : nowMs - n.mtimeMs > n.ttlMs();
+        if (over && n.childCount == 0) out.paths.emplace_back(path);
+        return true;
+    });
+    return out;
+}
+
+std::string Tree::forEachBelow(std::string_view path, const std::string& from,
+                               const std::function<bool(std::string_view, const Znode&)>& f) const {
+    const std::string below = childrenStart(path);
+    const std::string deeper = below + "/";  // before all znodes whose parent is below `path`
+    std::string stop;
+    const auto walk = [&](const std::string& begin, const auto& isItsParent) {
+        m_nodes.forEachFrom(from.empty() ? begin : std::max(begin, from, PathLess()),
+                            [&](std::string_view key, const Znode& node) {
+                                if (!isItsParent(parentPath(key))) return false;
+                                if (key != path && !f(key, node)) stop = key;
+                                return stop.empty();
+                            });
+    };
+    walk(below, [path](std::string_view parent) { return parent == path; });
+    if (stop.empty()) walk(deeper, [&below](std::string_view parent) { return parent.starts_with(below); });
+    return stop;
+}
+
+std::int32_t Tree::descendants(std::string_view path) const {
+    return countDescendants(path, {}, [](std::string_view) { return true; }).znodes;
+}
+
+Tree::Counted Tree::countDescendants(std::string_view path, std::string from,
+                                     const std::function<bool(std::string_view)>& goesOn) const {
+    constexpr int Few = 16;  // children up to which it is faster to pass them than to find their parent
+    const Znode* top = find(path);
+    if (!top) return {};
+    if (path == "/") return {static_cast<std::int32_t>(size()) - 1, {}};
+    const std::string below = childrenStart(path);
+    Counted out{from.empty() ? top->childCount : 0, {}};
+    if (from.empty()) from = below + "/";  // before all znodes whose parent is below `path`
+    bool hasTime = true;
+    while (!from.empty()) {
+        std::string_view parent;
+        int passed = 0;
+        const std::string begin = std::exchange(from, {});
+        m_nodes.forEachFrom(begin, [&](std::string_view key, const Znode&) {
+            const std::string_view own = parentPath(key);
+            if (!own.starts_with(below)) return false;
+            passed = own == parent ? passed + 1 : 1;
+            if (passed == 1 && !hasTime) {
+                out.next = key;
+                return false;
+            }
+            hasTime = goesOn(key);
+            parent = own;
+            ++out.znodes;
+            if (passed < Few) return true;
+            out.znodes += find(own)->childCount - Few;
+            from = std::string(own) + std::string("\0/", 2);  // behind the last of its children
+            return false;
+        });
+    }
+    return out;
+}
+
+Outcome Tree::apply(const Txn& txn) {
+    Outcome out;
+    Progress all;
+    apply(txn, all, out);
+    return out;
+}
+
+bool Tree::apply(const Txn& txn, Progress& progress, Outcome& out) {
+    if (progress.isApplied) return countUsages(progress);
+    bool isLast = true;
+    std::visit(overload{
+                   [&](const CreateTxn& b) {
+                       create(txn, b, out);
+                       if (out.code == ErrorCode::Ok && isQuotaStats(b.path)) progress.usage.stats.insert(b.path);
+                   },
+                   [&](const DeleteTxn& b) { remove(txn, b.path, out); },
+                   [&](const SetDataTxn& b) { setData(txn, b, out); },
+                   [&](const SetAclTxn& b) { setAcl(b, out); },
+                   [&](const MultiTxn& b) { isLast = multi(txn, b, progress, out); },
+                   [&](const CreateSessionTxn& b) { m_sessions.insertOrAssign(txn.session, {b.timeoutMs}); },
+                   [&](const CloseSessionTxn& b) { isLast = closeSession(txn, b, progress, out); },
+                   [&](const ErrorTxn& b) { out.code = b.code; },
+                   [&](const ReconfigTxn& b) { setData(txn, b.asSetData(), out); },
+               },
+               txn.body);
+    m_lastZxid = txn.zxid;
+    progress.isApplied = isLast;
+    return isLast && (progress.usage.stats.empty() || countUsages(progress));
+}
+
+bool Tree::takesMore(const Txn& txn, std::size_t changes) const {
+    std::size_t sum = 0;
+    const auto fits = [&](std::size_t more) { return (sum += more) <= changes; };
+    const auto pathFits = [&](const std::string& path) { return fits(changesFor(path)); };
+    if (const auto* create = std::get_if<CreateTxn>(&txn.body))
+        return isQuotaStats(create->path) && !fits(changesToCreate(create->path));
+    if (const auto* multi = std::get_if<MultiTxn>(&txn.body)) {
+        return !std::ranges::all_of(multi->parts, [&](const TxnPart& part) {
+            return fits(std::holds_alternative<CreateTxn>(part) ? changesToCreate(pathOf(part))
+                                                                : changesFor(pathOf(part)));
+        });
+    }
+    const auto* close = std::get_if<CloseSessionTxn>(&txn.body);
+    if (!close) return false;
+    if (!close->paths.empty()) return !std::ranges::all_of(close->paths, pathFits);
+    forEachEphemeral(txn.session, {}, pathFits);
+    return sum > changes;
+}
+
+bool Tree::Application::goOn(std::size_t changes) {
+    m_progress.changesLeft = changes;
+    m_isDone = m_isDone || m_tree.apply(*m_txn, m_progress, m_outcome);
+    return m_isDone;
+}
+
+Outcome Tree::Application::finish(Tree& tree) && {
+    goOn(SIZE_MAX);
+    tree = std::move(m_tree);
+    return std::move(m_outcome);
+}
+
+void Tree::applyPart(const Txn& txn, const TxnPart& part, Outcome& out) {
+    std::visit(overload{
+                   [&](const CreateTxn& b) { create(txn, b, out); },
+                   [&](const DeleteTxn& b) { remove(txn, b.path, out); },
+                   [&](const SetDataTxn& b) { setData(txn, b, out); },
+                   [](const CheckTxn&) {},
+                   [](const ErrorTxn&) {},
+               },
+               part);
+}
+
+// --- Indexes -------------------------------------------------------------------------------------------------------
+
+void Tree::index(std::string_view path, const Znode& node) {
+    switch (node.kind) {
+        case ZnodeKind::Persistent:
+            break;
+        case ZnodeKind::Ephemeral:
+            m_ephemerals.insertOrAssign({node.owner, std::string(path)}, true);
+            break;
+        case ZnodeKind::Container:
+        case ZnodeKind::Ttl:
+            m_mortals.insertOrAssign(path, true);
+            break;
+    }
+}
+
+void Tree::unindex(std::string_view path, const Znode& node) {
+    if (node.kind == ZnodeKind::Ephemeral) m_ephemerals.erase(std::make_pair(node.owner, std::string(path)));
+    if (node.kind == ZnodeKind::Container || node.kind == ZnodeKind::Ttl) m_mortals.erase(path);
+}
+
+// --- Kinds of transaction ------------------------------------------------------------------------------------------
+
+namespace {
+
+SessionId ownerOf(const Txn& txn, const CreateTxn& body) {
+    switch (body.kind) {
+        case ZnodeKind::Persistent:
+            return {};
+        case ZnodeKind::Ephemeral:
+            return txn.session;
+        case ZnodeKind::Container:
+            return SessionId{static_cast<std::int64_t>(ContainerOwner)};
+        case ZnodeKind::Ttl:
+            return SessionId{static_cast<std::int64_t>(TtlOwner | static_cast<std::uint64_t>(body.ttlMs))};
+    }
+    return {};
+}
+
+}  // namespace
+
+void Tree::create(const Txn& txn, const CreateTxn& body, Outcome& out) {
+    const std::string_view parent = parentPath(body.path);
+    const bool isNew = !find(body.path);
+    AclList parentAcl = openAcl();
+    change(parent, [&](Znode& n) {
+        // This comparison survives an overflow of cversion. ZooKeeper compares the plain values, and after 2147483647
+        // gives the same sequence number again and again.
+        const bool oneMore = body.parentCversion == CreateTxn::OneMore;
+        if (oneMore || wrappedDifference(body.parentCversion, n.cversion) > 0) {
+            n.cversion = oneMore ? n.cversion + 1 : body.parentCversion;
+            n.pzxid = txn.zxid;
+        }
+        if (isNew) ++n.childCount;
+        parentAcl = n.acl;
+    });
+    out.path = body.path;
+    if (!isNew) {
+        change(body.path, [&](Znode& n) { n.acl = body.acl; });  // a fuzzy snapshot may lack it
+        out.code = ErrorCode::NodeExists;
+        return;
+    }
+    Znode node;
+    node.data = body.data;
+    node.acl = body.acl;
+    node.czxid = node.mzxid = node.pzxid = txn.zxid;
+    node.ctimeMs = node.mtimeMs = txn.timeMs;
+    node.owner = ownerOf(txn, body);
+    node.kind = body.kind;
+    index(body.path, node);
+    out.stat = statOf(node);
+    out.changes.push_back({ChangeKind::Created, body.path, node.acl, parentAcl});
+    put(body.path, std::move(node));
+    learnQuota(body.path);
+    countForQuota(body.path, 1, body.data.length());
+}
+
+void Tree::remove(const Txn& txn, const std::string& path, Outcome& out) {
+    const Znode* node = find(path);
+    const bool existed = node != nullptr;
+    AclList acl = existed ? node->acl : openAcl();
+    AclList parentAcl = openAcl();
+    const std::int64_t bytes = existed ? node->data.length() : 0;
+    if (existed) {
+        unindex(path, *node);
+        countOut(path, *node);
+        m_nodes.erasePresent(path);
+    }
+    change(parentPath(path), [&](Znode& n) {
+        n.pzxid = std::max(n.pzxid, txn.zxid);
+        if (existed) --n.childCount;
+        parentAcl = n.acl;
+    });
+    out.path = path;
+    if (!existed) {
+        out.code = ErrorCode::NoNode;
+        return;
+    }
+    learnQuota(path);
+    countForQuota(path, -1, -bytes);
+    out.changes.push_back({ChangeKind::Deleted, path, std::move(acl), std::move(parentAcl)});
+}
+
+void Tree::setData(const Txn& txn, const SetDataTxn& body, Outcome& out) {
+    out.path = body.path;
+    AclList acl;
+    std::int64_t grown = body.data.length();
+    const bool found = change(body.path, [&](Znode& n) {
+        grown -= n.data.length();
+        n.data = body.data;
+        n.version = body.version;
+        n.mzxid = txn.zxid;
+        n.mtimeMs = txn.timeMs;
+        acl = n.acl;
+        out.stat = statOf(n);
+    });
+    if (!found) {
+        out.code = ErrorCode::NoNode;
+        return;
+    }
+    countForQuota(body.path, 0, grown);
+    out.changes.push_back({ChangeKind::DataChanged, body.path, std::move(acl), nullptr});
+}
+
+void Tree::setAcl(const SetAclTxn& body, Outcome& out) {
+    out.path = body.path;
+    const bool found = change(body.path, [&](Znode& n) {
+        n.acl = body.acl;
+        if (!QS_MUTANT(AversionStays)) n.aversion = body.version;
+        out.stat = statOf(n);
+    });
+    if (!found) out.code = ErrorCode::NoNode;
+}
+
+bool Tree::multi(const Txn& txn, const MultiTxn& body, Progress& progress, Outcome& out) {
+    if (progress.applied == 0) progress.failed = body.failed();
+    out.parts.reserve(body.parts.size());
+    out.changes.reserve(progress.failed ? 0 : body.parts.size());
+    while (progress.applied < body.parts.size()) {
+        if (progress.changesLeft == 0) return false;
+        const TxnPart& part = body.parts[progress.applied++];
+        const std::string_view path = pathOf(part);
+        progress.spend(path);
+        Outcome& one = out.parts.emplace_back();
+        if (const auto* error = std::get_if<ErrorTxn>(&part)) one.code = error->code;
+        if (progress.failed && !QS_MUTANT(MultiHalfApplied)) continue;
+        std::swap(one.changes, out.changes);  // the part appends to the changes of all
+        applyPart(txn, part, one);
+        std::swap(one.changes, out.changes);
+        if (std::holds_alternative<CreateTxn>(part) && isQuotaStats(path)) progress.usage.stats.insert(path);
+    }
+    return true;
+}
+
+bool Tree::closeSession(const Txn& txn, const CloseSessionTxn& body, Progress& progress, Outcome& out) {
+    m_sessions.erase(txn.session);
+    Outcome one;
+    const auto removeOne = [&](const std::string& path) {
+        progress.spend(path);
+        std::swap(one.changes, out.changes);
+        remove(txn, path, one);
+        std::swap(one.changes, out.changes);
+    };
+    while (progress.applied < body.paths.size()) {
+        if (progress.changesLeft == 0) return false;
+        removeOne(body.paths[progress.applied++]);
+    }
+    if (QS_MUTANT(CloseLeavesEphemeral)) return true;
+    for (auto next = ephemeralsOf(txn.session, 1); !next.empty(); next = ephemeralsOf(txn.session, 1)) {
+        if (progress.changesLeft == 0) return false;
+        removeOne(next.front());
+    }
+    return true;
+}
+
+}  // namespace qs::tree

@@ -1,0 +1,282 @@
+#include "engine/zookeeper/tree/watch_table.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/mutant.h"
+
+namespace qs::tree {
+
+std::string_view toString(WatchEventType type) {
+    switch (type) {
+        case WatchEventType::NodeCreated:
+            return "NodeCreated";
+        case WatchEventType::NodeDeleted:
+            return "NodeDeleted";
+        case WatchEventType::NodeDataChanged:
+            return "NodeDataChanged";
+        case WatchEventType::NodeChildrenChanged:
+            return "NodeChildrenChanged";
+    }
+    return "?";
+}
+
+std::string_view toString(WatchKind kind) {
+    switch (kind) {
+        case WatchKind::DataWatch:
+            return "data";
+        case WatchKind::ExistsWatch:
+            return "exists";
+        case WatchKind::ChildWatch:
+            return "children";
+        case WatchKind::Persistent:
+            return "persistent";
+        case WatchKind::PersistentRecursive:
+            return "persistent recursive";
+    }
+    return "?";
+}
+
+WatchTable::Watches::const_iterator WatchTable::find(const Watches& watches, ConnectionId connection) {
+    const auto it = watches.find({connection, Mode::Once});
+    return it != watches.end() ? it : watches.find({connection, Mode::Recursive});
+}
+
+/// The range of the recursive watches, of the others, or of both. `only`: see Audience. Requires: one is asked for.
+std::pair<WatchTable::Watches::const_iterator, WatchTable::Watches::const_iterator> WatchTable::group(
+    const Watches& watches, bool recursive, bool others, ConnectionId only) {
+    if (only) {
+        const auto it = find(watches, only);
+        const bool isIn = it != watches.end() && (it->mode == Mode::Recursive ? recursive : others);
+        return {it, isIn ? std::next(it) : it};
+    }
+    const auto border = [&] { return watches.lower_bound({ConnectionId{}, Mode::Recursive}); };
+    return {others ? watches.begin() : border(), recursive ? watches.end() : border()};
+}
+
+void WatchTable::put(Table& table, ConnectionId connection, Mode mode, const std::string& path) {
+    Watches& watches = table[path];
+    const auto old = find(watches, connection);
+    const bool isNew = old == watches.end();
+    if (!isNew && old->mode == mode) return;
+    Watcher& watcher = m_watchers[connection];
+    if (!isNew) {
+        if (old->mode == Mode::Recursive) {
+            --m_recursive;
+            --watcher.recursive;
+        }
+        watches.erase(old);
+    }
+    watches.insert({connection, mode});
+    if (mode == Mode::Recursive) {
+        ++m_recursive;
+        ++watcher.recursive;
+        m_recursiveLevels = std::max(m_recursiveLevels, levelsOf(path));
+    }
+    if (!isNew) return;
+    ++m_size;
+    if (&table == &m_dataTable) ++watcher.dataWatches;
+    if (!watcher.paths.insert(path).second) return;
+    watcher.bytes += bytesFor(path);
+    m_bytes += bytesFor(path);
+}
+
+void WatchTable::add(ConnectionId connection, WatchKind kind, const std::string& path) {
+    if (m_ended.contains(connection)) sweep(connection, SIZE_MAX);  // a new connection has the id of a closed one
+    sweep(2 * bytesFor(path));
+    switch (kind) {
+        case WatchKind::DataWatch:
+        case WatchKind::ExistsWatch:
+            put(m_dataTable, connection, Mode::Once, path);
+            break;
+        case WatchKind::ChildWatch:
+            put(m_childTable, connection, Mode::Once, path);
+            break;
+        case WatchKind::Persistent:
+        case WatchKind::PersistentRecursive: {
+            const Mode mode = kind == WatchKind::Persistent ? Mode::Persistent : Mode::Recursive;
+            put(m_dataTable, connection, mode, path);
+            put(m_childTable, connection, mode, path);
+            break;
+        }
+    }
+}
+
+void WatchTable::remove(ConnectionId connection) {
+    if (m_watchers.contains(connection)) m_ended.insert(connection);
+}
+
+std::size_t WatchTable::sweep(std::size_t bytes) {
+    std::size_t freed = 0;
+    while (!m_ended.empty() && freed < bytes)
+        freed += sweep(*m_ended.begin(), bytes - freed);
+    return freed;
+}
+
+std::size_t WatchTable::sweep(ConnectionId connection, std::size_t bytes) {
+    const std::size_t before = m_bytes;
+    while (m_ended.contains(connection) && before - m_bytes < bytes) {
+        const std::string path = *m_watchers.at(connection).paths.begin();
+        erase(m_dataTable, connection, path);
+        erase(m_childTable, connection, path);
+    }
+    return before - m_bytes;
+}
+
+/// Returns false if there is no such watch.
+bool WatchTable::erase(Table& table, ConnectionId connection, std::string_view path) {
+    const auto it = table.find(path);
+    if (it == table.end()) return false;
+    const auto watch = find(it->second, connection);
+    if (watch == it->second.end()) return false;
+    Watcher& watcher = m_watchers.at(connection);
+    if (watch->mode == Mode::Recursive) {
+        --m_recursive;
+        --watcher.recursive;
+    }
+    it->second.erase(watch);
+    if (it->second.empty()) table.erase(it);
+    --m_size;
+    const bool isData = &table == &m_dataTable;
+    if (isData) --watcher.dataWatches;
+    if (holds(isData ? m_childTable : m_dataTable, connection, path)) return true;
+    watcher.paths.erase(watcher.paths.find(path));
+    watcher.bytes -= bytesFor(path);
+    m_bytes -= bytesFor(path);
+    if (watcher.paths.empty()) {
+        m_watchers.erase(connection);
+        m_ended.erase(connection);
+    }
+    return true;
+}
+
+bool WatchTable::remove(ConnectionId connection, const std::string& path, WatcherType type) {
+    if (m_ended.contains(connection)) return false;
+    const bool data = type != WatcherType::ChildWatches && erase(m_dataTable, connection, path);
+    const bool child = type != WatcherType::DataWatches && erase(m_childTable, connection, path);
+    return data || child;
+}
+
+bool WatchTable::holds(const Table& table, ConnectionId connection, std::string_view path) {
+    const auto it = table.find(path);
+    return it != table.end() && find(it->second, connection) != it->second.end();
+}
+
+bool WatchTable::contains(ConnectionId connection, const std::string& path, WatcherType type) const {
+    if (m_ended.contains(connection)) return false;
+    return (type != WatcherType::ChildWatches && holds(m_dataTable, connection, path)) ||
+           (type != WatcherType::DataWatches && holds(m_childTable, connection, path));
+}
+
+bool WatchTable::hasRecursive(const Audience& audience) const {
+    if (!audience.only) return m_recursive > 0;
+    const auto it = m_watchers.find(audience.only);
+    return it != m_watchers.end() && it->second.recursive > 0;
+}
+
+/// Appends the event for the connections that watch the path, or an ancestor of it recursively. Those that have
+/// the same event already are left out. Removes the one-shot watches that fire, and the ended ones that it passes.
+void WatchTable::take(Table& table, std::string_view path, WatchEventType type, const AclList& readable,
+                      const Audience& audience, std::vector<Firing>& out) {
+    if (table.empty()) return;
+    const bool firesRecursive = type != WatchEventType::NodeChildrenChanged;
+    const bool climbs = firesRecursive && hasRecursive(audience);
+    std::vector<ConnectionId> hear;
+    for (std::string_view at = path;;) {
+        ++m_visits;
+        if (const auto it = table.find(at); it != table.end()) {
+            std::vector<ConnectionId> usedUp;
+            auto [watch, end] = group(it->second, firesRecursive, at.size() == path.size(), audience.only);
+            for (; watch != end; ++watch) {
+                ++m_visits;
+                const auto [connection, mode] = *watch;
+                if (audience.leavesOut && audience.leavesOut(connection)) continue;
+                const bool hasEnded = m_ended.contains(connection);
+                if (!hasEnded) hear.push_back(connection);
+                if (hasEnded || (mode == Mode::Once && !QS_MUTANT(WatchStays))) usedUp.push_back(connection);
+            }
+            for (const ConnectionId connection : usedUp)
+                erase(table, connection, at);
+        }
+        if (at.size() <= 1 || !climbs) break;
+        at = at.size() == path.size() ? pathUpTo(parentPath(at), m_recursiveLevels) : parentPath(at);
+    }
+    if (hear.empty()) return;
+    if (!std::ranges::is_sorted(hear)) std::ranges::sort(hear);
+    hear.erase(std::unique(hear.begin(), hear.end()), hear.end());
+    if (!out.empty() && out.back().type == type)
+        std::erase_if(hear, [&](ConnectionId c) { return std::ranges::binary_search(out.back().connections, c); });
+    if (!hear.empty()) out.push_back({type, std::string(path), readable, std::move(hear)});
+}
+
+std::vector<Firing> WatchTable::fire(const Change& change, const Audience& audience) {
+    std::vector<Firing> out;
+    switch (change.kind) {
+        case ChangeKind::Created:
+            take(m_dataTable, change.path, WatchEventType::NodeCreated, change.acl, audience, out);
+            take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.parentAcl, audience,
+                 out);
+            break;
+        case ChangeKind::Deleted:
+            take(m_dataTable, change.path, WatchEventType::NodeDeleted, change.acl, audience, out);
+            take(m_childTable, change.path, WatchEventType::NodeDeleted, change.acl, audience, out);
+            take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.parentAcl, audience,
+                 out);
+            break;
+        case ChangeKind::DataChanged:
+            take(m_dataTable, change.path, WatchEventType::NodeDataChanged, change.acl, audience, out);
+            if (QS_MUTANT(EventForParent))
+                take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.acl, audience,
+                     out);
+            break;
+    }
+    return out;
+}
+
+std::size_t WatchTable::bytesOf(ConnectionId connection) const {
+    const auto it = m_watchers.find(connection);
+    return it == m_watchers.end() ? 0 : it->second.bytes;
+}
+
+WatchTable::Counts WatchTable::dataCounts() const {
+    Counts out{0, m_dataTable.size(), 0};
+    for (const auto& [connection, watcher] : m_watchers) {
+        if (watcher.dataWatches > 0) ++out.connections;
+        out.watches += watcher.dataWatches;
+    }
+    return out;
+}
+
+std::vector<std::pair<std::string, ConnectionId>> WatchTable::dataWatches() const {
+    std::vector<std::pair<std::string, ConnectionId>> out;
+    for (const auto& [path, watchers] : m_dataTable) {
+        for (const auto& [connection, mode] : watchers)
+            if (!m_ended.contains(connection)) out.emplace_back(path, connection);
+    }
+    std::ranges::sort(out);
+    return out;
+}
+
+std::optional<WatchEventType> missedEvent(const Tree& tree, WatchKind kind, std::string_view path, Zxid relativeZxid) {
+    const Znode* node = tree.find(path);
+    switch (kind) {
+        case WatchKind::DataWatch:
+            if (!node) return WatchEventType::NodeDeleted;
+            if (node->mzxid > relativeZxid) return WatchEventType::NodeDataChanged;
+            break;
+        case WatchKind::ExistsWatch:
+            if (node) return WatchEventType::NodeCreated;
+            break;
+        case WatchKind::ChildWatch:
+            if (!node) return WatchEventType::NodeDeleted;
+            if (node->pzxid > relativeZxid && !QS_MUTANT(ReplayForgetsChildren))
+                return WatchEventType::NodeChildrenChanged;
+            break;
+        case WatchKind::Persistent:
+        case WatchKind::PersistentRecursive:
+            break;
+    }
+    return std::nullopt;
+}
+
+}  // namespace qs::tree

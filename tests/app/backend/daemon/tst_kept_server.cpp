@@ -1,0 +1,356 @@
+// Tests KeptServer, which lets windows connect to an ensemble that runs without a window. KeptEnsemble plays the
+// windows: each gets the whole trace, whenever it connects, and the answers to its own commands.
+#include <QLocalServer>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTest>
+#include <atomic>
+
+#include "engine/base/phrases.h"
+
+#include "app/backend/daemon/kept_ensemble.h"
+#include "app/backend/daemon/kept_server.h"
+#include "app/backend/daemon/kept_socket.h"
+#include "tests/support/batches.h"
+
+namespace tst_kept_server {
+
+using namespace qs;
+using namespace qs::app;
+
+namespace {
+
+/// The English words of a text that a signal carried.
+QString english(const QVariant& text) {
+    return QString::fromStdString(text.value<Text>().english);
+}
+
+/// An ensemble that answers every command and does nothing.
+class Idle : public Ensemble {
+public:
+    void start() override {}
+    void stop() override {}
+    void execute(const command::Command& command, trace::CommandSource) override {
+        ++executed;
+        emit commandAnswered(QString::fromStdString(command::format(command)), true,
+                             "done: " + command::format(command));
+    }
+    void setPace(const qs::app::Pace&) override {}
+    void stepEvent() override {}
+    void stepMessage() override {}
+    void runUntil(const RunGoal&) override {}
+    void reportRun(const BilingualText&) override {}
+    void setRecording(bool) override {}
+    void reportStatus() override { emit statusReported(QStringLiteral("idle")); }
+    std::atomic<int> executed = 0;
+};
+
+/// Connects as a window does, and keeps the seqs of the records that it receives.
+class Watcher {
+public:
+    explicit Watcher(const LocalEnsembleOptions& options) : ensemble(options) {
+        QObject::connect(&ensemble, &Ensemble::batchReady, &ensemble, [this](const trace::BatchPtr& batch) {
+            ensemble.acknowledge();
+            for (const trace::Record& record : batch->records)
+                records.push_back(record.seq);
+            texts += batch->texts.size();
+            upTo = batch->upTo;
+        });
+        ensemble.start();
+    }
+    KeptEnsemble ensemble;
+    std::vector<std::uint64_t> records;
+    std::size_t texts = 0;
+    VirtualTime upTo;
+};
+
+}  // namespace
+
+class TstKeptServer : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir m_folder;
+    QTemporaryDir m_runtime;
+    LocalEnsembleOptions m_options;
+    std::unique_ptr<EnsembleHandle> m_handle;
+    std::unique_ptr<EnsembleDesk> m_desk;
+    std::unique_ptr<KeptServer> m_server;
+    std::unique_ptr<test::Batches> m_batches;
+
+    void keep(qint64 most = KeptServer::MostKept) {
+        m_handle = std::make_unique<EnsembleHandle>(std::make_unique<Idle>());
+        m_desk = std::make_unique<EnsembleDesk>(*m_handle);
+        m_server = std::make_unique<KeptServer>(m_folder.path(), settingOf(m_options), *m_handle, *m_desk, most);
+        m_batches = std::make_unique<test::Batches>();
+        QVERIFY(m_server->listen().empty());
+    }
+    void happens(int count) {
+        for (int i = 0; i < count; ++i)
+            m_batches->add(VirtualTime{++m_now}, 1, trace::ServingStopped{});
+        m_server->feed(m_batches->take());
+    }
+    std::int64_t m_now = 0;
+
+private slots:
+    void initTestCase() {
+        QVERIFY(m_folder.isValid() && m_runtime.isValid());
+        qputenv("XDG_RUNTIME_DIR", m_runtime.path().toLocal8Bit());
+        m_options.servers = OwnServers{3, 0, 2181, m_folder.path(), {}};
+        m_options.keepRunning = true;
+    }
+    void init() {
+        m_now = 0;
+        keep();
+    }
+    void cleanup() {
+        m_server.reset();
+        m_desk.reset();
+        m_handle.reset();
+    }
+
+    void itIsFound() {
+        QVERIFY(isKept(m_folder.path()));
+        QVERIFY(isKept(m_folder.path() + QStringLiteral("/../") + QDir(m_folder.path()).dirName()));
+        m_server.reset();
+        QVERIFY(!isKept(m_folder.path()));
+    }
+    /// A killed process leaves its socket file behind; the next KeptServer replaces the file.
+    void aDeadOneIsReplaced() {
+        m_server.reset();
+        QFile left(keptSocket(m_folder.path()));
+        QVERIFY(left.open(QIODevice::WriteOnly));
+        QVERIFY(!isKept(m_folder.path()));
+        keep();
+        QVERIFY(isKept(m_folder.path()));
+    }
+    /// A frozen keeper accepts connections and says nothing. A window waits for it and reports that it is silent.
+    void aSilentOneIsSpokenOf() {
+        m_server.reset();
+        QLocalServer silent;
+        QVERIFY(silent.listen(keptSocket(m_folder.path())));
+        Watcher watcher(m_options);
+        QSignalSpy said(&watcher.ensemble, &Ensemble::logged);
+        QSignalSpy failed(&watcher.ensemble, &Ensemble::failed);
+        QVERIFY(said.wait(10'000));
+        QVERIFY(english(said.first().first()).contains(QStringLiteral("is silent")));
+        QCOMPARE(failed.count(), 0);
+    }
+    /// A window gives up a peer that sends malformed messages, and does not connect again.
+    void whoWasGivenUpStaysSo() {
+        m_server.reset();
+        QLocalServer babbler;
+        QVERIFY(babbler.listen(keptSocket(m_folder.path())));
+        int connections = 0;
+        connect(&babbler, &QLocalServer::newConnection, &babbler, [&] {
+            ++connections;
+            babbler.nextPendingConnection()->write(QByteArray(8, '\0'));
+        });
+        Watcher watcher(m_options);
+        QSignalSpy failed(&watcher.ensemble, &Ensemble::failed);
+        QVERIFY(failed.wait(10'000));
+        QTest::qWait(200);
+        QCOMPARE(failed.count(), 1);
+        QCOMPARE(connections, 1);
+    }
+    void nobodyElseMayConnect() {
+        QVERIFY(QFileInfo::exists(keptSocket(m_folder.path())));
+        const auto rights = QFileInfo(keptSocket(m_folder.path())).permissions();
+        QVERIFY(!(rights & (QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther)));
+    }
+
+    /// A window receives the records from before it connected, and all later ones.
+    void allIsTold() {
+        m_server->feed({VirtualTime{}, {}, {"a text alone"}, {}, {}, {}, {}});
+        happens(3);
+        happens(10'000);
+        Watcher first(m_options);
+        QTRY_COMPARE(first.records.size(), std::size_t{10'003});
+        happens(2);
+        Watcher second(m_options);
+        QTRY_COMPARE(first.records.size(), std::size_t{10'005});
+        QTRY_COMPARE(second.records.size(), std::size_t{10'005});
+        for (const Watcher* each : {&first, &second}) {
+            QCOMPARE(each->texts, std::size_t{1});
+            for (std::size_t i = 0; i < each->records.size(); ++i)
+                QCOMPARE(each->records[i], std::uint64_t{i + 1});
+        }
+        trace::Batch nothing;
+        nothing.upTo = VirtualTime{m_now + 5'000};
+        m_server->feed(nothing);
+        QTRY_VERIFY(first.upTo == nothing.upTo);
+        QTRY_VERIFY(second.upTo == nothing.upTo);
+    }
+
+    void answersGoToWhoAsked() {
+        Watcher first(m_options);
+        Watcher second(m_options);
+        QSignalSpy ofFirst(&first.ensemble, &Ensemble::commandAnswered);
+        QSignalSpy ofSecond(&second.ensemble, &Ensemble::commandAnswered);
+        QSignalSpy status(&second.ensemble, &Ensemble::statusReported);
+        happens(1);
+        QTRY_COMPARE(first.records.size(), std::size_t{1});
+        QTRY_COMPARE(second.records.size(), std::size_t{1});
+        first.ensemble.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        second.ensemble.execute(command::parse("kill 2").value(), trace::CommandSource::User);
+        second.ensemble.reportStatus();
+        first.ensemble.execute(command::parse("restart 3").value(), trace::CommandSource::User);
+        QTRY_COMPARE(ofFirst.size(), 2);
+        QTRY_COMPARE(ofSecond.size(), 1);
+        QTRY_COMPARE(status.size(), 1);
+        QCOMPARE(english(ofFirst.at(0).at(2)), QStringLiteral("done: kill 1"));
+        QCOMPARE(ofFirst.at(1).at(0).toString(), QStringLiteral("restart 3"));
+        QCOMPARE(english(ofSecond.at(0).at(2)), QStringLiteral("done: kill 2"));
+        QCOMPARE(status.at(0).at(0).toString(), QStringLiteral("idle"));
+    }
+    /// The servers need the password, and the logs of the window must not have it.
+    void aPasswordIsSentAndNotShown() {
+        Watcher watcher(m_options);
+        QSignalSpy answered(&watcher.ensemble, &Ensemble::commandAnswered);
+        QSignalSpy given(&m_handle->ensemble(), &Ensemble::commandAnswered);
+        watcher.ensemble.execute(*command::parse("client a: auth digest a:secret"), trace::CommandSource::User);
+        QTRY_COMPARE(answered.count(), 1);
+        QTRY_COMPARE(given.count(), 1);
+        QVERIFY(given.first().first().toString().contains(QStringLiteral("secret")));
+        QVERIFY(answered.first().first().toString().startsWith(QStringLiteral("client a: auth hashed \"a:")));
+    }
+    void whoLeftGetsNoAnswer() {
+        auto first = std::make_unique<Watcher>(m_options);
+        Watcher second(m_options);
+        QSignalSpy ofSecond(&second.ensemble, &Ensemble::commandAnswered);
+        happens(1);
+        QTRY_COMPARE(first->records.size(), std::size_t{1});
+        QTRY_COMPARE(second.records.size(), std::size_t{1});
+        first->ensemble.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        first->ensemble.stop();
+        first.reset();
+        second.ensemble.execute(command::parse("kill 2").value(), trace::CommandSource::User);
+        QTRY_COMPARE(ofSecond.size(), 1);
+        QCOMPARE(english(ofSecond.at(0).at(2)), QStringLiteral("done: kill 2"));
+        QCOMPARE(static_cast<Idle&>(m_handle->ensemble()).executed.load(), 2);
+    }
+
+    /// A keeper that is about to end may accept a connection and close it. The next keeper gets the questions.
+    void whatWasAskedTooEarlyIsAskedAgain() {
+        m_server.reset();
+        QLocalServer leaving;
+        QVERIFY(leaving.listen(keptSocket(m_folder.path())));
+        Watcher watcher(m_options);
+        QSignalSpy answered(&watcher.ensemble, &Ensemble::commandAnswered);
+        watcher.ensemble.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        QVERIFY(leaving.waitForNewConnection(10'000));
+        leaving.nextPendingConnection()->abort();
+        leaving.close();
+        keep();
+        watcher.ensemble.execute(command::parse("kill 2").value(), trace::CommandSource::User);
+        QTRY_COMPARE(answered.size(), 2);
+        QCOMPARE(english(answered.at(0).at(2)), QStringLiteral("done: kill 1"));
+        QCOMPARE(english(answered.at(1).at(2)), QStringLiteral("done: kill 2"));
+    }
+    void whoStopsAnswersWhatWasAsked() {
+        Watcher watcher(m_options);
+        QSignalSpy answered(&watcher.ensemble, &Ensemble::commandAnswered);
+        happens(1);
+        QTRY_COMPARE(watcher.records.size(), std::size_t{1});
+        watcher.ensemble.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        watcher.ensemble.stop();
+        QCOMPARE(answered.size(), 1);
+        QCOMPARE(answered.at(0).at(0).toString(), QStringLiteral("kill 1"));
+        QVERIFY(!answered.at(0).at(1).toBool());
+    }
+
+    void itEndsWhenAsked() {
+        QSignalSpy asked(m_server.get(), &KeptServer::endAsked);
+        Watcher watcher(m_options);
+        QSignalSpy ended(&watcher.ensemble, &Ensemble::failed);
+        happens(1);
+        QTRY_COMPARE(watcher.records.size(), std::size_t{1});
+        watcher.ensemble.end();
+        QTRY_COMPARE(asked.size(), 1);
+        m_server.reset();
+        QTRY_COMPARE(ended.size(), 1);
+        QCOMPARE(english(ended.at(0).at(0)), QStringLiteral("it was ended from here"));
+    }
+    void itsEndIsNoticed() {
+        Watcher watcher(m_options);
+        QSignalSpy ended(&watcher.ensemble, &Ensemble::failed);
+        QSignalSpy answered(&watcher.ensemble, &Ensemble::commandAnswered);
+        happens(1);
+        QTRY_COMPARE(watcher.records.size(), std::size_t{1});
+        m_server.reset();
+        QTRY_COMPARE(ended.size(), 1);
+        watcher.ensemble.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        QCOMPARE(answered.size(), 1);
+        QVERIFY(!answered.at(0).at(1).toBool());
+    }
+
+    /// Once a trace exceeds the size limit, its further records are neither stored nor sent. The ensemble still answers
+    /// commands and can be ended.
+    void whatIsTooLongIsNotKept() {
+        m_server.reset();
+        keep(20'000);
+        Watcher watcher(m_options);
+        QSignalSpy said(&watcher.ensemble, &Ensemble::logged);
+        QSignalSpy status(&watcher.ensemble, &Ensemble::statusReported);
+        happens(1);
+        QTRY_COMPARE(watcher.records.size(), std::size_t{1});
+        happens(10'000);
+        QTRY_COMPARE(said.size(), 1);
+        QVERIFY(english(said.at(0).at(0)).contains(QStringLiteral("is not shown")));
+        Watcher late(m_options);
+        QSignalSpy saidLate(&late.ensemble, &Ensemble::logged);
+        QTRY_COMPARE(saidLate.size(), 1);
+        happens(1);
+        watcher.ensemble.reportStatus();
+        QTRY_COMPARE(status.size(), 1);
+        QSignalSpy asked(m_server.get(), &KeptServer::endAsked);
+        late.ensemble.end();
+        QTRY_COMPARE(asked.size(), 1);
+        QCOMPARE(watcher.records.size(), std::size_t{1});
+    }
+    /// The last records, which explain the end of an ensemble, reach a window before the message about the end.
+    void theLastRecordsArrive() {
+        Watcher watcher(m_options);
+        QSignalSpy over(&watcher.ensemble, &Ensemble::failed);
+        happens(1);
+        QTRY_COMPARE(watcher.records.size(), std::size_t{1});
+        happens(30'000);
+        emit m_handle->ensemble().failed("why");
+        QTRY_COMPARE(over.size(), 1);
+        QCOMPARE(english(over.at(0).at(0)), QStringLiteral("why"));
+        QCOMPARE(watcher.records.size(), std::size_t{30'001});
+    }
+    void itIsKeptOnce() {
+        happens(1);
+        KeptServer another(m_folder.path(), settingOf(m_options), *m_handle, *m_desk);
+        QVERIFY(another.listen().phrase == Phrase::ServersKeptAlready);
+        QVERIFY(isKept(m_folder.path()));
+    }
+
+    void anotherMembershipIsRefused() {
+        happens(1);
+        LocalEnsembleOptions other = m_options;
+        std::get<OwnServers>(other.servers).voters = 5;
+        Watcher watcher(other);
+        QSignalSpy refused(&watcher.ensemble, &Ensemble::failed);
+        QTRY_COMPARE(refused.size(), 1);
+        QVERIFY(english(refused.at(0).at(0)).contains(QStringLiteral("other members")));
+    }
+    /// A peer that sends malformed messages is disconnected. The windows stay connected.
+    void garbageIsCutOff() {
+        Watcher watcher(m_options);
+        QLocalSocket stranger;
+        stranger.connectToServer(keptSocket(m_folder.path()));
+        QVERIFY(stranger.waitForConnected());
+        QSignalSpy gone(&stranger, &QLocalSocket::disconnected);
+        stranger.write("GET / HTTP/1.1\r\n\r\n");
+        QTRY_COMPARE(gone.size(), 1);
+        happens(1);
+        QTRY_COMPARE(watcher.records.size(), std::size_t{1});
+    }
+};
+
+QTEST_GUILESS_MAIN(TstKeptServer)
+
+}  // namespace tst_kept_server
+
+#include "tst_kept_server.moc"

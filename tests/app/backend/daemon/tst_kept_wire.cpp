@@ -1,0 +1,98 @@
+// Tests the messages between the keeper of an ensemble and its windows: each survives encoding and decoding in pieces
+// of any size, and malformed bytes are an error.
+#include <QTest>
+
+#include "engine/base/phrases.h"
+
+#include "app/backend/daemon/kept_wire.h"
+
+namespace tst_kept_wire {
+
+using namespace qs;
+using namespace qs::app;
+
+namespace {
+
+/// The answer to `restart all`, if none of the 63 servers starts.
+Text problemsOfAllServers() {
+    Text out = say<Phrase::ServerDoesNotStart>(NodeId{1}, "no program");
+    for (std::uint16_t server = 2; server <= NodeId::MaxTraced; ++server)
+        out = say<Phrase::BothProblems>(out, say<Phrase::ServerDoesNotStart>(NodeId{server}, "no program"));
+    return out;
+}
+
+const std::vector<kept::Message>& examples() {
+    static const std::vector<kept::Message> all{
+        kept::Hello{},
+        kept::Trace{VirtualTime::ofMs(1234), QByteArray("\0QS\n", 4)},
+        kept::Answer{false, problemsOfAllServers()},
+        kept::Endpoints{{{NodeId{1}, 2181}, {NodeId{2}, 0}}},
+        kept::Leader{NodeId{3}},
+        kept::Rate{12.5},
+        kept::Usage{{{NodeId{1}, {0.25, 7'000'000}}}},
+        kept::Line{"仲裁"},
+        kept::Unseen{say<Phrase::BothProblems>("too much", say<Phrase::Paused>())},
+        kept::Over{"it ends"},
+        kept::Ask{QStringLiteral("kill leader")},
+        kept::End{},
+    };
+    return all;
+}
+
+}  // namespace
+
+class TstKeptWire : public QObject {
+    Q_OBJECT
+private slots:
+    void thereAndBack_data() {
+        QTest::addColumn<int>("piece");
+        for (const int piece : {1, 2, 7, 1000})
+            QTest::addRow("pieces of %d", piece) << piece;
+    }
+    void thereAndBack() {
+        QFETCH(int, piece);
+        QCOMPARE(examples().size(), std::variant_size_v<kept::Message>);
+        QByteArray bytes;
+        for (const kept::Message& each : examples())
+            bytes += kept::encode(each);
+        kept::Decoder decoder;
+        std::size_t read = 0;
+        for (qsizetype at = 0; at < bytes.size(); at += piece) {
+            decoder.feed(bytes.mid(at, piece));
+            for (;;) {
+                const auto message = decoder.next();
+                QVERIFY(message.ok());
+                if (!*message) break;
+                QVERIFY(**message == examples().at(read));
+                ++read;
+            }
+        }
+        QCOMPARE(read, examples().size());
+    }
+
+    void whatIsNone_data() {
+        QTest::addColumn<QByteArray>("bytes");
+        QByteArray longer = kept::encode(kept::End{});
+        longer[3] = 2;
+        longer += '\0';
+        QByteArray many = kept::encode(kept::Endpoints{});
+        many[5] = '\x7f';  // announces more endpoints than follow
+        QTest::newRow("no length") << QByteArray(4, '\0');
+        QTest::newRow("too long") << QByteArray("\x7f\0\0\0\1", 5);
+        QTest::newRow("unknown kind") << QByteArray("\0\0\0\1\x63", 5);
+        QTest::newRow("more than its fields") << longer;
+        QTest::newRow("fewer than it says") << many;
+    }
+    void whatIsNone() {
+        QFETCH(QByteArray, bytes);
+        kept::Decoder decoder;
+        decoder.feed(bytes);
+        QVERIFY(!decoder.next().ok());
+    }
+};
+
+QTEST_APPLESS_MAIN(TstKeptWire)
+
+}  // namespace tst_kept_wire
+
+#include "tst_kept_wire.moc"

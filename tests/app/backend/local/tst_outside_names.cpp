@@ -1,0 +1,163 @@
+// Tests the names of outside programs: two programs have two names, and a program keeps its name beyond its session.
+#include <QTest>
+
+#include "app/backend/local/outside_names.h"
+
+namespace tst_outside_names {
+
+using namespace qs;
+using namespace qs::app;
+
+namespace {
+
+struct Bench {
+    std::set<qint64> ended;  ///< processes that do not run any more
+    std::map<std::string, command::ClientFault> faults;
+    OutsideNames names{ProgramNames([this](qint64 process) { return !ended.contains(process); })};
+    const ProgramNames::UseOf useOf = [this](const std::string& name) {
+        return command::NameUse{false, names.has(name), faults[name]};
+    };
+    trace::Tables tables;
+    std::uint32_t last = 0;
+
+    ConnectionId open(SessionId session) {
+        const ConnectionId connection{++last};
+        trace::Batch batch;
+        add(batch, trace::ClientConnected{connection, true});
+        add(batch, trace::SessionOpened{connection, session, 4000, false});
+        names.follow(batch, tables);
+        return connection;
+    }
+    std::string come(SessionId session, qint64 process, const QByteArray& start = {}) {
+        return names.nameFor(open(session), {"python3", process, start}, useOf);
+    }
+    void end(SessionId session) {
+        trace::Batch batch;
+        tree::Txn txn;
+        txn.session = session;
+        txn.body = tree::CloseSessionTxn{};
+        batch.txns.push_back({std::make_shared<const tree::Txn>(txn), {}});
+        tables.append(batch.texts, batch.txns);
+        add(batch, trace::Committed{trace::TxnRef{static_cast<std::uint32_t>(tables.txnCount() - 1)}, {}, 0});
+        names.follow(batch, tables);
+    }
+    void cut(const std::string& name) {
+        faults[name].cutFrom.insert(NodeId{1});
+        trace::Batch batch;
+        batch.texts.push_back(name);
+        tables.append(batch.texts, batch.txns);
+        const trace::TextRef client{static_cast<std::uint32_t>(tables.textCount() - 1)};
+        add(batch, trace::ClientLinkChanged{client, faults[name].cutFrom.bits(), {}});
+        names.follow(batch, tables);
+    }
+    static void add(trace::Batch& batch, const trace::Event& event) {
+        trace::Record record;
+        record.node = NodeId{1};
+        record.event = event;
+        batch.records.push_back(record);
+    }
+};
+
+}  // namespace
+
+class TstOutsideNames : public QObject {
+    Q_OBJECT
+private slots:
+    void twoProgramsHaveTwoNames() {
+        Bench b;
+        QCOMPARE(b.come(SessionId{1}, 100), std::string("python3"));
+        QCOMPARE(b.come(SessionId{2}, 200), std::string("python3-2"));
+    }
+
+    /// Its faults are kept by its name, so that a new session must not bring another one.
+    void aProgramKeepsItsNameWhenItsSessionEnds() {
+        Bench b;
+        b.come(SessionId{1}, 100);
+        b.come(SessionId{2}, 200);
+        b.end(SessionId{1});
+        b.end(SessionId{2});
+        QCOMPARE(b.come(SessionId{3}, 200), std::string("python3-2"));
+        QCOMPARE(b.come(SessionId{4}, 300), std::string("python3-3"));
+        QCOMPARE(b.come(SessionId{5}, 100), std::string("python3"));
+    }
+
+    void alsoANameThatTheUserGave() {
+        Bench b;
+        const ConnectionId connection = b.open(SessionId{1});
+        b.names.nameFor(connection, {"python3", 100}, b.useOf);
+        b.names.rename(connection, "billing");
+        b.end(SessionId{1});
+        QCOMPARE(b.come(SessionId{2}, 100), std::string("billing"));
+    }
+
+    void aNameWithAFaultGoesToNoOtherProcess() {
+        Bench b;
+        b.come(SessionId{1}, 100);
+        b.faults["python3"].delay = VirtualTime::ofMs(1);
+        b.end(SessionId{1});
+        QCOMPARE(b.come(SessionId{2}, 200), std::string("python3-2"));
+        QCOMPARE(b.come(SessionId{3}, 100), std::string("python3"));
+    }
+
+    void aProgramThatIsStartedAnewHasItsName() {
+        Bench b;
+        b.come(SessionId{1}, 100);
+        b.ended.insert(100);
+        QCOMPARE(b.come(SessionId{2}, 200), std::string("python3"));
+        b.end(SessionId{1});
+        QVERIFY(b.names.sessionOf("python3") == SessionId{2});
+    }
+
+    void soHasTheSecondOneOfThatName() {
+        Bench b;
+        b.come(SessionId{1}, 100);
+        b.come(SessionId{2}, 200);
+        b.ended.insert(200);
+        QCOMPARE(b.come(SessionId{3}, 300), std::string("python3-2"));
+        b.end(SessionId{3});
+        QCOMPARE(b.come(SessionId{4}, 400), std::string("python3-3"));
+        QCOMPARE(b.come(SessionId{5}, 300), std::string("python3-2"));
+    }
+
+    void programsThatAreStartedAnewInAnotherOrderHaveTheirOwnNames() {
+        Bench b;
+        b.come(SessionId{1}, 100, "a");
+        b.come(SessionId{2}, 200, "b");
+        b.names.rename(ConnectionId{2}, "bob");
+        b.ended = {100, 200};
+        b.end(SessionId{1});
+        b.end(SessionId{2});
+        QVERIFY(b.names.keeps("python3") && b.names.keeps("bob") && !b.names.keeps("python3-2"));
+        QCOMPARE(b.come(SessionId{3}, 300, "c"), std::string("python3-3"));
+        QCOMPARE(b.come(SessionId{4}, 400, "b"), std::string("bob"));
+        QCOMPARE(b.come(SessionId{5}, 500, "b"), std::string("python3-4"));
+        QCOMPARE(b.come(SessionId{6}, 600, "a"), std::string("python3"));
+    }
+
+    void aNewSessionIsNoWayAroundACut() {
+        Bench b;
+        b.come(SessionId{1}, 100);
+        QCOMPARE(b.come(SessionId{2}, 100), std::string("python3-2"));
+        b.end(SessionId{2});
+        const ConnectionId before = b.open(SessionId{3});
+        b.cut("python3");
+        QCOMPARE(b.names.nameFor(before, {"python3", 100}, b.useOf), std::string("python3-2"));
+        QCOMPARE(b.come(SessionId{4}, 100), std::string("python3"));
+    }
+
+    /// Programs on other computers have no process here.
+    void unknownProcessesShareNothing() {
+        Bench b;
+        b.come(SessionId{1}, 0);
+        b.come(SessionId{2}, 0);
+        b.end(SessionId{1});
+        b.end(SessionId{2});
+        QCOMPARE(b.come(SessionId{3}, 0), std::string("python3"));
+    }
+};
+
+QTEST_APPLESS_MAIN(TstOutsideNames)
+
+}  // namespace tst_outside_names
+
+#include "tst_outside_names.moc"

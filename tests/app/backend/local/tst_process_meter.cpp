@@ -1,0 +1,72 @@
+// Tests ProcessMeter: parsing of /proc/PID/stat, and the processor time and memory that a process uses.
+#include <QCoreApplication>
+#include <QTest>
+#include <chrono>
+
+#include "app/backend/local/process_meter.h"
+
+namespace tst_process_meter {
+
+using namespace qs::app;
+
+namespace {
+
+/// Keeps this thread busy until the process has used `time` of additional processor time.
+void burn(std::chrono::milliseconds time) {
+    const auto spent = [] { return std::chrono::milliseconds(std::clock() * 1000 / CLOCKS_PER_SEC); };
+    for (const auto end = spent() + time; spent() < end;) {
+    }
+}
+
+}  // namespace
+
+class TstProcessMeter : public QObject {
+    Q_OBJECT
+private slots:
+    void aNameMayHoldAnything() {
+        const char* stat =
+            "4711 (a) 1 2 (x) S 1 4711 4711 0 -1 4194560 2517 0 3 0 120 34 0 0 20 0 4 0 8841 23011328 2211 "
+            "18446744073709551615 1 1 0 0 0 0 0 4096 17663 0 0 0 17 1 0 0 0 0 0\n";
+        const auto read = ProcessCounters::parse(stat);
+        QVERIFY(read);
+        QVERIFY(*read == (ProcessCounters{154, 2211}));
+    }
+
+    void whatIsNoStatFileIsNone() {
+        for (const char* text : {"", "4711 (a", "4711 (a)", "4711 (a) S 1 2 3",
+                                 "4711 (a) S 1 4711 4711 0 -1 4194560 "
+                                 "2517 0 3 0 many 34 0 0 20 0 4 0 8841 23011328 2211 1"})
+            QVERIFY2(!ProcessCounters::parse(text), text);
+    }
+
+    void itsOwnProcess() {
+        ProcessMeter meter;
+        const qint64 self = QCoreApplication::applicationPid();
+        const auto first = meter.look(self);
+        QVERIFY(first);
+        QCOMPARE(first->cores, 0.0);
+        QVERIFY(first->bytes > (qint64{1} << 20));
+        burn(std::chrono::milliseconds(60));
+        const auto second = meter.look(self);
+        QVERIFY(second && second->cores > 0);
+        const QString said = QString::number(second->cores);
+        // This thread used at most one core between the two calls. Other threads of the process may add some.
+        QVERIFY2(second->cores < 2, qPrintable(said));
+    }
+
+    void anotherProcessBeginsAnew() {
+        ProcessMeter meter;
+        QVERIFY(meter.look(QCoreApplication::applicationPid()));
+        const auto other = meter.look(1);
+        QVERIFY(other);
+        QCOMPARE(other->cores, 0.0);
+    }
+
+    void thereIsNoSuchProcess() { QVERIFY(!ProcessMeter().look(0)); }
+};
+
+QTEST_GUILESS_MAIN(TstProcessMeter)
+
+}  // namespace tst_process_meter
+
+#include "tst_process_meter.moc"

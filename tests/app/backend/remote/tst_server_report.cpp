@@ -1,0 +1,66 @@
+// Tests the reading of a server's answer to srvr.
+#include <QTest>
+
+#include "app/backend/remote/server_report.h"
+
+namespace tst_server_report {
+
+using namespace qs;
+using namespace qs::app;
+
+class TstServerReport : public QObject {
+    Q_OBJECT
+private slots:
+    void ignoresAnImpossibleLatency() {
+        for (const QByteArray mean : {"inf", "nan", "1e308", "-1"}) {
+            const auto report =
+                parseReport("Zookeeper version: 3\nMode: leader\nLatency min/avg/max: 0/" + mean + "/0");
+            QCOMPARE(report.value().latencyMs, 0.0);
+        }
+    }
+
+    /// The answer of a leader of Apache ZooKeeper 3.8.0.
+    void theAnswerOfALeader() {
+        const auto report = parseReport(
+            "Zookeeper version: 3.8.0-${mvngit.commit.id}, built on 2022-12-18 22:48 UTC\n"
+            "Latency min/avg/max: 0/1.25/37\nReceived: 12\nSent: 11\nConnections: 2\nOutstanding: 1\n"
+            "Zxid: 0x100000007\nMode: leader\nNode count: 1004\nProposal sizes last/min/max: 48/48/48\n");
+        QVERIFY(report.has_value());
+        QCOMPARE(report->version, QStringLiteral("3.8.0"));
+        QCOMPARE(report->mode, QStringLiteral("leader"));
+        QVERIFY(report->zxid == Zxid::of(Epoch{1}, 7));
+        QCOMPARE(report->latencyMs, 1.25);
+        QCOMPARE(report->mostLatencyMs, qint64{37});
+        QCOMPARE(report->connections, 2);
+        QCOMPARE(report->outstanding, 1);
+        QCOMPARE(report->znodes, qint64{1004});
+    }
+
+    void theLatencySinceTheReportBefore() {
+        ServerReport before;
+        before.received = 1000;
+        before.latencyMs = 2;
+        ServerReport now = before;
+        QVERIFY(!latencyBetween(before, now));  // there was nothing to do
+        now.received = 1100;
+        now.latencyMs = 3;
+        QCOMPARE(latencyBetween(before, now).value(), 13.0);  // (1100 * 3 - 1000 * 2) / 100
+        now.received = 10;
+        QVERIFY(!latencyBetween(before, now));  // it has started anew
+        before.received = 1'000'000'000;
+        now.received = before.received + 100;
+        QVERIFY(!latencyBetween(before, now));  // the mean has too few decimals for 100 of so many
+    }
+
+    void otherAnswersAreNoReport() {
+        QVERIFY(!parseReport("").has_value());
+        QVERIFY(!parseReport("This ZooKeeper instance is not currently serving requests\n").has_value());
+        QVERIFY(!parseReport("srvr is not executed because it is not in the whitelist.\n").has_value());
+    }
+};
+
+QTEST_GUILESS_MAIN(TstServerReport)
+
+}  // namespace tst_server_report
+
+#include "tst_server_report.moc"

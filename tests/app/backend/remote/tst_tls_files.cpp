@@ -1,0 +1,124 @@
+// Tests the reading of certificates and keys, and a connection over TLS with them. The keys serve no other purpose.
+#include <QFile>
+#include <QSslKey>
+#include <QSslServer>
+#include <QSslSocket>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include "app/backend/remote/server_word.h"
+#include "app/backend/remote/tls_files.h"
+
+namespace tst_tls_files {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int PatienceMs = 30'000;
+
+constexpr const char* Certificate = R"(-----BEGIN CERTIFICATE-----
+MIIBbzCCARWgAwIBAgIUUdAPDkQp6nYn6vFl/hXHh20z8k8wCgYIKoZIzj0EAwIw
+DDEKMAgGA1UEAwwBdDAgFw0yNjEyMjQyMTM1NTRaGA8yMTI2MTEzMDIxMzU1NFow
+DDEKMAgGA1UEAwwBdDBZMBMGByqGSM49AgEGCCqGSM49AwEHA0IABAP3a0npwqCr
+WqZjJ4kiPHVKRc7jGBtwmn5pjBNkxKqkfP+v8j5Bo5YAoG+BRfGd+ipTt0uIc/3z
+B2TgnUPiegqjUzBRMB0GA1UdDgQWBBQTP7pwCnZ/joRf5ZOrNDwC2KwguzAfBgNV
+HSMEGDAWgBQTP7pwCnZ/joRf5ZOrNDwC2KwguzAPBgNVHRMBAf8EBTADAQH/MAoG
+CCqGSM49BAMCA0gAMEUCIFP4bB6jrf4/PuOSI+xmsLOiUawEjA+FOpfQ7TG3KRmY
+AiEA6LU2W1xMIzYP2mM8f3ryU1XUDLCZQUdNzmc1gBAjcjs=
+-----END CERTIFICATE-----
+)";  // of the host "t"
+
+constexpr const char* Key = R"(-----BEGIN EC PRIVATE KEY-----
+MHcCAQEEIM+Rn0bF6lRbcJ3kzLUi9lZJGTUg8McSXR2wd15CQod3oAoGCCqGSM49
+AwEHoUQDQgAEA/drSenCoKtapmMniSI8dUpFzuMYG3CafmmME2TEqqR8/6/yPkGj
+lgCgb4FF8Z36KlO3S4hz/fMHZOCdQ+J6Cg==
+-----END EC PRIVATE KEY-----
+)";
+
+constexpr const char* LockedKey = R"(-----BEGIN ENCRYPTED PRIVATE KEY-----
+MIHsMFcGCSqGSIb3DQEFDTBKMCkGCSqGSIb3DQEFDDAcBAgyjRCqqacU0wICCAAw
+DAYIKoZIhvcNAgkFADAdBglghkgBZQMEASoEEDvdjX75JYXq7VoQWAw3TZ8EgZD6
+9DrOUgGOQAsHEsubAlp78BZO/6Zzua7QGZoIgcYyeADTy+mS3YrxgfZAuJUIe07P
+8q+HTn5anw9JSnk/nyCZrmRyzHdJt4YKT/0wlTaeLHWRDRSmnX+/UiKMgJFrIqOX
+PVGFJujaQFF4CpvRkiB0Ri/gqqWE691+sBJcOHFOCWDs2eKgAkrKm51Xg65z+c4=
+-----END ENCRYPTED PRIVATE KEY-----
+)";  // the same, with the passphrase "open"
+
+}  // namespace
+
+class TstTlsFiles : public QObject {
+    Q_OBJECT
+private slots:
+    void initTestCase() {
+        write(u"t.pem"_s, Certificate);
+        write(u"t.key"_s, Key);
+        write(u"locked.key"_s, LockedKey);
+        write(u"both.pem"_s, QByteArray(Certificate) + Key);
+    }
+
+    void certificatesAndKeys() {
+        QCOMPARE(problemWith(u"t.pem"_s, u"t.key"_s), QString());
+        QCOMPARE(problemWith(u"both.pem"_s, {}), QString());
+        QCOMPARE(problemWith(u"t.pem"_s, u"locked.key"_s, u"open"_s), QString());
+    }
+
+    /// Each problem names the file.
+    void problems() {
+        QVERIFY(problemWith(u"t.pem"_s, u"locked.key"_s).startsWith(place(u"locked.key"_s)));
+        QVERIFY(problemWith(u"t.pem"_s, u"locked.key"_s, u"shut"_s).startsWith(place(u"locked.key"_s)));
+        QVERIFY(problemWith(u"t.key"_s, u"t.key"_s).startsWith(place(u"t.key"_s)));
+        QVERIFY(problemWith(u"none.pem"_s, {}).startsWith(place(u"none.pem"_s)));
+        QVERIFY(problemWith(u"t.pem"_s, {}).startsWith(place(u"t.pem"_s)));  // there is no key in it
+        QVERIFY(loadTls({true, place(u"t.key"_s), {}, {}}, {}).problem.startsWith(place(u"t.key"_s)));
+    }
+
+    /// A server whose certificate has another host name is refused, unless names do not count.
+    void aWordOverTls() {
+        TlsFiles files{true, place(u"t.pem"_s), place(u"t.pem"_s), place(u"t.key"_s)};
+        QSslServer server;
+        server.setSslConfiguration(loadTls(files, {}).tls.configuration);
+        connect(&server, &QSslServer::pendingConnectionAvailable, this, [&server] {
+            QTcpSocket* socket = server.nextPendingConnection();
+            connect(socket, &QTcpSocket::readyRead, socket, [socket] {
+                socket->write("heard " + socket->readAll());
+                socket->disconnectFromHost();
+            });
+        });
+        QVERIFY(server.listen(QHostAddress::LocalHost));
+        const ServerPlace at{u"127.0.0.1"_s, server.serverPort()};
+        QByteArray answer;
+        QString problem;
+        const auto take = [&](const QByteArray& said, const QString& why) {
+            answer = said;
+            problem = why;
+        };
+        askWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
+        QTRY_VERIFY_WITH_TIMEOUT(!problem.isEmpty(), PatienceMs);
+        QVERIFY2(problem.contains(u"host name"_s), qPrintable(problem));
+        files.checksNames = false;
+        askWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
+        QTRY_COMPARE_WITH_TIMEOUT(answer, QByteArray("heard srvr"), PatienceMs);
+    }
+
+private:
+    QString place(const QString& name) const { return m_folder.filePath(name); }
+    void write(const QString& name, const QByteArray& content) const {
+        QFile file(place(name));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(content);
+    }
+    QString problemWith(const QString& certificate, const QString& key, const QString& passphrase = {}) const {
+        return loadTls({true, {}, place(certificate), key.isEmpty() ? QString() : place(key)}, passphrase).problem;
+    }
+
+    QTemporaryDir m_folder;
+};
+
+QTEST_GUILESS_MAIN(TstTlsFiles)
+
+}  // namespace tst_tls_files
+
+#include "tst_tls_files.moc"

@@ -1,0 +1,278 @@
+// Tests that the saved text of a run gives the same trace when it is played, however the run was driven: at speed, step
+// by step, by a scenario, or with commands between events of the same instant.
+#include <QTest>
+
+#include "app/backend/simulator/lab_run.h"
+#include "engine/trace/stream/stream_hash.h"
+
+namespace tst_command_log {
+
+using namespace qs;
+using namespace qs::app;
+
+namespace {
+
+/// A run with its whole trace as one batch.
+struct Live {
+    LabRun run;
+    trace::Batch all;
+
+    explicit Live(LabRun begun) : run(std::move(begun)) {}
+    void user(const std::string& text) {
+        const auto command = command::parse(text);
+        if (!command) qFatal("%s", text.c_str());
+        const auto answer = run.execute(*command, trace::CommandSource::User, false);
+        if (!answer) qFatal("%s: %s", text.c_str(), answer.error().message().c_str());
+    }
+    void pass(int millis) { run.runUntil(run.lab().now() + VirtualTime::ofMs(millis)); }
+    std::string text() { return run.log().text({"saved"}, run.end()); }
+    void collect() { append(all, run.takeBatch()); }
+    std::uint64_t hash() {
+        collect();
+        trace::StreamHash out(run.lab().setting());
+        out.add(all);
+        return out.value();
+    }
+};
+
+sim::LabConfig someConfig() {
+    sim::LabConfig config;
+    config.voters = 5;
+    config.observers = 1;
+    config.seed = 77;
+    return config;
+}
+
+scenario::Scenario read(const std::string& text) {
+    auto parsed = scenario::parse(text, "saved.scenario");
+    if (!parsed) qFatal("%s\n%s", parsed.error().message().c_str(), text.c_str());
+    return std::move(parsed).value();
+}
+
+/// Plays the saved text of `live`, and checks that trace, number of events and virtual time are the same.
+void playsToTheSame(Live& live) {
+    const std::string text = live.text();
+    const scenario::Scenario saved = read(text);
+    QCOMPARE(QString::fromStdString(scenario::format(read(scenario::format(saved)))),
+             QString::fromStdString(scenario::format(saved)));
+    scenario::Runner runner(saved);
+    runner.run();
+    QVERIFY2(!runner.failure(), (runner.failure() ? runner.failure()->message() + "\n" + text : "").c_str());
+    QCOMPARE(runner.lab().now().us, live.run.lab().now().us);
+    QCOMPARE(runner.lab().eventsHandled(), live.run.lab().eventsHandled());
+    trace::StreamHash hash(runner.lab().setting());
+    hash.add(runner.takeBatch());
+    QCOMPARE(hash.value(), live.hash());
+}
+
+}  // namespace
+
+class TstCommandLog : public QObject {
+    Q_OBJECT
+
+private slots:
+    /// A sentence for the audience is in the saved text, at its place, and changes nothing of the run.
+    void whatWasSaidIsSaidAgain() {
+        Live live{LabRun(someConfig())};
+        live.pass(3000);
+        live.user("kill leader");
+        live.run.logSaying("Who \"leads\" now?");
+        live.pass(2000);
+        QVERIFY2(live.text().find("say \"Who \\\"leads\\\" now?\"\n") != std::string::npos, live.text().c_str());
+        playsToTheSame(live);
+    }
+
+    void anUntouchedRun() {
+        Live live{LabRun(someConfig())};
+        playsToTheSame(live);
+        live.pass(2500);
+        playsToTheSame(live);
+    }
+
+    void commandsAtSpeed() {
+        Live live{LabRun(someConfig())};
+        live.pass(3000);
+        live.user("kill leader");
+        live.pass(123);
+        live.user("client x at all");
+        live.user("client x: create /a \"two words\"");
+        live.pass(4000);
+        live.user("restart all");
+        live.user("cut 1,2<->3");
+        live.pass(1);
+        playsToTheSame(live);
+        QVERIFY(live.text().find("by user\nkill leader\n") != std::string::npos);
+    }
+
+    void commandsAmidstEventsOfTheSameInstant() {
+        Live live{LabRun(someConfig())};
+        live.user("hold all<->all");
+        live.user("hold timers all");
+        live.pass(50);
+        for (int i = 0; i < 40; ++i) {
+            for (int from = 1; from <= 5; ++from) {
+                for (int to = 1; to <= 5; ++to) {
+                    const auto deliver = command::parse("deliver " + std::to_string(from) + "->" + std::to_string(to));
+                    if (from == to || !live.run.execute(*deliver, trace::CommandSource::User, false)) continue;
+                    if ((from + to + i) % 3 == 0) QVERIFY(live.run.step());
+                }
+            }
+            if (i % 7 == 0) live.pass(3);
+        }
+        playsToTheSame(live);
+        QVERIFY(live.text().find("\nstep") != std::string::npos);
+    }
+
+    void aRefusedCommandIsNoPartOfIt() {
+        Live live{LabRun(someConfig())};
+        live.pass(3000);
+        live.run.log().setRecording(true);
+        QVERIFY(!live.run.execute(command::parse("thaw 1").value(), trace::CommandSource::User, false));
+        QVERIFY(live.text().find("thaw") == std::string::npos);
+        QVERIFY(live.text().find("recorded") == std::string::npos);
+        playsToTheSame(live);
+    }
+
+    void bytesOfOutsideClientsAndTheirKeepAlives() {
+        Live live{LabRun(someConfig())};
+        live.pass(3000);
+        const ConnectionId c{1};
+        const auto outside = [&](const command::Command& command, bool keepAlive) {
+            QVERIFY(live.run.execute(command, trace::CommandSource::OutsideClient, keepAlive).ok());
+            live.run.runUntil(live.run.lab().now());
+        };
+        outside(command::ConnectionOpen{c, NodeId{1}}, false);
+        outside(command::ConnectionSend{c, "ruok"}, false);
+        live.pass(200);
+        outside(command::ConnectionClose{c}, true);
+        live.user("kill 1");
+        playsToTheSame(live);
+        QVERIFY(live.text().find("close  # keep-alive\n") != std::string::npos);
+    }
+
+    /// A run that is played again starts the window's client; the user may have done so before.
+    void aRunPlaysOnWhenTheUserHasStartedItsClient() {
+        Live live{
+            LabRun(read("after 5s client window at all\n"
+                        "client window: create /run 1\n"
+                        "expect answer window ok\n"))};
+        live.pass(3000);
+        live.user("client window at all");
+        live.pass(5000);
+        QVERIFY(live.run.lab().treeOf(live.run.lab().leader())->find("/run"));
+    }
+
+    /// Its window and its menu entry are called after the file.
+    void aRunWithoutANameStaysWithout() {
+        const CommandLog log{sim::LabConfig{}};
+        const auto saved = scenario::parse(log.text({}, {}), "f");
+        QVERIFY(saved.ok());
+        QVERIFY(saved->name.text.empty());
+    }
+
+    void aScenarioWithCommandsOfTheUserBesideIt() {
+        Live live{
+            LabRun(read("scenario \"s\"\n"
+                        "expect leader as A\n"
+                        "client x at A\n"
+                        "client x: create /x 1\n"
+                        "on A logged path=/x\n"
+                        "  kill A\n"
+                        "  say \"Only A has it.\"\n"
+                        "wait 5s\n"
+                        "restart A\n"
+                        "wait 2s\n"))};
+        QVERIFY(live.run.playing());
+        for (int i = 0; i < 300; ++i)
+            live.run.step();
+        live.user("client y at 2");
+        live.pass(20'000);
+        QVERIFY(!live.run.playing());
+        live.collect();
+        const auto& sayings = live.all.sayings;
+        QCOMPARE(sayings.size(), std::size_t{1});
+        QCOMPARE(sayings[0].words.text, std::string("Only A has it."));
+        live.user("kill 2");
+        live.pass(700);
+        playsToTheSame(live);
+        QVERIFY(live.text().find("by scenario\n") != std::string::npos);
+    }
+
+    void aFailedExpectationIsSaidAndTheRunGoesOn() {
+        Live live{LabRun(read("at 2s kill 1\nexpect role 1 leading within 1s\nkill 2\n"))};
+        live.pass(10'000);
+        QVERIFY(!live.run.playing());
+        live.collect();
+        const auto& sayings = live.all.sayings;
+        QCOMPARE(sayings.size(), std::size_t{1});
+        QVERIFY2(sayings[0].words.text.find("saved.scenario:2") != std::string::npos, sayings[0].words.text.c_str());
+        QVERIFY(live.run.lab().alive(NodeId{2}));
+        QCOMPARE(live.run.lab().now().ms(), 10'000);
+    }
+
+    void whatWasRecordedIsMarked() {
+        Live live{LabRun(someConfig())};
+        live.pass(2000);
+        live.user("freeze 1");
+        live.pass(2000);
+        live.run.log().setRecording(true);
+        live.user("thaw 1");
+        QVERIFY(live.text().find("freeze 1\n# recorded from here on\nat 4s\nthaw 1\n") != std::string::npos);
+        live.run.log().setRecording(false);
+        QVERIFY(live.text().find("recorded") == std::string::npos);
+    }
+
+    /// The saved run asks what the scenario asked, and says what it said, in both languages; so does one that is saved
+    /// again.
+    void theTextsOfAScenarioAreSavedWithTheRun() {
+        Live live{
+            LabRun(read("question \"Who leads?\" zh_CN \"谁是领导者？\"\n"
+                        "expect leader as A\nsay \"One leads.\" zh_CN \"有一个领导者。\"\n"
+                        "on A looking within 1s\n  kill 1\n"))};
+        live.pass(9000);
+        live.collect();
+        QCOMPARE(live.all.sayings.size(), std::size_t{2});  // the second one tells why the scenario ended
+        for (std::string text = live.text(); const int times : {1, 2}) {
+            const scenario::Scenario saved = read(text);
+            QCOMPARE(saved.name.chinese, std::string(times == 1 ? "" : "再来"));
+            QCOMPARE(saved.question.chinese, std::string("谁是领导者？"));
+            LabRun again(saved);
+            again.runUntil(VirtualTime::ofMs(9000));
+            const auto sayings = again.takeBatch().sayings;
+            QCOMPARE(sayings.size(), std::size_t{2});
+            QVERIFY2(sayings[0].words == live.all.sayings[0].words, std::to_string(times).c_str());
+            QCOMPARE(sayings[1].words.text, live.all.sayings[1].words.text);
+            QCOMPARE(sayings[1].at.us, live.all.sayings[1].at.us);
+            text = again.log().text({"again", "再来"}, again.end());
+        }
+        playsToTheSame(live);
+    }
+
+    /// Texts move to a file when they are long, and a refused command can still be taken back.
+    void aLongLogIsKeptInAFile() {
+        SpooledText text;
+        std::string whole;
+        for (int i = 0; whole.size() < 4 * SpooledText::MostInMemory; ++i) {
+            const std::string piece = std::to_string(i) + std::string(static_cast<std::size_t>(i % 3000), 'x');
+            text.append(piece);
+            if (i % 5 == 0) {
+                text.cut(whole.size());
+            } else {
+                whole += piece;
+            }
+            QCOMPARE(text.size(), whole.size());
+        }
+        QVERIFY(text.read() == whole);
+    }
+
+    void numbersOfOutsideConnectionsAreKept() {
+        QCOMPARE(lastOutsideConnection(read("conn 7 open 1\nconn 3 open 2\nkill 1\n")), ConnectionId{7});
+        QCOMPARE(lastOutsideConnection(read("kill 1\n")), ConnectionId{});
+    }
+};
+
+QTEST_GUILESS_MAIN(TstCommandLog)
+
+}  // namespace tst_command_log
+
+#include "tst_command_log.moc"

@@ -1,0 +1,89 @@
+// Tests that a run without a window takes no more memory the longer it lasts: the Lab, its checks, the tables of the
+// trace and the log of commands.
+#include <malloc.h>
+
+#include <QTest>
+
+#include "app/backend/simulator/lab_run.h"
+#include "tests/support/random_run.h"
+
+namespace tst_flat_memory {
+
+using namespace qs;
+using namespace qs::app;
+
+namespace {
+
+/// Calls `act`, which does something `count` times, twice. Returns the bytes that each time of the second call leaves.
+template <class Act>
+double bytesLeft(int count, const Act& act) {
+    act(count);
+    const std::size_t before = mallinfo2().uordblks;
+    act(count);
+    return (static_cast<double>(mallinfo2().uordblks) - static_cast<double>(before)) / count;
+}
+
+}  // namespace
+
+class TestFlatMemory : public QObject {
+    Q_OBJECT
+private slots:
+    void aWriteLeavesNothingInMemory() {
+        LabRun run{sim::LabConfig{}};
+        const auto command = [&run](const std::string& text) {
+            const auto parsed = command::parse(text);
+            QVERIFY(parsed.ok() && run.execute(*parsed, trace::CommandSource::User, false).ok());
+        };
+        int answered = 0;
+        const auto write = [&](int count) {
+            for (int wanted = answered + count; answered < wanted;) {
+                for (int i = 0; i < 100; ++i)
+                    command("client a: set /x hello");
+                run.runUntil(run.lab().now() + VirtualTime::ofMs(100));
+                QVERIFY(run.takeBatch().findings.empty());
+                for (const client::NamedAnswer& answer : run.takeAnswers())
+                    answered += answer.error == tree::ErrorCode::Ok ? 1 : 0;
+            }
+        };
+        run.runUntil(VirtualTime::ofMs(3000));
+        command("client a at all");
+        command("client a: create /x 1");
+        const double each = bytesLeft(15'000, write);
+        QVERIFY2(each < 20, qPrintable(QStringLiteral("%1 bytes a write").arg(each)));
+    }
+
+    /// Programs that come, ask nothing and leave, as health checks do.
+    void aSessionLeavesNothingInMemory() {
+        const std::string closeSession = test::frame(test::big(1, 4) + test::big(0xfffffff5, 4));
+        LabRun run{sim::LabConfig{}};
+        run.runUntil(VirtualTime::ofMs(3000));
+        const ConnectionId connection{1};
+        const auto visit = [&](int count) {
+            for (int i = 0; i < count; ++i) {
+                const NodeId server{static_cast<std::uint8_t>(1 + i % 3)};
+                const command::Command commands[] = {command::ConnectionOpen{connection, server},
+                                                     command::NameClient{connection, "visitor"},
+                                                     command::ConnectionSend{connection, test::handshake()},
+                                                     command::ConnectionSend{connection, closeSession}};
+                for (const command::Command& each : commands) {
+                    QVERIFY(run.execute(each, trace::CommandSource::OutsideClient, false).ok());
+                    run.runUntil(run.lab().now() + VirtualTime::ofMs(60));
+                }
+                // The server may have ended the connection already.
+                (void)run.execute(command::ConnectionClose{connection}, trace::CommandSource::OutsideClient, false);
+                run.runUntil(run.lab().now() + VirtualTime::ofMs(60));
+                QVERIFY(run.takeBatch().findings.empty());
+                run.lab().takeClientOutput();
+            }
+        };
+        // Two transactions a session: the tables forget old ones in portions of 4096, and the counts end alike.
+        const double each = bytesLeft(6'144, visit);
+        QVERIFY2(each < 40, qPrintable(QStringLiteral("%1 bytes a session").arg(each)));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestFlatMemory)
+
+}  // namespace tst_flat_memory
+
+#include "tst_flat_memory.moc"

@@ -1,0 +1,231 @@
+// Tests how LabClock turns wall time into virtual time: fixed speeds, the limit on unspent wall time, and the calm
+// pace, at which a write and an election of a real Lab last long enough to be explained.
+#include <QTest>
+#include <algorithm>
+
+#include "app/backend/simulator/lab_clock.h"
+#include "app/common/calm.h"
+#include "tests/support/calm_play.h"
+
+namespace tst_lab_clock {
+
+using namespace qs;
+using namespace qs::app;
+
+namespace {
+
+constexpr sim::Activity Nothing{};
+constexpr sim::Activity Write{sim::Activity::Kind::Writing, 1};
+constexpr sim::Activity Election{sim::Activity::Kind::Electing, 2};
+
+LabClock calm() {
+    LabClock clock;
+    clock.setPace(app::Pace{});
+    return clock;
+}
+
+sim::Lab settled(int voters) {
+    sim::LabConfig config;
+    config.voters = voters;
+    sim::Lab lab(config);
+    lab.runUntil(VirtualTime::ofMs(5000));
+    return lab;
+}
+
+void order(sim::Lab& lab, const char* text) {
+    const auto answer = lab.execute(command::parse(text).value(), trace::CommandSource::User);
+    QVERIFY2(answer.ok(), text);
+}
+
+/// Plays the Lab at the calm pace. Returns the wall time in seconds until `done`.
+template <class Done>
+double secondsUntil(sim::Lab& lab, Done done) {
+    return test::CalmPlay{lab}.secondsUntil(done, [](const trace::Batch&) {});
+}
+
+}  // namespace
+
+class LabClockTest : public QObject {
+    Q_OBJECT
+private slots:
+    void fixedSpeed() {
+        LabClock clock;
+        clock.setPace(app::Pace{false, false, 2.5});
+        clock.grant(4000);
+        for (const sim::Activity& activity : {Nothing, Write, Election}) {
+            clock.follow(activity, {});
+            QCOMPARE(clock.reach({}).us, std::int64_t{10000});
+        }
+    }
+
+    void calmGoesByMessages() {
+        LabClock clock = calm();
+        clock.grant(4000);
+        clock.follow(Nothing, {});
+        QCOMPARE(clock.reach({}).us, std::int64_t{4000});
+        clock.follow(Write, {});
+        QCOMPARE(clock.reach({}).us, std::int64_t{50});  // 10 ms of latency take 0.8 s
+        clock.follow(Election, {});
+        QCOMPARE(clock.reach({}).us, std::int64_t{33});  // and here 1.2 s
+    }
+
+    /// What a class is shown first, in an ensemble of three and of five: the write at a follower, then at the leader.
+    void aWriteTakesFiveSeconds_data() {
+        QTest::addColumn<int>("voters");
+        QTest::addRow("3") << 3;
+        QTest::addRow("5") << 5;
+    }
+    void aWriteTakesFiveSeconds() {
+        QFETCH(int, voters);
+        sim::Lab lab = settled(voters);
+        order(lab, "client window at all");  // its session opens within the first write
+        for (int i = 0; i < 5; ++i) {
+            order(lab, i == 0 ? "client window: create /hello a" : "client window: set /hello b");
+            const double seconds = secondsUntil(lab, [&] { return lab.pendingClientRequests() == 0; });
+            QVERIFY2(seconds >= 4 && seconds <= 6, qPrintable(QString::number(seconds)));
+            lab.runUntil(lab.now() + VirtualTime::ofMs(300));
+        }
+    }
+
+    void anElectionTakesFifteenSeconds_data() { aWriteTakesFiveSeconds_data(); }
+    void anElectionTakesFifteenSeconds() {
+        QFETCH(int, voters);
+        sim::Lab lab = settled(voters);
+        order(lab, "kill leader");
+        const double seconds = secondsUntil(lab, [&] { return bool(lab.leader()); });
+        QVERIFY2(seconds >= 10 && seconds <= 18, qPrintable(QString::number(seconds)));
+    }
+
+    /// A minority that goes on looking sends its votes again and again. That slows nothing down.
+    void votesOfALonelyMinorityDoNotSlowTime() {
+        sim::Lab lab = settled(5);
+        order(lab, "cut 1,2<->3,4,5");
+        lab.runUntil(lab.now() + VirtualTime::ofMs(10'000));
+        QVERIFY(lab.leader());
+        const VirtualTime until = lab.now() + VirtualTime::ofMs(10'000);
+        const double seconds = secondsUntil(lab, [&] { return lab.now() >= until; });
+        QVERIFY2(seconds < 10.5, qPrintable(QString::number(seconds)));
+    }
+
+    /// A link that is 50 times as slow takes a few seconds more, not 40; and its message never jumps.
+    void aLateMessageIsHurriedSmoothly() {
+        sim::Lab lab = settled(3);
+        order(lab, "delay leader->all 500ms");
+        order(lab, "client x at leader");
+        order(lab, "client x: create /a");
+        const double seconds = secondsUntil(lab, [&] { return lab.pendingClientRequests() == 0; });
+        QVERIFY2(seconds < 40, qPrintable(QString::number(seconds)));
+        LabClock clock = calm();
+        clock.follow(Write, {});
+        double before = clock.speed();
+        for (int ms = 1; ms < 500; ++ms) {
+            clock.follow(Write, VirtualTime::ofMs(ms));
+            QVERIFY(clock.speed() >= before && clock.speed() < before * 1.1);
+            before = clock.speed();
+        }
+    }
+
+    /// A line takes 4 to 6 s to read, in English as in Chinese.
+    void aLineCanBeRead_data() {
+        QTest::addColumn<QString>("english");
+        QTest::addColumn<QString>("chinese");
+        QTest::addRow("English") << QStringLiteral("A quorum has it on disk: it is committed, and can never be lost.")
+                                 << QString();
+        QTest::addRow("Chinese") << QString() << QStringLiteral("法定人数的节点已将它落盘：它已提交，再也不会丢失了。");
+    }
+    void aLineCanBeRead() {
+        QFETCH(QString, english);
+        QFETCH(QString, chinese);
+        const qint64 us = LabClock::readingUs({english.toStdString(), chinese.toStdString()});
+        QVERIFY2(us >= 3'500'000 && us <= 6'000'000, qPrintable(QString::number(us)));
+    }
+
+    /// A busy ensemble would hardly get on if time stood at each of its commits. At other paces it never stands.
+    void timeStandsAtACommitNowAndThen() {
+        const trace::Record commit{1, {}, 0, NodeId{3}, trace::Committed{{}, {}, 0b1010}};
+        LabClock clock = calm();
+        clock.follow(Write, {});
+        clock.see({&commit, 1});
+        clock.grant(calm::CommitUs);
+        QCOMPARE(clock.reach({}).us, std::int64_t{0});
+        clock.grant(8000);
+        QCOMPARE(clock.reach({}).us, std::int64_t{100});
+        clock.see({&commit, 1});
+        QCOMPARE(clock.reach({}).us, std::int64_t{100});
+        clock.grant(LabClock::CommitApartUs);
+        clock.see({&commit, 1});
+        clock.grant(8000);
+        QCOMPARE(clock.reach({}).us, std::int64_t{0});
+        clock.setPace(app::Pace{false, false, 1.0});
+        clock.see({&commit, 1});
+        clock.grant(8000);
+        QCOMPARE(clock.reach({}).us, std::int64_t{8000});
+    }
+
+    /// The messages that follow at once would push away the sentence that explains Paxos.
+    void timeStandsWhereAValueIsTakenOver() {
+        trace::ValueProposed proposed;
+        const trace::Record own{1, {}, 0, NodeId{2}, proposed};
+        proposed.reporter = NodeId{4};
+        const trace::Record takenOver{2, {}, 0, NodeId{2}, proposed};
+        LabClock clock = calm();
+        clock.see({&own, 1});
+        clock.grant(4000);
+        QCOMPARE(clock.reach({}).us, std::int64_t{4000});
+        clock.see({&takenOver, 1});
+        clock.grant(calm::TakenOverUs);
+        QCOMPARE(clock.reach({}).us, std::int64_t{0});
+        clock.grant(4000);
+        QCOMPARE(clock.reach({}).us, std::int64_t{4000});
+    }
+
+    void spendingAtTwoSpeeds() {
+        LabClock clock = calm();
+        clock.grant(4000);
+        clock.follow(Write, {});
+        clock.spend(VirtualTime{25});  // costs 2000 us of wall time
+        clock.follow(Nothing, {});
+        QCOMPARE(clock.reach({}).us, std::int64_t{2000});
+    }
+
+    void remaindersAreKept() {
+        LabClock clock = calm();
+        std::int64_t now = 0;
+        for (int i = 0; i < 1000; ++i) {  // 7 us of wall time are 0.0875 us of virtual time
+            clock.grant(7);
+            clock.follow(Write, VirtualTime{now});
+            const VirtualTime until = clock.reach(VirtualTime{now});
+            clock.spend(VirtualTime{until.us - now});
+            now = until.us;
+        }
+        QVERIFY(now >= 86 && now <= 87);
+    }
+
+    void debtIsBounded() {
+        LabClock clock = calm();
+        clock.grant(60'000'000);
+        QCOMPARE(clock.reach({}).us, std::int64_t{LabClock::MaxDebtUs});
+        clock.drop();
+        QCOMPARE(clock.reach({}).us, std::int64_t{0});
+    }
+
+    void reports() {
+        LabClock clock = calm();
+        QCOMPARE(clock.report(16'000).why.english, std::string("1x"));
+        clock.follow(Write, {});
+        QCOMPARE(clock.report(16'000).why.english, std::string("slow: messages in flight"));
+        QCOMPARE(clock.report(0).speed, 1.0 / 80);
+        clock.follow(Nothing, {});
+        QCOMPARE(clock.report(16'000).why.english, std::string("slow: messages in flight"));
+        QCOMPARE(clock.report(LabClock::CalmUs).why.english, std::string("1x"));
+        clock.setPace(app::Pace{true, true, 1.0});
+        QCOMPARE(clock.report(0).why.english, std::string("paused"));
+        QCOMPARE(clock.report(0).speed, 0.0);
+    }
+};
+
+QTEST_APPLESS_MAIN(LabClockTest)
+
+}  // namespace tst_lab_clock
+
+#include "tst_lab_clock.moc"

@@ -1,0 +1,808 @@
+// Tests LabEnsemble on its own thread: batches, pause and steps, back-pressure, answers, outside clients, and a failed
+// internal check, which ends its own ensemble and no other.
+#include <QFile>
+#include <QRegularExpression>
+#include <QSignalSpy>
+#include <QTcpServer>
+#include <QTcpSocket>
+#include <QTest>
+#include <QThread>
+#include <algorithm>
+
+#include "app/backend/api/ensemble_handle.h"
+#include "app/backend/simulator/lab_ensemble.h"
+#include "engine/trace/stream/stream_hash.h"
+
+namespace tst_lab_ensemble {
+
+using namespace qs;
+using namespace qs::app;
+
+namespace {
+
+constexpr int PatienceMs = 20'000;
+
+LabEnsembleOptions quick() {
+    LabEnsembleOptions options;
+    options.clientPort = 0;
+    options.pace = app::Pace{false, false, 20.0};
+    return options;
+}
+
+LabEnsembleOptions paused() {
+    LabEnsembleOptions options = quick();
+    options.pace = app::Pace{true, true, 1.0};
+    return options;
+}
+
+QString english(const Text& text) {
+    return QString::fromStdString(text.english);
+}
+
+/// Runs an ensemble and keeps everything that it emits. Receives the signals on the thread of the test.
+class Consumer : public QObject {
+public:
+    explicit Consumer(const LabEnsembleOptions& options) : handle(std::make_unique<LabEnsemble>(options)) {
+        Ensemble* ensemble = &handle.ensemble();
+        connect(ensemble, &Ensemble::batchReady, this, [this](const trace::BatchPtr& batch) {
+            batches.push_back(batch);
+            for (const trace::Saying& saying : batch->sayings)
+                sayings.append(QString::fromStdString(saying.words.text));
+            if (acknowledging) handle.ensemble().acknowledge();
+        });
+        connect(ensemble, &Ensemble::commandAnswered, this, [this](const QString& command, bool ok, const Text& text) {
+            answers.append(command + (ok ? QStringLiteral(" ok ") : QStringLiteral(" error ")) + english(text));
+        });
+        connect(ensemble, &Ensemble::leaderChanged, this, [this](NodeId now) { leader = now; });
+        connect(ensemble, &Ensemble::paceChanged, this,
+                [this](double, const Text& why) { paces.append(english(why)); });
+        connect(ensemble, &Ensemble::endpointsChanged, this, [this](const QList<Endpoint>& now) { endpoints = now; });
+        connect(ensemble, &Ensemble::clientsChanged, this, [this](const QList<OutsideClient>& now) { clients = now; });
+        connect(ensemble, &Ensemble::failed, this, [this](const Text& text) { failures.append(english(text)); });
+        connect(ensemble, &Ensemble::portsBusy, this, [this](const Text& text) { busy.append(english(text)); });
+        connect(ensemble, &Ensemble::logged, this, [this](const Text& line) { log.append(english(line)); });
+        connect(ensemble, &Ensemble::statusReported, this, [this](const QString& text) { statuses.append(text); });
+        connect(ensemble, &Ensemble::goalReached, this, [this](quint64 record) { goals.append(record); });
+        connect(ensemble, &Ensemble::runReported, this, [this](const QString& text) { runs.append(text); });
+        connect(ensemble, &Ensemble::rateMeasured, this, [this](double records, double) { rates.append(records); });
+        connect(ensemble, &Ensemble::lessonMoved, this, [this](const LessonPlace& now) { lesson = now; });
+        connect(ensemble, &Ensemble::outsideWaits, this, [this](bool on) { waits.append(on); });
+        handle.start();
+    }
+
+    VirtualTime upTo() const { return batches.empty() ? VirtualTime{} : batches.back()->upTo; }
+    std::size_t records() const {
+        std::size_t out = 0;
+        for (const auto& batch : batches)
+            out += batch->records.size();
+        return out;
+    }
+    const trace::Record& last() const { return batches.back()->records.back(); }
+    /// Hash of the whole trace so far.
+    std::uint64_t hash(const LabEnsembleOptions& options) const {
+        trace::Batch all;
+        for (const auto& batch : batches)
+            append(all, *batch);
+        trace::StreamHash out(settingOf(options));
+        out.add(all);
+        return out.value();
+    }
+    template <class E>
+    int count() const {
+        int out = 0;
+        for (const auto& batch : batches)
+            for (const trace::Record& record : batch->records)
+                out += trace::as<E>(record) ? 1 : 0;
+        return out;
+    }
+    /// The command that delivers the message sent first of those under way; empty: only heartbeats are.
+    std::string nextDelivery() const {
+        std::map<std::uint64_t, std::string> underWay;
+        for (const auto& batch : batches) {
+            for (const trace::Record& r : batch->records) {
+                if (const auto* sent = trace::as<trace::MessageSent>(r); sent && !trace::isHeartbeat(sent->kind))
+                    underWay[r.seq] =
+                        "deliver " + toString(r.node) + "->" + toString(sent->to) + " sent=" + std::to_string(r.seq);
+                if (const auto* received = trace::as<trace::MessageReceived>(r)) underWay.erase(received->sent);
+                if (const auto* dropped = trace::as<trace::MessageDropped>(r)) underWay.erase(dropped->sent);
+            }
+        }
+        return underWay.empty() ? std::string() : underWay.begin()->second;
+    }
+    void user(const char* text) { handle.execute(command::parse(text).value(), trace::CommandSource::User); }
+    /// Waits until the ensemble's thread has finished its current work, and receives everything that it has emitted.
+    void catchUp() {
+        QMetaObject::invokeMethod(
+            &handle.ensemble(), [] {}, Qt::BlockingQueuedConnection);
+        QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);
+    }
+
+    EnsembleHandle handle;
+    std::vector<trace::BatchPtr> batches;
+    bool acknowledging = true;
+    QStringList answers;
+    QStringList paces;
+    QStringList failures;
+    QStringList busy;
+    QStringList log;
+    QStringList statuses;
+    QList<quint64> goals;
+    QStringList runs;
+    QStringList sayings;
+    QList<double> rates;
+    QList<bool> waits;
+    LessonPlace lesson;
+    QList<Endpoint> endpoints;
+    QList<OutsideClient> clients;
+    NodeId leader;
+};
+
+}  // namespace
+
+class LabEnsembleTest : public QObject {
+    Q_OBJECT
+private slots:
+    void electsALeaderAndSendsEveryRecordOnce() {
+        Consumer consumer(quick());
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        consumer.handle.stop();
+        QCoreApplication::sendPostedEvents();
+        std::uint64_t seq = 0;
+        VirtualTime at;
+        for (const auto& batch : consumer.batches) {
+            QVERIFY(batch->upTo >= at);
+            at = batch->upTo;
+            for (const trace::Record& record : batch->records)
+                QCOMPARE(record.seq, ++seq);
+        }
+        QVERIFY(seq > 50);
+    }
+
+    void batchesCarryTheLamps() {
+        Consumer consumer(quick());
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        QVERIFY(std::any_of(consumer.batches.begin(), consumer.batches.end(),
+                            [](const auto& batch) { return !batch->checks.empty(); }));
+    }
+
+    void waitsForAConsumerThatIsBehind() {
+        Consumer consumer(quick());
+        consumer.acknowledging = false;
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > Ensemble::MaxWaiting, PatienceMs);
+        consumer.catchUp();
+        const std::size_t received = consumer.batches.size();
+        QTest::qWait(300);
+        QCOMPARE(consumer.batches.size(), received);
+        QVERIFY(received <= Ensemble::MaxWaiting + 2);
+        const VirtualTime stood = consumer.upTo();
+        consumer.acknowledging = true;
+        for (std::size_t i = 0; i < received; ++i)
+            consumer.handle.ensemble().acknowledge();
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > received + 1, PatienceMs);
+        // The ensemble does not catch up on the 300 ms in which it waited. At 20x they would be 6 s of virtual time.
+        QVERIFY(consumer.batches[received]->upTo - stood < VirtualTime::ofMs(3000));
+    }
+
+    void pauseStopsTime() {
+        Consumer consumer(paused());
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, PatienceMs);
+        QTest::qWait(200);
+        QCOMPARE(consumer.batches.size(), std::size_t{1});
+        QCOMPARE(consumer.upTo().us, std::int64_t{0});
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces, QStringList{QStringLiteral("paused")}, PatienceMs);
+        consumer.handle.setPace(app::Pace{false, false, 2.0});
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("2x"), PatienceMs);
+    }
+
+    /// The window sees a crash before time brings what follows from it, and so can pause between the two.
+    void timeWaitsUntilTheNewsAreRead() {
+        Consumer consumer(quick());
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        connect(&consumer.handle.ensemble(), &Ensemble::batchReady, &consumer, [&](const trace::BatchPtr& batch) {
+            const bool crash = std::ranges::any_of(
+                batch->records, [](const auto& record) { return trace::as<trace::NodeKilled>(record) != nullptr; });
+            if (crash) consumer.handle.setPace(app::Pace{true, false, 20.0});
+            if (!batch->records.empty()) consumer.handle.goOnAfter(batch->records.back().seq);
+        });
+        consumer.handle.setPace(app::Pace{false, false, 20.0, false, true});
+        const VirtualTime before = consumer.upTo();
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() - before > VirtualTime::ofMs(2000), PatienceMs);  // time goes on
+        consumer.user("kill leader");
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.count<trace::NodeKilled>(), 1, PatienceMs);
+        QTest::qWait(200);
+        std::vector<trace::Record> records;
+        for (const auto& batch : consumer.batches)
+            records.insert(records.end(), batch->records.begin(), batch->records.end());
+        const auto crash = std::ranges::find_if(
+            records, [](const auto& record) { return trace::as<trace::NodeKilled>(record) != nullptr; });
+        QCOMPARE(records.back().at.us, crash->at.us);
+    }
+
+    void automaticPaceSaysWhy() {
+        LabEnsembleOptions options = quick();
+        options.pace = app::Pace{};
+        Consumer consumer(options);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.paces.contains(QStringLiteral("slow: messages in flight")), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, 2 * PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("1x"), PatienceMs);
+    }
+
+    void stepEventHandlesOne() {
+        Consumer consumer(paused());
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, PatienceMs);
+        for (std::size_t i = 2; i < 20; ++i) {
+            consumer.handle.stepEvent();
+            QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() >= i, PatienceMs);
+        }
+        QVERIFY(consumer.upTo() > VirtualTime{});
+        QVERIFY(consumer.upTo() < VirtualTime::ofMs(1000));
+    }
+
+    void stepMessageEndsWithADelivery() {
+        Consumer consumer(paused());
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, PatienceMs);
+        for (std::size_t i = 2; i < 12; ++i) {
+            consumer.handle.stepMessage();
+            QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), i, PatienceMs);
+            const auto& records = consumer.batches.back()->records;
+            const auto delivered = std::count_if(records.begin(), records.end(), [](const trace::Record& record) {
+                const auto* received = trace::as<trace::MessageReceived>(record);
+                return received && !trace::isHeartbeat(received->kind);
+            });
+            QCOMPARE(delivered, 1);
+        }
+    }
+
+    void withoutAMessageUnderWayStepMessageSaysSo() {
+        Consumer consumer(paused());
+        RunGoal settled;
+        settled.moment = VirtualTime::ofMs(10'000);
+        consumer.handle.runUntil(settled);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
+        consumer.handle.stepMessage();
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.log, QStringList{QStringLiteral("no message is under way")}, PatienceMs);
+        consumer.catchUp();
+        QCOMPARE(consumer.upTo().us, settled.moment.us);
+        consumer.user("kill leader");
+        consumer.handle.stepMessage();  // the next message belongs to an election
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.moment, PatienceMs);
+        QCOMPARE(consumer.log.size(), 1);
+    }
+
+    /// So it is while a scenario plays, and where the next message is far away.
+    void aStepNeverJumps_data() {
+        QTest::addColumn<QByteArray>("scenario");
+        QTest::addRow("a scenario waits") << QByteArray("expect leader\nwait 2s\nwait 30s\nkill leader\n");
+        QTest::addRow("two of five look for a leader")
+            << QByteArray("expect leader\nkill 1,2,3\nwait 40s\nwait 100s\nheal all\n");
+    }
+    void aStepNeverJumps() {
+        QFETCH(QByteArray, scenario);
+        LabEnsembleOptions options = paused();
+        const std::string text = "ensemble zab replicas=5 seed=3\n" + scenario.toStdString();
+        const auto parsed = scenario::parse(text, "s");
+        QVERIFY2(parsed.ok(), parsed.ok() ? "" : parsed.error().message().c_str());
+        options.scenario = *parsed;
+        Consumer consumer(options);
+        RunGoal later;
+        later.moment = VirtualTime::ofMs(45'000);
+        if (scenario.contains("30s")) later.moment = VirtualTime::ofMs(10'000);
+        consumer.handle.runUntil(later);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
+        for (int i = 0; i < 3; ++i) {
+            const VirtualTime before = consumer.upTo();
+            consumer.handle.stepMessage();
+            consumer.handle.reportStatus();
+            QTRY_COMPARE_WITH_TIMEOUT(consumer.statuses.size(), i + 1, PatienceMs);
+            QVERIFY2(consumer.upTo() - before <= VirtualTime::ofMs(1000),
+                     qPrintable(QString::number((consumer.upTo() - before).ms())));
+        }
+        QCOMPARE(consumer.log.last(), QStringLiteral("no message is under way"));
+        QCOMPARE(consumer.upTo().us, later.moment.us);
+    }
+
+    /// By hand a write goes from message to message, and no time passes. Nobody misses a heartbeat afterwards.
+    void byHandTimeStandsAndMessagesArriveOneByOne() {
+        LabEnsembleOptions options = paused();
+        Consumer consumer(options);
+        RunGoal settled;
+        settled.moment = VirtualTime::ofMs(10'000);
+        consumer.handle.runUntil(settled);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
+        consumer.handle.setPace(app::Pace{true, true, 1.0, true});
+        consumer.user("client x at all");
+        consumer.user("client x: create /x");
+        int delivered = 0;
+        for (; delivered < 100; ++delivered) {
+            consumer.handle.reportStatus();
+            QTRY_COMPARE_WITH_TIMEOUT(consumer.statuses.size(), delivered + 1, PatienceMs);
+            const std::string next = consumer.nextDelivery();
+            if (next.empty()) break;
+            consumer.user(next.c_str());
+            QTRY_COMPARE_WITH_TIMEOUT(consumer.answers.size(), delivered + 3, PatienceMs);
+            QVERIFY2(consumer.answers.last().contains(QStringLiteral(" ok ")), qPrintable(consumer.answers.last()));
+        }
+        QCOMPARE(delivered, 7);  // a request, two proposals, acks and commits; the session opens by itself
+        QVERIFY2(consumer.log.last().startsWith(QStringLiteral("x #1: ok")), qPrintable(consumer.log.last()));
+        QCOMPARE(consumer.upTo().us, settled.moment.us);
+        const NodeId leader = consumer.leader;
+        consumer.handle.setPace(app::Pace{false, false, 20.0});
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.moment + VirtualTime::ofMs(20'000), PatienceMs);
+        QCOMPARE(consumer.leader.value, leader.value);
+        QCOMPARE(consumer.count<trace::EpochEstablished>(), 1);
+    }
+
+    /// A client of the wall clock waits for the calm pace, and is told to the user.
+    void aSlowPaceTellsThatAnOutsideClientWaits() {
+        LabEnsembleOptions options = quick();
+        options.clientPort = 24440;
+        Consumer consumer(options);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        consumer.handle.setPace(app::Pace{false, false, 0.01});
+        QTcpSocket socket;
+        socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
+        socket.write(
+            QByteArray::fromHex("0000002d"
+                                "00000000"
+                                "0000000000000000"
+                                "00007530"
+                                "0000000000000000"
+                                "00000010"
+                                "00000000000000000000000000000000"
+                                "00"));
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, QList<bool>{true}, PatienceMs);
+        consumer.handle.setPace(app::Pace{false, false, 1});
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, (QList<bool>{true, false}), PatienceMs);
+    }
+
+    /// While only heartbeats are under way, a few batches a second are enough.
+    void aQuietEnsembleSendsFewBatches() {
+        Consumer consumer(quick());
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        consumer.handle.setPace(app::Pace{});
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("1x"), PatienceMs);
+        const VirtualTime quiet = consumer.upTo() + VirtualTime::ofMs(300);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > quiet, PatienceMs);
+        QElapsedTimer wall;
+        wall.start();
+        consumer.catchUp();
+        const std::size_t before = consumer.batches.size();
+        const VirtualTime end = consumer.upTo() + VirtualTime::ofMs(2000);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() >= end, PatienceMs);
+        const auto sent = static_cast<qint64>(consumer.batches.size() - before);
+        QVERIFY2(sent >= 2 && sent <= 1 + 5 * wall.elapsed() / 1000, qPrintable(QString::number(sent)));
+        consumer.user("client x at all");
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.count<trace::SessionOpened>() == 1, PatienceMs);
+    }
+
+    void commandsAreAnsweredInOrder() {
+        Consumer consumer(quick());
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        consumer.user("kill 2");
+        consumer.user("kill 2");
+        consumer.handle.reportStatus();
+        consumer.user("restart 2");
+        consumer.user("conn 5 open 1");
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.answers.size(), 4, PatienceMs);
+        QVERIFY(consumer.answers[0].startsWith(QStringLiteral("kill 2 ok")));
+        QVERIFY(consumer.answers[1].startsWith(QStringLiteral("kill 2 error")));
+        QVERIFY(consumer.answers[2].startsWith(QStringLiteral("restart 2 ok")));
+        QVERIFY(consumer.answers[3].contains(QStringLiteral("error conn is reserved")));
+        QCOMPARE(consumer.statuses.size(), 1);
+        QVERIFY(consumer.statuses[0].contains(QStringLiteral("2 down")));
+    }
+
+    void connectionMadeWhilePausedWaits() {
+        LabEnsembleOptions options = paused();
+        options.clientPort = 24410;
+        Consumer consumer(options);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints.size(), 3, PatienceMs);
+        QTcpSocket socket;
+        socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
+        socket.write("ruok");
+        QTRY_VERIFY_WITH_TIMEOUT(!consumer.log.isEmpty(), PatienceMs);
+        QVERIFY(consumer.log.last().startsWith(QStringLiteral("paused: 1 outside connection waits")));
+        QTest::qWait(100);
+        QCOMPARE(socket.bytesAvailable(), 0);
+        consumer.handle.setPace(app::Pace{});
+        QTRY_COMPARE_WITH_TIMEOUT(socket.bytesAvailable(), qint64{4}, PatienceMs);
+        QCOMPARE(socket.readAll(), QByteArray("imok"));
+    }
+
+    void theConnectionOfAProgramIsBroken() {
+        LabEnsembleOptions options = quick();
+        options.clientPort = 24415;
+        Consumer consumer(options);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        QTcpSocket socket;
+        socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
+        QTRY_COMPARE_WITH_TIMEOUT(socket.state(), QAbstractSocket::ConnectedState, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!consumer.clients.isEmpty(), PatienceMs);
+        consumer.user(("conn " + std::to_string(consumer.clients.first().connection.value) + " close").c_str());
+        QTRY_COMPARE_WITH_TIMEOUT(socket.state(), QAbstractSocket::UnconnectedState, PatienceMs);
+        QCOMPARE(socket.error(), QAbstractSocket::RemoteHostClosedError);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.clients.isEmpty(), PatienceMs);
+        consumer.user("conn 999 close");
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.answers.size(), 2, PatienceMs);
+        QVERIFY(consumer.answers.last().contains(QStringLiteral("error there is no such connection")));
+    }
+
+    void killedNodeClosesItsPort() {
+        LabEnsembleOptions options = quick();
+        options.clientPort = 24420;
+        Consumer consumer(options);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        const quint16 port = consumer.endpoints[1].port;
+        QVERIFY(port != 0);
+        consumer.user("kill 2");
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints[1].port, quint16{0}, PatienceMs);
+        consumer.user("restart 2");
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints[1].port, port, PatienceMs);
+    }
+
+    void busyPortEndsOrMovesOn() {
+        QTcpServer other;
+        QVERIFY(other.listen(QHostAddress(QHostAddress::LocalHost)));
+        LabEnsembleOptions options = quick();
+        options.clientPort = other.serverPort();
+        Consumer window(options);
+        QTRY_VERIFY_WITH_TIMEOUT(window.leader, PatienceMs);
+        QVERIFY(window.endpoints[0].port > other.serverPort());
+        QVERIFY(window.log.first().startsWith(QStringLiteral("port %1 is in use").arg(other.serverPort())));
+        options.whenBusy = WhenBusy::Refuse;
+        Consumer headless(options);
+        QTRY_COMPARE_WITH_TIMEOUT(headless.busy.size(), 1, PatienceMs);
+        QVERIFY(headless.busy[0].contains(QStringLiteral("the next free block is")));
+        QVERIFY(headless.batches.empty());
+    }
+
+    void failedCheckEndsThisEnsembleAndNamesAReport() {
+        LabEnsembleOptions impossible = quick();
+        impossible.lab.voters = 12;  // the engine takes at most 9
+        impossible.lab.seed = 4711;
+        Consumer healthy(quick());
+        Consumer consumer(impossible);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.failures.size(), 1, PatienceMs);
+        const auto name = QRegularExpression(QStringLiteral("commands are in (\\S+)")).match(consumer.failures[0]);
+        QVERIFY2(name.hasMatch(), qPrintable(consumer.failures[0]));
+        QFile report(name.captured(1));
+        QVERIFY(report.open(QIODevice::ReadOnly));
+        QVERIFY(report.readAll().contains("seed=4711"));
+        report.remove();
+        consumer.user("kill 1");
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.answers.size(), 1, PatienceMs);
+        QVERIFY(consumer.answers[0].contains(QStringLiteral(" error ")));
+        QTRY_VERIFY_WITH_TIMEOUT(healthy.leader, PatienceMs);
+        QVERIFY(healthy.failures.isEmpty());
+    }
+
+    void runsUntilAnEventAndNoFurther() {
+        Consumer consumer(paused());
+        RunGoal goal;
+        goal.what = RunGoal::What::Event;
+        goal.event = trace::Event(trace::EpochEstablished{}).index();
+        consumer.handle.runUntil(goal);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
+        QCOMPARE(consumer.paces.last(), QStringLiteral("paused"));
+        std::size_t found = 0;
+        const trace::Record* met = nullptr;
+        for (const auto& batch : consumer.batches) {
+            for (const trace::Record& record : batch->records) {
+                if (!trace::as<trace::EpochEstablished>(record)) continue;
+                met = &record;
+                ++found;
+            }
+        }
+        QCOMPARE(found, std::size_t{1});
+        QCOMPARE(consumer.goals.first(), quint64{met->seq});
+        QCOMPARE(consumer.upTo().us, met->at.us);
+        // Records after `met` come from the same event of the simulation, so they have the same time.
+        QCOMPARE(consumer.last().at.us, met->at.us);
+        consumer.handle.stepEvent();  // steps still work after the goal
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > met->at || consumer.last().seq > met->seq, PatienceMs);
+    }
+
+    void runsUntilAMomentARoleAndACommit() {
+        Consumer consumer(paused());
+        RunGoal goal;
+        goal.moment = VirtualTime::ofMs(40'123);
+        consumer.handle.runUntil(goal);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
+        QCOMPARE(consumer.upTo().us, std::int64_t{40'123'000});
+        consumer.handle.runUntil(goal);  // this moment has passed already
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 2, PatienceMs);
+        QCOMPARE(consumer.upTo().us, std::int64_t{40'123'000});
+        consumer.user("client x at all");
+        consumer.user("client x: create /x");
+        goal.what = RunGoal::What::Committed;
+        goal.zxid = Zxid::of(Epoch{1}, 2);
+        consumer.handle.runUntil(goal);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 3, PatienceMs);
+        QVERIFY(consumer.goals.last() != 0);
+        consumer.user("kill leader");
+        goal.what = RunGoal::What::RoleChange;
+        consumer.handle.runUntil(goal);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 4, PatienceMs);
+        QVERIFY(consumer.goals.last() > consumer.goals.at(2));
+    }
+
+    void aChangeOfPhaseIsNoChangeOfRole() {
+        const auto meets = [](trace::Role role, trace::Phase phase) {
+            const trace::RoleChanged changed{role, phase, NodeId{1}, Epoch{1}, {}};
+            return RunGoal{RunGoal::What::RoleChange}.metBy({1, {}, 0, NodeId{1}, trace::Event{changed}});
+        };
+        QVERIFY(meets(trace::Role::Looking, trace::Phase::Election));
+        QVERIFY(meets(trace::Role::Following, trace::Phase::Discovery));
+        QVERIFY(!meets(trace::Role::Following, trace::Phase::Synchronization));
+        QVERIFY(!meets(trace::Role::Leading, trace::Phase::Broadcast));
+    }
+
+    /// Requests of outside clients, whose records come after the last event of a turn, meet a goal, too.
+    void aRequestFromOutsideMeetsTheGoal() {
+        LabEnsembleOptions options = quick();
+        options.clientPort = 24430;
+        Consumer consumer(options);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        for (int i = 1; i <= 20; ++i) {
+            RunGoal goal = next<trace::ClientConnected>();
+            goal.flatOut = false;
+            consumer.handle.runUntil(goal);
+            QTcpSocket socket;
+            socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
+            socket.write("ruok");
+            QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), i, PatienceMs);
+            QCOMPARE(consumer.paces.last(), QStringLiteral("paused"));
+        }
+    }
+
+    void aMomentThatIsOverPausesAtOnce() {
+        Consumer consumer(quick());
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime::ofMs(10), PatienceMs);
+        RunGoal goal;
+        goal.moment = VirtualTime::ofMs(1);
+        consumer.handle.runUntil(goal);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
+        QCOMPARE(consumer.paces.last(), QStringLiteral("paused"));
+    }
+
+    void anotherPaceGivesTheGoalUp() {
+        Consumer consumer(paused());
+        RunGoal goal;
+        goal.what = RunGoal::What::Finding;  // no check has a finding in this run
+        goal.flatOut = false;
+        consumer.handle.runUntil(goal);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, PatienceMs);
+        consumer.handle.setPace(app::Pace{true, true, 1.0});
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("paused"), PatienceMs);
+        const VirtualTime stood = consumer.upTo();
+        QTest::qWait(150);
+        QCOMPARE(consumer.upTo().us, stood.us);
+        QVERIFY(consumer.goals.isEmpty());
+    }
+
+    void saysHowMuchHappens() {
+        Consumer consumer(quick());
+        QTRY_VERIFY_WITH_TIMEOUT(!consumer.rates.isEmpty() && consumer.rates.first() > 0, PatienceMs);
+    }
+
+    /// Time stands while the lesson waits. The task is done by a command of the user.
+    void aLessonWaitsForItsPupil() {
+        using Stage = LessonPlace::Stage;
+        LabEnsembleOptions options = quick();
+        options.scenario = *scenario::parse(
+            "expect leader\nask \"Q\"\n  right \"R\"\n  wrong \"W\" because \"B\"\ntask \"T\"\n  kill leader\n"
+            "expect leader not 3\nexplain \"E\"\n",
+            "s");
+        options.page = 1;
+        Consumer consumer(options);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Asked}), PatienceMs);
+        consumer.catchUp();
+        const VirtualTime asked = consumer.upTo();
+        QTest::qWait(50);
+        QVERIFY(consumer.upTo() == asked);
+        consumer.handle.goOnInLesson();
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Task, {"kill 3"}}), PatienceMs);
+        consumer.user("kill 3");
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Explained}), PatienceMs);
+        QVERIFY(consumer.upTo() > asked);
+        consumer.handle.goOnInLesson();
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Over}), PatienceMs);
+    }
+
+    void stoppingCancelsALongStep() {
+        std::string text = "client x at 1\n";
+        for (int i = 0; i < 100; ++i)
+            text += "repeat 10000 client x: get /\n";
+        LabEnsembleOptions options = quick();
+        options.scenario = scenario::parse(text +
+                                               "ask \"Q\"\n  right \"R\"\n  wrong \"W\" because \"B\"\n"
+                                               "expect leader\nexplain \"E\"\n",
+                                           "s")
+                               .value();
+        options.page = 1;
+        Consumer consumer(options);
+        consumer.handle.stop();
+        QCoreApplication::processEvents();
+        // Without cancellation the lesson would reach its question or fail at its limit.
+        QVERIFY(consumer.lesson == LessonPlace{});
+        QCOMPARE(consumer.log, QStringList());
+    }
+
+    /// The saved text of a live run gives the same trace again, in a scenario::Runner and in an ensemble that repeats
+    /// the run.
+    void aSavedRunIsTheSameRun() {
+        LabEnsembleOptions options = quick();
+        options.lab.seed = 5;
+        Consumer live(options);
+        QTRY_VERIFY_WITH_TIMEOUT(live.leader, PatienceMs);
+        live.user("kill leader");
+        live.user("client x at all");
+        live.user("client x: create /x \"1\"");
+        live.user("kill 9");  // refused: there is no node 9
+        QTRY_COMPARE_WITH_TIMEOUT(live.answers.size(), 4, PatienceMs);
+        const VirtualTime then = live.upTo();
+        QTRY_VERIFY_WITH_TIMEOUT(live.upTo() > then + VirtualTime::ofMs(3000), PatienceMs);
+        live.handle.setPace(app::Pace{true, true, 1.0});
+        live.handle.setRecording(true);
+        live.user("hold all<->all");
+        live.handle.stepEvent();
+        live.user("hold timers all");
+        live.handle.stepMessage();
+        live.user("restart all");
+        live.handle.reportRun({"saved \"here\""});
+        live.handle.stop();
+        QCoreApplication::sendPostedEvents();
+        QCOMPARE(live.runs.size(), 1);
+        QVERIFY(live.runs[0].contains(QStringLiteral("# recorded from here on")));
+
+        const auto saved = scenario::parse(live.runs[0].toStdString(), "saved");
+        QVERIFY2(saved.ok(), saved.ok() ? "" : saved.error().message().c_str());
+        QCOMPARE(saved->name.text, std::string("saved \"here\""));
+        scenario::Runner runner(*saved);
+        runner.run();
+        QVERIFY(!runner.failure());
+        trace::StreamHash played(runner.lab().setting());
+        played.add(runner.takeBatch());
+        QCOMPARE(played.value(), live.hash(options));
+        QCOMPARE(runner.lab().now().us, live.upTo().us);
+
+        LabEnsembleOptions again = quick();
+        again.scenario = *saved;
+        again.repeat = true;
+        Consumer repeated(again);
+        repeated.user("kill 1");  // refused while a saved run is repeated
+        QTRY_COMPARE_WITH_TIMEOUT(repeated.goals.size(), 1, PatienceMs);
+        QCOMPARE(repeated.upTo().us, live.upTo().us);
+        QCOMPARE(repeated.paces.last(), QStringLiteral("paused"));
+        QCOMPARE(repeated.hash(again), live.hash(options));
+        QTRY_COMPARE_WITH_TIMEOUT(repeated.answers.size(), 1, PatienceMs);
+    }
+
+    /// Nodes of Paxos serve no clients, so they take no ports.
+    void paxosOpensNoPorts() {
+        LabEnsembleOptions options = quick();
+        options.lab.protocol = Protocol::Paxos;
+        options.clientPort = 21'390;
+        Consumer consumer(options);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, PatienceMs);
+        QVERIFY(std::ranges::none_of(consumer.endpoints, [](const Endpoint& each) { return each.port != 0; }));
+        QVERIFY2(consumer.log.isEmpty(), qPrintable(consumer.log.join(u'\n')));
+    }
+
+    void playsAScenarioAlongItsOwnTimeline() {
+        LabEnsembleOptions options = quick();
+        const auto scenario = scenario::parse(
+            "scenario \"s\"\nensemble zab replicas=5 seed=3\nexpect leader as A\nsay \"There is one.\"\n"
+            "at 4s kill A\nsay \"It is dead.\"\n",
+            "s");
+        options.scenario = *scenario;
+        Consumer consumer(options);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.sayings,
+                                  (QStringList{QStringLiteral("There is one."), QStringLiteral("It is dead.")}),
+                                  PatienceMs);
+        QVERIFY(consumer.upTo() >= VirtualTime::ofMs(4000));
+    }
+
+    /// At the calm pace an election takes some ten seconds.
+    void theFirstElectionIsShownOnlyIfTheScenarioSpeaksOfIt() {
+        LabEnsembleOptions options;
+        options.clientPort = 0;
+        options.scenario = *scenario::parse("expect leader\nwait 1s\nsay \"There is one.\"\n", "s");
+        Consumer late(options);
+        QTRY_VERIFY_WITH_TIMEOUT(!late.batches.empty() && late.leader, PatienceMs);
+        QVERIFY(late.batches.front()->upTo > VirtualTime::ofMs(100));
+        options.scenario = *scenario::parse("say \"Three nodes start.\"\nexpect leader\n", "s");
+        Consumer early(options);
+        QTRY_COMPARE_WITH_TIMEOUT(early.sayings, QStringList{QStringLiteral("Three nodes start.")}, PatienceMs);
+        QVERIFY(early.batches.front()->upTo == VirtualTime{});
+        QVERIFY(!early.leader);
+    }
+
+    /// The story keeps its last sentence: a failure is told beside it.
+    void aStepThatFailsIsNoSentenceOfTheStory() {
+        LabEnsembleOptions options = quick();
+        options.scenario = *scenario::parse("say \"Three nodes.\"\nkill 1\nexpect role 1 leading within 1s\n", "s");
+        Consumer consumer(options);
+        QTRY_VERIFY_WITH_TIMEOUT(!consumer.log.filter(QStringLiteral("s:3")).isEmpty(), PatienceMs);
+        QCOMPARE(consumer.sayings, QStringList{QStringLiteral("Three nodes.")});
+    }
+
+    /// A fault by hand ends the scenario, whose steps no longer fit. After a write by hand it goes on, and ends in the
+    /// same quiet way if a step fails.
+    void aScenarioEndsWhenTheUserTakesOver_data() {
+        QTest::addColumn<QString>("command");
+        QTest::addColumn<QString>("scenario");
+        QTest::newRow("a fault") << QStringLiteral("kill 1") << QStringLiteral("wait 600s\nsay late\n");
+        QTest::newRow("a write, and a step fails")
+            << QStringLiteral("client ada at 1") << QStringLiteral("expect role 1 leading within 4s\n");
+    }
+    void aScenarioEndsWhenTheUserTakesOver() {
+        QFETCH(QString, command);
+        QFETCH(QString, scenario);
+        LabEnsembleOptions options = quick();
+        options.scenario = *scenario::parse(scenario.toStdString(), "s");
+        Consumer consumer(options);
+        QSignalSpy ends(&consumer.handle.ensemble(), &Ensemble::takenOver);
+        consumer.user(qPrintable(command));
+        QTRY_COMPARE_WITH_TIMEOUT(ends.count(), 1, PatienceMs);
+        QVERIFY(consumer.sayings.isEmpty());
+        QVERIFY(consumer.log.filter(QStringLiteral("s:")).isEmpty());
+    }
+
+    /// At the calm pace, each sentence stands until it can be read. Who gives a command, pauses and continues, or makes
+    /// a step, need not wait.
+    void aSentenceStandsUntilItCanBeRead() {
+        LabEnsembleOptions options = quick();
+        options.pace = app::Pace{};
+        std::string text;
+        for (const char* const words : {"A", "B", "C", "D", "E", "F", "G"})
+            text += std::string("say ") + words + "\n";
+        options.scenario = *scenario::parse(text, "s");
+        // The timer starts before the first sentence can appear, so a busy machine can only lengthen what it measures.
+        QElapsedTimer since;
+        since.start();
+        const qint64 readingMs = LabClock::readingUs({"A", {}}) / 1000;
+        Consumer consumer(options);
+        const auto reaches = [&](int number) {
+            const auto said = [&] { return consumer.sayings.size() >= number; };
+            return QTest::qWaitFor(said, PatienceMs) && consumer.sayings.size() == number;
+        };
+        QVERIFY(reaches(1));
+        QVERIFY(reaches(2));
+        QVERIFY(since.elapsed() >= readingMs);
+        QVERIFY(consumer.paces.contains(QStringLiteral("waits until the sentence can be read")));
+        consumer.user("client ada at 1");
+        QVERIFY(reaches(3));
+        since.start();
+        consumer.handle.setPace(app::Pace{true, true, 1.0});
+        consumer.handle.setPace(app::Pace{});
+        QVERIFY(reaches(4));
+        QVERIFY(reaches(5));
+        QVERIFY(since.elapsed() >= readingMs);
+        consumer.handle.setPace(app::Pace{true, true, 1.0});
+        consumer.handle.stepEvent();
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.sayings.size(), 7, PatienceMs);
+    }
+
+    void aScenarioWaitsAtItsStartWhenPaused() {
+        LabEnsembleOptions options = paused();
+        options.scenario = *scenario::parse("kill 1\n", "s");
+        Consumer consumer(options);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, PatienceMs);
+        QCOMPARE(consumer.upTo().us, std::int64_t{0});
+    }
+
+    void handleJoinsItsThread() {
+        for (int i = 0; i < 20; ++i) {
+            Consumer consumer(quick());
+            if (i % 2 == 0) QTRY_VERIFY_WITH_TIMEOUT(!consumer.batches.empty(), PatienceMs);
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(LabEnsembleTest)
+
+}  // namespace tst_lab_ensemble
+
+#include "tst_lab_ensemble.moc"

@@ -1,0 +1,125 @@
+// Makes random sequences of commands, steps by hand and bytes of outside clients, saves each run to a file, opens the
+// file and plays it: the trace must be the same. A run that was opened can be saved again. Environment variables:
+// QS_RUN_SEED is the seed of the first sequence (default 1), QS_RUNS the number of sequences (default 300).
+#include <QTemporaryDir>
+#include <QTest>
+
+#include "app/backend/simulator/scenario_file.h"
+#include "engine/trace/stream/stream_hash.h"
+#include "tests/support/random_run.h"
+
+namespace tst_saved_runs {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The run with its whole trace as one batch.
+struct Live {
+    test::RandomRun random;
+    trace::Batch all;
+
+    explicit Live(std::uint64_t seed) : random(seed) {
+        while (auto batch = random.goOn())
+            append(all, std::move(*batch));
+    }
+};
+
+/// Hash of the trace, and the texts with their places in it.
+QString digest(const trace::Batch& batch, const trace::Setting& setting) {
+    trace::StreamHash hash(setting);
+    hash.add(batch);
+    QString out = QString::number(hash.value());
+    for (const trace::Saying& each : batch.sayings)
+        out += u" %1 %2 %3"_s.arg(each.at.us).arg(each.after).arg(QString::fromStdString(each.words.text));
+    return out;
+}
+
+}  // namespace
+
+class TstSavedRuns : public QObject {
+    Q_OBJECT
+
+    /// Saves the run, opens the file and plays it. Returns how it differs; empty: it does not.
+    QString playsToTheSame(LabRun& run, const QString& live) {
+        const QString file = m_folder.filePath(u"run.scenario"_s);
+        const QString saved = QString::fromStdString(run.log().text({"run"}, run.end()));
+        if (const auto problem = writeScenario(file, saved)) return QString::fromStdString(problem->message());
+        const auto opened = readScenario(file);
+        if (!opened) return QString::fromStdString(opened.error().message()) + u'\n' + saved;
+        scenario::Runner runner(*opened);
+        runner.run();
+        if (runner.failure()) return QString::fromStdString(runner.failure()->message()) + u'\n' + saved;
+        const QString played = digest(runner.takeBatch(), runner.lab().setting());
+        if (played == live && runner.lab().now() == run.lab().now()) return {};
+        return u"another trace: %1, not %2\n"_s.arg(played, live) + saved;
+    }
+
+    QTemporaryDir m_folder;
+
+private slots:
+    /// Each call takes back a command of the user, or the time that has run since the last one.
+    void movesAreTakenBackOneByOne() {
+        const auto run =
+            scenario::parse("settle\nby user\nkill 1\nsettle\nrestart 1\nsettle\nat 2s\nkill 2\nat 3s\n", "f");
+        QVERIFY(run.ok());
+        std::vector<std::size_t> left;
+        for (auto rest = withoutLastMove(*run); rest; rest = withoutLastMove(*rest))
+            left.push_back(rest->steps.size());
+        QVERIFY((left == std::vector<std::size_t>{8, 7, 6, 4, 2}));
+        QCOMPARE(run->steps.size(), std::size_t{9});
+    }
+
+    /// A client that has given its password may read again in the played run, and neither the trace nor the file holds
+    /// the password.
+    void aSavedRunHoldsNoPassword() {
+        LabRun run{sim::LabConfig()};
+        for (const char* order : {"client ada at all", "client eve at all", "client ada: auth digest ada:secret",
+                                  "client ada: create /diary Monday auth::cdrwa", "client eve: get /diary",
+                                  "client eve: auth digest ada:secret", "client eve: get /diary"}) {
+            run.runUntil(run.lab().now() + VirtualTime::ofMs(2000));
+            QVERIFY2(run.execute(*command::parse(order), trace::CommandSource::User, false).ok(), order);
+        }
+        run.runUntil(run.lab().now() + VirtualTime::ofMs(2000));
+        const trace::Batch all = run.takeBatch();
+        std::vector<tree::ErrorCode> reads;
+        for (const trace::Record& each : all.records) {
+            const auto* answer = trace::as<trace::ClientReturn>(each);
+            if (answer && answer->opcode == 4) reads.push_back(answer->error);
+        }
+        QVERIFY((reads == std::vector{tree::ErrorCode::NoAuth, tree::ErrorCode::Ok}));
+        for (const Text& text : all.texts)
+            QVERIFY2(text.english.find("secret") == std::string::npos, text.english.c_str());
+        const QString difference = playsToTheSame(run, digest(all, run.lab().setting()));
+        QVERIFY2(difference.isEmpty(), qPrintable(difference));
+        QFile saved(m_folder.filePath(u"run.scenario"_s));
+        QVERIFY(saved.open(QIODevice::ReadOnly));
+        const QByteArray text = saved.readAll();
+        QVERIFY(text.contains("auth hashed") && !text.contains("secret"));
+    }
+
+    void aSavedRunGivesTheSameTrace() {
+        const auto first = static_cast<std::uint64_t>(std::max(qEnvironmentVariableIntValue("QS_RUN_SEED"), 1));
+        const int runs = qEnvironmentVariableIsSet("QS_RUNS") ? qEnvironmentVariableIntValue("QS_RUNS") : 300;
+        for (std::uint64_t seed = first; seed < first + static_cast<std::uint64_t>(runs); ++seed) {
+            Live live(seed);
+            const QString trace = digest(live.all, live.random.run.lab().setting());
+            QString difference = playsToTheSame(live.random.run, trace);
+            QVERIFY2(difference.isEmpty(), qPrintable(u"QS_RUN_SEED=%1 QS_RUNS=1: %2"_s.arg(seed).arg(difference)));
+            LabRun again(*readScenario(m_folder.filePath(u"run.scenario"_s)));
+            while (again.playing())
+                again.step();
+            difference = playsToTheSame(again, trace);
+            QVERIFY2(difference.isEmpty(),
+                     qPrintable(u"QS_RUN_SEED=%1 QS_RUNS=1, saved again: %2"_s.arg(seed).arg(difference)));
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TstSavedRuns)
+
+}  // namespace tst_saved_runs
+
+#include "tst_saved_runs.moc"

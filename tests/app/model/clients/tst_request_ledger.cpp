@@ -1,0 +1,218 @@
+// Tests RequestLedger: it matches answers with the requests of the program's own clients, and finds the client of a
+// session.
+#include <QTest>
+
+#include "app/model/clients/request_ledger.h"
+#include "tests/support/small_ensemble.h"
+
+namespace tst_request_ledger {
+
+using namespace qs;
+using namespace qs::app;
+
+namespace {
+
+struct Bench {
+    test::SmallEnsemble ensemble;
+    RequestLedger ledger;
+    std::vector<RequestAnswer> answers;
+
+    Bench() {
+        ensemble.observer = [this](const trace::Batch& batch) {
+            for (const RequestAnswer& answer : ledger.observe(batch, ensemble.index.tables()))
+                answers.push_back(answer);
+        };
+    }
+    void run(const std::string& text) {
+        ensemble.run(text);
+        ensemble.flush();
+    }
+};
+
+}  // namespace
+
+class TstRequestLedger : public QObject {
+    Q_OBJECT
+
+private slots:
+    void a_refusal_finds_its_request() {
+        Bench b;
+        b.run("client ada: create /a x");
+        b.run("client ada: create /a x");
+        QCOMPARE(b.answers.size(), std::size_t{2});
+        QVERIFY(b.answers[0].error == tree::ErrorCode::Ok);
+        QVERIFY(b.answers[1].error == tree::ErrorCode::NodeExists);
+        QCOMPARE(b.answers[1].client, std::string("ada"));
+        QCOMPARE(b.answers[1].request.path, std::string("/a"));
+    }
+
+    void a_session_gets_the_name_of_the_only_client_that_can_be_it() {
+        Bench b;
+        b.ensemble.answers = false;
+        b.ensemble.run("client ada: create /a x");
+        b.run("client bob: create /b x");
+        QCOMPARE(b.ledger.clientOf(b.ensemble.sessionOf("ada")), std::string("ada"));
+        QCOMPARE(b.ledger.clientOf(b.ensemble.sessionOf("bob")), std::string("bob"));
+        QCOMPARE(b.ledger.clientOf(SessionId{99}), std::string());
+    }
+
+    /// A client that only stays at its node has its name, too, so that no view has to call it by its session.
+    void a_session_has_a_name_before_its_first_request() {
+        Bench b;
+        const auto open = [&b](std::uint32_t connection, std::int64_t session) {
+            b.ensemble.record(b.ensemble.Leader, trace::ClientConnected{ConnectionId{connection}, false});
+            b.ensemble.record(b.ensemble.Leader,
+                              trace::SessionOpened{ConnectionId{connection}, SessionId{session}, 4000, false});
+            b.ensemble.flush();
+        };
+        const std::string here = toString(b.ensemble.Leader);
+        for (const std::string& start : {"client carl at " + here, "client ben at " + here})
+            b.ensemble.record({}, trace::CommandIssued{trace::CommandSource::User, b.ensemble.text(start)});
+        open(2, 0x71);
+        open(4, 0x72);
+        open(6, 0x73);
+        QCOMPARE(b.ledger.clientOf(SessionId{0x71}), std::string("carl"));
+        QCOMPARE(b.ledger.clientOf(SessionId{0x72}), std::string("ben"));
+        QCOMPARE(b.ledger.clientOf(SessionId{0x73}), std::string());
+    }
+
+    void equal_requests_at_once_find_their_clients() {
+        Bench b;
+        b.ensemble.answers = false;
+        for (const char* text :
+             {"client bob at 1", "client ada at 1", "client bob: create /a x", "client ada: create /a x"})
+            b.ensemble.run(text);
+        b.ensemble.flush();
+        QCOMPARE(b.ledger.clientOf(b.ensemble.sessionOf("ada")), std::string("ada"));
+        QCOMPARE(b.ledger.clientOf(b.ensemble.sessionOf("bob")), std::string("bob"));
+    }
+
+    /// The program of ada opens a second session, while a request of the first one still waits.
+    void a_new_session_is_that_of_a_client_without_one() {
+        Bench b;
+        b.run("client ada: create /a x");
+        b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
+        for (const char* command : {"client ada: get /a", "client ada-2 at 1", "client ada-2: get /a"})
+            b.ensemble.record({}, trace::CommandIssued{trace::CommandSource::User, b.ensemble.text(command)});
+        const ConnectionId connection{20};
+        const SessionId session{0x99};
+        b.ensemble.record(b.ensemble.Leader, trace::ClientConnected{connection, false});
+        b.ensemble.record(b.ensemble.Leader, trace::SessionOpened{connection, session, 4000, false});
+        b.ensemble.flush();
+        QCOMPARE(b.ledger.clientOf(session), std::string("ada-2"));
+        b.ensemble.record(b.ensemble.Leader, trace::ClientCall{connection, session, 1, 4, b.ensemble.text("/a")});
+        b.ensemble.flush();
+        QCOMPARE(b.ledger.clientOf(session), std::string("ada-2"));
+    }
+
+    /// A store without a leader has no history: a client reads what its node has on disk, siblings beside each other.
+    void a_client_of_a_store_reads_what_its_node_has() {
+        Bench b;
+        std::vector<trace::TxnRef> writes;
+        for (const char* data : {"1", "2", "3"})
+            writes.push_back(b.ensemble.apply(tree::SetDataTxn{"/a", tree::Data(data), 0}));
+        b.ensemble.record(b.ensemble.Leader, trace::VersionKept{writes[0], {}});
+        b.ensemble.record(b.ensemble.Follower, trace::VersionKept{writes[2], {}});
+        b.run("client ada: get /a");
+        QCOMPARE(b.answers.back().read->data, std::optional<std::string>("1"));
+        b.ensemble.record(b.ensemble.Leader, trace::VersionKept{writes[1], {}});
+        b.run("client ada: get /a");
+        QCOMPARE(b.answers.back().read->data, std::optional<std::string>("2\n1"));
+    }
+
+    void a_refused_multi_says_what_refused_it() {
+        Bench b;
+        b.run("client ada: create /a x");
+        b.run("client ada: multi set /a y 0; create /a z");
+        QVERIFY(b.answers.back().error == tree::ErrorCode::NodeExists);
+        b.run("client ada: multi set /a y 0; create /b z");
+        QVERIFY(b.answers.back().error == tree::ErrorCode::Ok);
+    }
+
+    void a_lost_connection_leaves_the_outcome_unknown() {
+        Bench b;
+        b.ensemble.answers = false;
+        b.run("client ada: set /a x");
+        QVERIFY(b.answers.empty());
+        b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
+        b.ensemble.flush();
+        QCOMPARE(b.answers.size(), std::size_t{1});
+        QVERIFY(!b.answers[0].known);
+    }
+
+    void so_does_a_server_that_is_killed() {
+        Bench b;
+        b.ensemble.answers = false;
+        b.run("client ada: set /a x");
+        b.ensemble.record(b.ensemble.Leader, trace::NodeKilled{1});
+        b.ensemble.flush();
+        QCOMPARE(b.answers.size(), std::size_t{1});
+        QVERIFY(!b.answers[0].known);
+    }
+
+    /// The session of a program that was killed lives on for a while, and must not pass for that of the new one.
+    void a_program_started_anew_takes_its_name_over() {
+        Bench b;
+        const SessionId killed{0x77};
+        const SessionId fresh{0x78};
+        const auto open = [&b](std::uint32_t number, SessionId session, bool resumed) {
+            const ConnectionId connection{number};
+            b.ensemble.record(b.ensemble.Leader, trace::ClientConnected{connection, true});
+            b.ensemble.flush();
+            b.run("name conn " + std::to_string(number) + " python3");
+            b.ensemble.record(b.ensemble.Leader, trace::SessionOpened{connection, session, 4000, resumed});
+            b.ensemble.flush();
+        };
+        open(51, killed, false);
+        b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{ConnectionId{51}, killed, {}});
+        open(53, fresh, false);
+        QCOMPARE(b.ledger.outsideName(fresh), std::string("python3"));
+        QCOMPARE(b.ledger.outsideName(killed), std::string("python3 #1"));
+        open(55, killed, true);  // it was not killed: the newest connection has the name
+        QCOMPARE(b.ledger.outsideName(killed), std::string("python3"));
+        QCOMPARE(b.ledger.outsideName(fresh), std::string("python3 #2"));
+        b.ensemble.record(b.ensemble.Leader, trace::SessionExpired{killed});
+        open(57, SessionId{0x79}, false);  // the same program with its next session
+        QCOMPARE(b.ledger.outsideName(killed), std::string("python3"));
+        QCOMPARE(b.ledger.outsideName(SessionId{0x79}), std::string("python3"));
+    }
+
+    void an_outside_client_keeps_its_requests_under_another_name() {
+        Bench b;
+        const ConnectionId connection{51};
+        const SessionId session{0x77};
+        b.ensemble.record(b.ensemble.Leader, trace::ClientConnected{connection, true});
+        b.ensemble.record(b.ensemble.Leader, trace::SessionOpened{connection, session, 4000, false});
+        b.ensemble.record(b.ensemble.Leader, trace::ClientCall{connection, session, 1, 4, b.ensemble.text("/a")});
+        b.ensemble.flush();
+        QCOMPARE(b.ledger.outsideName(session), std::string("client 1"));
+        b.run("name conn 51 billing");
+        QCOMPARE(b.ledger.outsideName(session), std::string("billing"));
+        b.ensemble.record(b.ensemble.Leader,
+                          trace::ClientReturn{connection, session, 1, 4, tree::ErrorCode::Ok, {}, 0});
+        b.ensemble.flush();
+        const auto last = b.ledger.history().last("billing", VirtualTime::ofMs(1));
+        QCOMPARE(last->request.path, std::string("/a"));
+        QVERIFY(!last->at.isNever());
+        QVERIFY(b.answers.empty());
+    }
+
+    void the_history_tells_what_was_open_at_a_moment() {
+        Bench b;
+        b.ensemble.answers = false;
+        b.run("client ada: set /a x");
+        b.ensemble.pass(1000);
+        b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
+        b.ensemble.flush();
+        const RequestHistory& history = b.ledger.history();
+        QVERIFY(history.last("ada", VirtualTime::ofMs(999))->at.isNever());
+        QVERIFY(!history.last("ada", VirtualTime::ofMs(1000))->known);
+        QVERIFY(!history.last("bob", VirtualTime::ofMs(1000)));
+    }
+};
+
+QTEST_MAIN(TstRequestLedger)
+
+}  // namespace tst_request_ledger
+
+#include "tst_request_ledger.moc"

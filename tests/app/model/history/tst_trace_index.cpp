@@ -1,0 +1,397 @@
+#include <QAbstractItemModelTester>
+#include <QApplication>
+#include <QSignalSpy>
+#include <QTest>
+#include <deque>
+
+#include "app/model/history/trace_index.h"
+#include "app/model/run/event_log_model.h"
+#include "app/model/run/present_sink.h"
+#include "app/model/run/run.h"
+#include "app/model/state/role_timers.h"
+#include "app/model/text/status_sentence.h"
+#include "tests/support/batches.h"
+#include "tests/support/picture_summary.h"
+#include "tests/support/sliced_work.h"
+#include "tests/support/small_ensemble.h"
+
+namespace tst_trace_index {
+
+using namespace qs;
+using namespace qs::app;
+
+namespace {
+const auto Z1 = Zxid::of(Epoch{1}, 1);
+const auto Z2 = Zxid::of(Epoch{1}, 2);
+
+QString sentence(const TraceIndex& index) {
+    return statusSentence(index.shown(), index.membership());
+}
+
+/// A run of many small batches, with messages, commits, cut links, restarts and tree resets.
+std::vector<trace::Batch> longRun(int transactions) {
+    std::vector<trace::Batch> out;
+    test::Batches b;
+    std::deque<std::uint64_t> onTheWay;
+    VirtualTime at;
+    b.add(at, 1, trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{1}, Epoch{1}, {}});
+    for (int i = 1; i <= transactions; ++i) {
+        at = at + VirtualTime::ofMs(1 + i % 7);
+        const auto zxid = Zxid::of(Epoch{1}, static_cast<std::uint32_t>(i));
+        const auto txn = b.create(zxid, "/n" + std::to_string(i));
+        b.add(at, 1, trace::Proposed{txn, zxid});
+        onTheWay.push_back(b.add(at, 1, b.message(2, trace::MessageKind::Proposal, zxid, at + VirtualTime::ofMs(10))));
+        b.add(at, 2 + i % 2, trace::TimerSet{trace::TimerKind::LeaderTick, at + VirtualTime::ofMs(500)});
+        b.add(at, 2, trace::TxnLogged{txn, zxid});
+        b.add(at, 1, trace::ProposalAcked{NodeId{2}, zxid});
+        if (i % 5 != 0) b.add(at, 1, trace::Committed{txn, zxid, 6});
+        b.add(at, 1 + i % 3, trace::Applied{txn, zxid});
+        if (i % 11 == 0) b.add(at, 3, trace::TreeReset{{txn.index / 2}, {}});
+        const auto state = i % 2 == 0 ? trace::LinkState::Cut : trace::LinkState::Up;
+        if (i % 13 < 2) b.add(at, 0, trace::LinkChanged{NodeId{1}, NodeId{3}, state});
+        if (i % 3 == 0) b.add(at, 1, trace::MessageHeld{onTheWay.back()});
+        if (onTheWay.size() > 4) {
+            b.add(at, 2, trace::MessageReceived{onTheWay.front(), NodeId{1}, trace::MessageKind::Proposal, {}});
+            onTheWay.pop_front();
+        }
+        if (i % 97 == 0) b.add(at, 3, trace::NodeKilled{1});
+        if (i % 97 == 1) b.add(at, 3, trace::NodeStarted{2});
+        out.push_back(b.take());
+    }
+    return out;
+}
+}  // namespace
+
+class TestTraceIndex : public QObject {
+    Q_OBJECT
+private slots:
+    /// A replica in read-only mode expires the sessions of its own clients, as a leader does those of the ensemble.
+    void sessionsAreTimedInReadOnlyModeToo() {
+        TraceIndex index{trace::Setting{Membership::ofSize(3, 0)}};
+        test::Batches b;
+        const auto runsAfter = [&](const trace::Event& event) {
+            b.add({}, 1, event);
+            index.append(b.take());
+            return runsInRole(trace::TimerKind::SessionTick, index.node(NodeId{1}));
+        };
+        QVERIFY(!runsAfter(trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}}));
+        QVERIFY(runsAfter(trace::ReadOnlyChanged{true, {}}));
+        QVERIFY(!runsAfter(trace::ReadOnlyChanged{false, {}}));
+    }
+
+    void messagesLiveBetweenSendAndReceipt() {
+        TraceIndex index({Membership::ofSize(3, 0)});
+        test::Batches b;
+        const auto sent =
+            b.add(VirtualTime::ofMs(10), 1, b.message(2, trace::MessageKind::Ack, Z1, VirtualTime::ofMs(20)));
+        index.append(b.take());
+        QCOMPARE(index.flights().size(), std::size_t{1});
+        QCOMPARE(index.flights().at(sent).fraction(VirtualTime::ofMs(15)), 0.5);
+        b.add(VirtualTime::ofMs(16), 1, trace::LinkChanged{NodeId{1}, NodeId{2}, trace::LinkState::Cut});
+        b.add(VirtualTime::ofMs(16), 1, trace::MessageHeld{sent});
+        index.append(b.take());
+        QVERIFY(index.linkCut(NodeId{1}, NodeId{2}));
+        QVERIFY(!index.linkCut(NodeId{2}, NodeId{1}));
+        QCOMPARE(index.flights().at(sent).fraction(VirtualTime::ofMs(900)), 0.6);
+        b.add(VirtualTime::ofMs(1000), 1, trace::MessageReleased{sent, VirtualTime::ofMs(1010)});
+        index.append(b.take());
+        QCOMPARE(index.flights().at(sent).fraction(VirtualTime::ofMs(1005)), 0.8);
+        b.add(VirtualTime::ofMs(1010), 2, trace::MessageReceived{sent, NodeId{1}, trace::MessageKind::Ack, {}});
+        index.append(b.take());
+        QVERIFY(index.flights().empty());
+    }
+
+    void treesFollowTheirHistory() {
+        TraceIndex index({Membership::ofSize(3, 0)});
+        test::Batches b;
+        const auto t1 = b.create(Z1, "/a");
+        const auto t2 = b.create(Z2, "/b");
+        b.add({}, 1, trace::TreeReset{{}, {}});
+        b.add({}, 1, trace::Applied{t1, Z1});
+        b.add({}, 1, trace::Applied{t2, Z2});
+        index.append(b.take());
+        QVERIFY(index.node(NodeId{1}).tree.find("/b"));
+        b.add({}, 1, trace::TreeReset{t1, Z1});
+        b.add({}, 2, trace::TreeReset{t2, Z2});
+        index.append(b.take());
+        QVERIFY(index.node(NodeId{1}).tree.find("/a"));
+        QVERIFY(!index.node(NodeId{1}).tree.find("/b"));
+        QVERIFY(index.node(NodeId{2}).tree.find("/b"));
+    }
+
+    void proposalFillsAndFades() {
+        TraceIndex index({Membership::ofSize(3, 0)});
+        test::Batches b;
+        const auto txn = b.create(Z1, "/a");
+        b.add({}, 1, trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{1}, Epoch{1}, {}});
+        b.add({}, 1, trace::Proposed{txn, Z1});
+        b.add({}, 2, trace::TxnLogged{txn, Z1});
+        b.add({}, 1, trace::ProposalAcked{NodeId{2}, Z1});
+        index.append(b.take());
+        QCOMPARE(index.proposals().size(), std::size_t{1});
+        QVERIFY(index.proposals().front().acked.contains(NodeId{2}));
+        QVERIFY(!index.proposals().front().committed);
+        b.add(VirtualTime::ofMs(5), 1, trace::Committed{txn, Z1, 6});
+        index.append(b.take());
+        QVERIFY(index.proposals().front().committed);
+        b.add(VirtualTime::ofMs(5000), 1, trace::TimerFired{});
+        index.append(b.take());
+        QCOMPARE(index.proposals().size(), std::size_t{1});  // the newest stays in view
+        const auto next = b.create(Z2, "/b");
+        b.add(VirtualTime::ofMs(5000), 1, trace::Proposed{next, Z2});
+        index.append(b.take());
+        QCOMPARE(index.proposals().size(), std::size_t{1});
+        QVERIFY(index.proposals().front().txn == next);
+        b.add(VirtualTime::ofMs(5005), 1, trace::Committed{next, Z2, 6});
+        b.add(VirtualTime::ofMs(5010), 1,
+              trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, Epoch{1}, {}});
+        b.add(VirtualTime::ofMs(9000), 1, trace::TimerFired{});
+        index.append(b.take());
+        QVERIFY(index.proposals().empty());
+        QCOMPARE(index.activity().between({}, VirtualTime::ofMs(250), {}, 10).front().committed, 1);
+    }
+
+    void statusSaysWhatIsGoingOn() {
+        TraceIndex index({Membership::ofSize(3, 0)});
+        QCOMPARE(sentence(index), QStringLiteral("Nobody can write with only 0 of 3 nodes (a quorum is 2)."));
+        test::Batches b;
+        for (int n = 1; n <= 3; ++n) {
+            b.add({}, n, trace::NodeStarted{1});
+            b.add({}, n, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
+        }
+        index.append(b.take());
+        QCOMPARE(sentence(index), QStringLiteral("Nobody can write yet: the nodes elect a leader."));
+        b.add({}, 3, trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{1}, {}});
+        b.add({}, 3, trace::ServingStarted{Epoch{1}, {}, {}});
+        index.append(b.take());
+        QCOMPARE(sentence(index), QStringLiteral("Node 3 is elected: it can write once a quorum follows it."));
+        b.add({}, 1, trace::RoleChanged{trace::Role::Following, trace::Phase::Broadcast, NodeId{3}, Epoch{1}, {}});
+        b.add({}, 1, trace::ServingStarted{Epoch{1}, {}, {}});
+        index.append(b.take());
+        QCOMPARE(sentence(index), QStringLiteral("Node 3 leads, and nodes 1 and 3 can write."));
+    }
+
+    void thePastIsWhatThePresentWas() {
+        const auto run = longRun(1500);
+        TraceIndex index({Membership::ofSize(3, 0)});
+        std::map<std::uint64_t, QString> was;  // summary after each batch, by the seq of its last record
+        for (const trace::Batch& batch : run) {
+            index.append(batch);
+            was.emplace(index.shown().seq(), test::summaryOf(index.shown()));
+        }
+        QVERIFY(index.records().size() > 3 * 4096);
+        QVERIFY(index.isLive());
+        QSignalSpy moved(&index, &TraceIndex::momentChanged);
+        std::uint64_t jump = 1;
+        for (int i = 0; i < 300; ++i) {
+            jump = jump * 6364136223846793005u + 1442695040888963407u;
+            const auto it = std::next(was.begin(), static_cast<std::ptrdiff_t>((jump >> 33) % was.size()));
+            const VirtualTime moment = index.records().at(it->first).at;
+            if (it->first == index.records().size()) continue;
+            if (i % 2 == 0) {
+                index.showRecord(it->first);
+            } else {
+                index.showMoment(moment);
+            }
+            QVERIFY(!index.isLive());
+            QCOMPARE(test::summaryOf(index.shown()), it->second);
+        }
+        QVERIFY(moved.count() > 200);
+        index.showLive();
+        QCOMPARE(test::summaryOf(index.shown()), std::prev(was.end())->second);
+    }
+
+    void recordsKnowTheirEffects() {
+        RecordStore records;
+        trace::Batch batch;
+        batch.records = {{1, {}, 0, NodeId{1}, trace::NodeFrozen{}},
+                         {2, VirtualTime::ofMs(3), 1, NodeId{1}, trace::NodeThawed{}},
+                         {3, VirtualTime::ofMs(3), 2, NodeId{1}, trace::NodeThawed{}},
+                         {4, VirtualTime::ofMs(5), 1, NodeId{1}, trace::NodeThawed{}}};
+        records.append(batch);
+        QCOMPARE(records.effectsOf(1), (std::vector<std::uint64_t>{2, 4}));
+        QCOMPARE(records.effectsOf(4), std::vector<std::uint64_t>{});
+        QCOMPARE(records.lastAt(VirtualTime::ofMs(3)), std::uint64_t{3});
+        QCOMPARE(records.lastAt(VirtualTime::ofMs(4)), std::uint64_t{3});
+        QCOMPARE(records.lastAt(VirtualTime::ofMs(-1)), std::uint64_t{0});
+    }
+
+    void thePastTakesNoCommands() {
+        struct Sink : CommandSink {
+            void submit(const command::Command&) override { ++taken; }
+            int taken = 0;
+        } behind;
+        TraceIndex index({Membership::ofSize(3, 0)});
+        for (const trace::Batch& batch : longRun(3))
+            index.append(batch);
+        PresentSink sink(behind, index);
+        QSignalSpy refused(&sink, &PresentSink::refused);
+        index.showRecord(5);
+        sink.submit(command::HealAll{});
+        QCOMPARE(behind.taken, 0);
+        QCOMPARE(refused.count(), 1);
+        index.showLive();
+        sink.submit(command::HealAll{});
+        QCOMPARE(behind.taken, 1);
+    }
+
+    /// After the first click of a double click another node may lead.
+    void aDoubleClickBreaksOneLeader() {
+        struct Sink : CommandSink {
+            void submit(const command::Command& command) override { taken << commandText(command); }
+            QStringList taken;
+        } behind;
+        TraceIndex index({Membership::ofSize(3, 0)});
+        PresentSink sink(behind, index);
+        const command::Command kill = command::Kill{{command::NodeSelector::leader()}};
+        const command::Command cut = command::parse("cut minority<->majority").value();
+        for (int i = 0; i < 2; ++i) {
+            sink.submit(kill);
+            sink.submit(command::HealAll{});
+        }
+        QCOMPARE(behind.taken.join(u','), QStringLiteral("kill leader,heal all,heal all"));
+        behind.taken.clear();
+        sink.submitAll({cut});
+        sink.submitAll({command::HealAll{}, cut});
+        QCOMPARE(behind.taken.join(u','), QStringLiteral("cut minority<->majority"));
+        sink.submit(kill);
+        QTest::qWait(3 * QApplication::doubleClickInterval());
+        sink.submit(kill);
+        QCOMPARE(behind.taken.join(u','), QStringLiteral("cut minority<->majority,kill leader,kill leader"));
+    }
+
+    void eventListHidesChatterUntilAsked() {
+        RecordStore records;
+        EventLogModel model(records);
+        QAbstractItemModelTester tester(&model);
+        test::Batches b;
+        b.add({}, 1, trace::NodeKilled{1});
+        b.add({}, 1, trace::TimerFired{trace::TimerKind::LeaderTick});
+        records.append(b.take());
+        model.follow();
+        test::finishSlicedWork();
+        QCOMPARE(model.rowCount(), 1);
+        model.setShowAll(true);
+        test::finishSlicedWork();
+        QCOMPARE(model.rowCount(), 2);
+        model.setFilter(QStringLiteral("KILLED"));
+        test::finishSlicedWork();
+        QCOMPARE(model.rowCount(), 1);
+        QCOMPARE(model.data(model.index(0, EventLogModel::What)).toString(), QStringLiteral("node 1: is killed"));
+        QCOMPARE(model.rowOf(1), 0);
+        QCOMPARE(model.rowOf(2), -1);
+    }
+
+    /// A client has the same name here as in the picture, and all that it does is found by it.
+    void eventsNameTheirClient() {
+        test::SmallEnsemble ensemble;
+        Run run(trace::Setting{Membership::ofSize(3, 0)});
+        ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
+        for (const char* text : {"client ada: create /a x", "client bob: create /b x"})
+            ensemble.run(text);
+        ensemble.settle();
+        run.log.setFilter(QStringLiteral("client ada"));
+        test::finishSlicedWork();
+        QStringList rows;
+        for (int row = 0; row < run.log.rowCount(); ++row)
+            rows << run.log.index(row, EventLogModel::What).data().toString();
+        const auto has = [&rows](const char* text) {
+            return std::ranges::any_of(rows, [text](const QString& row) { return row.endsWith(QLatin1String(text)); });
+        };
+        QVERIFY2(has(": client ada asks create2 /a"), qPrintable(rows.join(u'\n')));
+        QVERIFY(has(": proposes 1:2 create /a (1 byte(s)), for client ada"));
+        QVERIFY(has(": session of client ada opens (4000 ms)"));
+        QVERIFY(!rows.join(u' ').contains(QStringLiteral("bob")));
+    }
+
+    /// A client that gets no session tries for minutes. Whatever else happens keeps its row.
+    void vainConnectionsShareARow() {
+        RecordStore records;
+        EventLogModel model(records);
+        QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
+        test::Batches b;
+        std::uint32_t connection = 0;
+        const auto end = [&](int node, int times, SessionId session = {}) {
+            for (int i = 0; i < times; ++i)
+                b.add({}, node, trace::ClientDisconnected{ConnectionId{++connection}, session, {}});
+            records.append(b.take());
+            model.follow();
+            test::finishSlicedWork();
+        };
+        const auto text = [&model](int row) { return model.index(row, EventLogModel::What).data().toString(); };
+        end(4, 1);
+        const QString alone = text(0);
+        end(4, 19);
+        QCOMPARE(model.rowCount(), 1);
+        QCOMPARE(text(0), alone + QStringLiteral(" (and 19 more)"));
+        end(5, 1);                   // another node
+        end(4, 2, SessionId{0x77});  // sessions that lose their connections
+        QCOMPARE(model.rowCount(), 4);
+        b.add({}, 4, trace::SessionOpened{ConnectionId{99}, SessionId{0x78}, 4000, false});
+        end(4, 3);
+        QCOMPARE(model.rowCount(), 6);
+        model.setFilter(QStringLiteral("connection 7 "));
+        test::finishSlicedWork();
+        QCOMPARE(model.rowCount(), 1);  // who looks for one finds it
+        model.setFilter({});
+        test::finishSlicedWork();
+        QCOMPARE(model.rowCount(), 6);
+        model.setShowAll(true);
+        test::finishSlicedWork();
+        QCOMPARE(model.rowCount(), 27);
+    }
+
+    /// One cut is one fault, and one Heal is one row.
+    void linksOfOneCommandShareARow() {
+        RecordStore records;
+        EventLogModel model(records);
+        test::Batches b;
+        const auto change = [&](bool ordered, trace::LinkState state) {
+            const std::uint64_t command = b.add({}, 1, trace::TimerFired{trace::TimerKind::LeaderTick});
+            for (const auto& [from, to] : {std::pair(1, 3), std::pair(3, 1), std::pair(2, 3), std::pair(3, 2)})
+                b.add({}, 0, trace::LinkChanged{NodeId{std::uint8_t(from)}, NodeId{std::uint8_t(to)}, state},
+                      ordered ? command : 0);
+            records.append(b.take());
+            model.follow();
+            test::finishSlicedWork();
+        };
+        change(true, trace::LinkState::Cut);
+        QCOMPARE(model.rowCount(), 1);
+        QCOMPARE(model.index(0, EventLogModel::What).data().toString(), QStringLiteral("link 1->3 cut (and 3 more)"));
+        change(true, trace::LinkState::Up);
+        QCOMPARE(model.rowCount(), 2);
+        change(false, trace::LinkState::Cut);
+        QCOMPARE(model.rowCount(), 6);
+        model.setShowAll(true);
+        test::finishSlicedWork();
+        QCOMPARE(model.rowCount(), 15);
+    }
+
+    /// The run is longer than the model reads in one slice. readTo() reads the records up to a given one immediately;
+    /// the model reads the rest in later turns of the event loop.
+    void longRunsAreReadInSlices() {
+        RecordStore records;
+        EventLogModel model(records);
+        QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
+        model.setShowAll(true);
+        test::Batches b;
+        constexpr int Many = 200'000;
+        for (int i = 0; i < Many; ++i)
+            b.add({}, 1, trace::NodeFrozen{});
+        records.append(b.take());
+        model.readTo(Many / 2);
+        QCOMPARE(model.rowCount(), Many / 2);
+        QCOMPARE(model.rowOf(Many / 2), Many / 2 - 1);
+        model.setFilter(QStringLiteral("no record holds this"));
+        QCOMPARE(model.rowCount(), 0);
+        model.setFilter({});
+        test::finishSlicedWork();
+        QCOMPARE(model.rowCount(), Many);
+    }
+};
+
+QTEST_MAIN(TestTraceIndex)
+
+}  // namespace tst_trace_index
+
+#include "tst_trace_index.moc"

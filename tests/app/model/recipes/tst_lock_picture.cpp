@@ -1,0 +1,403 @@
+// Tests the picture of a lock that is made of znodes, sessions and watches alone: for the program's own clients, and
+// for the names that kazoo, Curator and others give.
+#include <QTest>
+
+#include "app/model/recipes/lock_picture.h"
+#include "app/model/recipes/recipe_paths.h"
+#include "engine/base/phrases.h"
+#include "tests/support/small_ensemble.h"
+
+namespace tst_lock_picture {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A lock whose znodes belong to clients of other programs.
+struct Bench {
+    test::SmallEnsemble ensemble;
+    ClientFacts clients;
+    std::uint32_t connections = 900;
+
+    Bench() {
+        ensemble.observer = [this](const trace::Batch& batch) { clients.observe(batch, ensemble.index.tables()); };
+        ensemble.create("/lock");
+    }
+    /// A client joins the queue with a znode of that name, and has the name `who`, if that is not empty.
+    void join(const std::string& client, const std::string& znode, const std::string& who = {}) {
+        const SessionId session = ensemble.sessionOf(client);
+        if (!who.empty()) ensemble.run("name conn " + std::to_string(ensemble.connectionOf(client).value) + ' ' + who);
+        ensemble.create("/lock/" + znode, "10.0.0.7", tree::ZnodeKind::Ephemeral, session);
+    }
+    void watch(const std::string& client, const std::string& path, tree::WatchKind kind = tree::WatchKind::DataWatch) {
+        ensemble.record(
+            test::SmallEnsemble::Leader,
+            trace::WatchSet{ensemble.connectionOf(client), ensemble.sessionOf(client), kind, ensemble.text(path)});
+    }
+    void expire(SessionId session) {
+        ensemble.record(test::SmallEnsemble::Leader, trace::SessionExpired{session});
+        ensemble.apply(tree::CloseSessionTxn{}, session);
+    }
+    /// A program connects as one does to a server process, and gets its name after its session.
+    SessionId program(const std::string& name) {
+        const ConnectionId connection{++connections};
+        const SessionId session{connections};
+        ensemble.apply(tree::CreateSessionTxn{6000}, session);
+        ensemble.record(test::SmallEnsemble::Leader, trace::ClientConnected{connection, true});
+        ensemble.record(test::SmallEnsemble::Leader, trace::SessionOpened{connection, session, 6000, false});
+        ensemble.flush();
+        ensemble.run("name conn " + std::to_string(connections) + ' ' + name);
+        return session;
+    }
+    SessionId joinAsProgram(const std::string& name, int number) {
+        const SessionId session = program(name);
+        ensemble.create("/lock/x__lock__000000000" + std::to_string(number), name, tree::ZnodeKind::Ephemeral, session);
+        return session;
+    }
+    /// A server tells a program that its session has expired.
+    void refuse() {
+        const ConnectionId connection{++connections};
+        ensemble.record(test::SmallEnsemble::Leader, trace::ClientConnected{connection, true});
+        ensemble.record(test::SmallEnsemble::Leader,
+                        trace::ClientDisconnected{connection, {}, ensemble.said(say<Phrase::SessionExpired>())});
+    }
+    /// The program of the session closes its connection, as the system does for a process that ends.
+    void leave(SessionId session) {
+        const ConnectionId connection{static_cast<std::uint32_t>(session.value)};
+        ensemble.record(test::SmallEnsemble::Leader,
+                        trace::ClientDisconnected{connection, session, ensemble.said(say<Phrase::ClientClosed>())});
+    }
+    void ask(SessionId session, std::int32_t opcode, const std::string& path) {
+        const ConnectionId connection{static_cast<std::uint32_t>(session.value)};
+        ensemble.record(test::SmallEnsemble::Leader,
+                        trace::ClientCall{connection, session, 1, opcode, ensemble.text(path)});
+    }
+    QString story() { return lossInWords(look().lost.at(0)); }
+    LockPicture look() {
+        ensemble.flush();
+        return lockPictureOf("/lock", ensemble.index, clients);
+    }
+    static QStringList holders(const LockPicture& lock) {
+        QStringList out;
+        for (const LockPlace& place : lock.queue)
+            if (place.holds) out << place.who;
+        return out;
+    }
+};
+
+}  // namespace
+
+class TstLockPicture : public QObject {
+    Q_OBJECT
+
+private slots:
+    /// The names of kazoo begin with a random number, so the order of the names is not that of the queue.
+    void the_lowest_number_holds() {
+        Bench b;
+        b.join("c", "0aa__lock__0000000002", "cem");
+        b.join("a", "ffe__lock__0000000000", "ada");
+        b.join("b", "7bd__lock__0000000001", "bob");
+        b.watch("b", "/lock/ffe__lock__0000000000");
+        b.watch("c", "/lock/7bd__lock__0000000001");
+        const LockPicture lock = b.look();
+        QVERIFY(lock.isLock);
+        QCOMPARE(Bench::holders(lock), QStringList{u"ada"_s});
+        QCOMPARE(lock.queue[1].who, u"bob"_s);
+        QCOMPARE(lock.queue[1].watches, std::optional<std::size_t>(0));
+        QCOMPARE(lock.queue[2].watches, std::optional<std::size_t>(1));
+        QCOMPARE(lock.woken, 1);
+        QCOMPARE(lock.queue[0].timeoutMs, 4000);
+        QVERIFY(lock.queue[0].token == b.ensemble.tree().find("/lock/ffe__lock__0000000000")->czxid);
+    }
+
+    void the_herd_watches_the_holder_or_the_parent() {
+        Bench b;
+        for (const char* client : {"a", "b", "c", "d"})
+            b.join(client, std::string(client) + "-lock-000000000" + std::to_string(client[0] - 'a'));
+        b.watch("b", "/lock/a-lock-0000000000");
+        b.watch("c", "/lock/a-lock-0000000000");
+        b.watch("d", "/lock", tree::WatchKind::ChildWatch);
+        QCOMPARE(b.look().woken, 3);
+        b.ensemble.record(
+            test::SmallEnsemble::Leader,
+            trace::WatchFired{b.ensemble.connectionOf("c"), b.ensemble.sessionOf("c"),
+                              tree::WatchEventType::NodeDeleted, b.ensemble.text("/lock/a-lock-0000000000")});
+        QCOMPARE(b.look().woken, 2);
+    }
+
+    void readers_hold_together_until_a_writer_waits() {
+        Bench b;
+        b.join("a", "_c_1-__READ__0000000000", "ada");
+        b.join("b", "_c_2-__READ__0000000001", "bob");
+        b.join("c", "_c_3-__WRIT__0000000002", "cem");
+        b.join("d", "_c_4-__READ__0000000003", "dan");
+        const LockPicture lock = b.look();
+        QCOMPARE(Bench::holders(lock), (QStringList{u"ada"_s, u"bob"_s}));
+        QVERIFY(lock.queue[0].reads && !lock.queue[2].reads);
+    }
+
+    /// Readers behind a writer all watch it, and may all go on together when it goes.
+    void woken_readers_are_no_herd() {
+        Bench b;
+        b.join("a", "a__lock__0000000000");
+        for (const char* client : {"b", "c"}) {
+            b.join(client, std::string(client) + "__rlock__000000000" + std::to_string(client[0] - 'a'));
+            b.watch(client, "/lock/a__lock__0000000000");
+        }
+        const LockPicture lock = b.look();
+        QCOMPARE(lock.woken, 2);
+        QVERIFY(!lock.isHerd);
+    }
+
+    /// Two threads of a program share its session, and each has a place and a watch.
+    /// Each library looks at the names that it gives itself.
+    void kazoo_and_curator_do_not_wait_for_each_other() {
+        Bench b;
+        b.join("a", "7bd__lock__0000000000", "ada");
+        b.join("b", "_c_1-lock-0000000001", "bob");
+        b.join("c", "0aa__lock__0000000002", "cem");
+        const LockPicture lock = b.look();
+        QVERIFY(lock.isSplit);
+        QCOMPARE(Bench::holders(lock), (QStringList{u"ada"_s, u"bob"_s}));
+        QStringList tenures;
+        for (const Tenure& each : b.clients.locks.tenures())
+            tenures << holderOf(each, b.clients.requests);
+        QCOMPARE(tenures, Bench::holders(lock));
+    }
+
+    void a_session_can_have_several_places() {
+        Bench b;
+        b.join("x", "0__lock__0000000000");
+        b.join("a", "1__lock__0000000001");
+        b.join("a", "2__lock__0000000002");
+        b.watch("a", "/lock/0__lock__0000000000");
+        b.watch("a", "/lock/1__lock__0000000001");
+        const LockPicture lock = b.look();
+        QCOMPARE(lock.queue[1].watches, std::optional<std::size_t>(0));
+        QCOMPARE(lock.queue[2].watches, std::optional<std::size_t>(1));
+        QCOMPARE(lock.woken, 1);
+    }
+
+    /// Ephemeral sequential znodes of unknown names are a lock once one client watches the znode of another.
+    void other_locks_are_known_by_their_shape() {
+        Bench b;
+        b.join("a", "member-0000000000");
+        b.join("b", "member-0000000001");
+        QVERIFY(!b.look().isLock);
+        b.watch("b", "/lock/member-0000000000");
+        QVERIFY(b.look().isLock);
+    }
+
+    void a_holder_without_a_name_has_its_session() {
+        Bench b;
+        b.join("a", "x__lock__0000000000");
+        QCOMPARE(b.look().queue[0].who, u"0x1001"_s);
+    }
+
+    void the_text_in_a_znode_is_data() {
+        Bench b;
+        b.join("a", "x__lock__0000000000", "java");
+        b.joinAsProgram("ada", 1);
+        b.ensemble.create("/lock/x__lock__0000000002", std::string("\0\1", 2), tree::ZnodeKind::Ephemeral,
+                          b.program("c"));
+        const LockPicture lock = b.look();
+        QCOMPARE(lock.queue[0].who, u"java"_s);
+        QCOMPARE(lock.queue[0].data, u"data \"10.0.0.7\""_s);
+        QVERIFY(lock.queue[1].data.isEmpty() && lock.queue[2].data.isEmpty());
+    }
+
+    void a_long_queue_is_counted_whole() {
+        Bench b;
+        for (int i = 0; i < 250; ++i)
+            b.join("a", "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString());
+        const LockPicture lock = b.look();
+        QCOMPARE(lock.length, std::size_t{250});
+        QCOMPARE(lock.queue.size(), LockPicture::MostPlaces);
+    }
+
+    /// A client that waited has lost no lock, though its session is over, too.
+    void a_holder_whose_session_expired_is_remembered() {
+        Bench b;
+        for (const char* client : {"a", "b", "c"})
+            b.join(client, std::string(client) + "__lock__000000000" + std::to_string(client[0] - 'a'), client);
+        b.expire(b.ensemble.sessionOf("b"));
+        QVERIFY(b.look().lost.empty());
+        b.expire(b.ensemble.sessionOf("a"));
+        const LockPicture lock = b.look();
+        QCOMPARE(lock.queue.size(), std::size_t{1});
+        QCOMPARE(lock.lost.at(0).who, u"a"_s);
+        QVERIFY(lock.lost.at(0).token < lock.queue.front().token);
+        b.join("d", "a__lock__0000000003", "a");  // the program has come back, and its story stays
+        QCOMPARE(b.look().lost.size(), std::size_t{1});
+    }
+
+    void a_program_that_lost_the_lock_is_told_late() {
+        Bench b;
+        const SessionId first = b.joinAsProgram("a", 0);
+        b.joinAsProgram("b", 1);
+        b.ensemble.pass(3000);
+        b.expire(first);
+        const QString untold =
+            u"Its session expired at 3.0 s. It has not been told, and may still be working. Meanwhile b took over."_s;
+        QCOMPARE(lossInWords(b.look().lost.at(0)), untold);
+        b.ensemble.pass(12'000);
+        b.refuse();
+        QCOMPARE(
+            lossInWords(b.look().lost.at(0)),
+            u"Its session expired at 3.0 s. It was told at 15.0 s, and has to stop by itself. By then it may have worked for 12.0 s after b took over."_s);
+        b.ensemble.index.showMoment(VirtualTime::ofMs(9000));
+        QCOMPARE(lossInWords(b.look().lost.at(0)), untold);
+    }
+
+    void a_holder_may_work_until_there_is_a_sign_data() {
+        QTest::addColumn<QString>("sign");
+        QTest::addColumn<QString>("words");
+        QTest::newRow("it gives the lock back") << u"delete"_s << u"It may have worked until 5.0 s."_s;
+        QTest::newRow("it is told") << u"told"_s << u"It was told at 5.0 s, and has to stop by itself."_s;
+        QTest::newRow("it queues again") << u"queue"_s << u"It came back with a new session at 5.0 s."_s;
+    }
+    void a_holder_may_work_until_there_is_a_sign() {
+        QFETCH(QString, sign);
+        QFETCH(QString, words);
+        Bench b;
+        const SessionId first = b.joinAsProgram("a", 0);
+        const SessionId next = b.joinAsProgram("b", 1);
+        b.ensemble.pass(1000);
+        b.expire(first);
+        b.ask(next, 2, "/lock/another");
+        b.ensemble.pass(4000);
+        const QString open = u"may still be working. Meanwhile b took over."_s;
+        QVERIFY2(b.story().endsWith(open), qPrintable(b.story()));
+        if (sign == u"delete") b.ask(first, 2, "/lock/x__lock__0000000000");
+        if (sign == u"told") b.refuse();
+        if (sign == u"queue") b.joinAsProgram("a", 2);
+        b.ensemble.pass(60'000);
+        QCOMPARE(
+            b.story(),
+            u"Its session expired at 1.0 s. %1 By then it may have worked for 4.0 s after b took over."_s.arg(words));
+        b.ensemble.index.showMoment(VirtualTime::ofMs(3000));
+        QVERIFY2(b.story().endsWith(open), qPrintable(b.story()));
+    }
+
+    void a_holder_that_was_killed_does_not_work_on() {
+        Bench b;
+        const SessionId killed = b.joinAsProgram("a", 0);
+        const SessionId next = b.joinAsProgram("b", 1);
+        b.ensemble.pass(1000);
+        b.leave(killed);
+        b.ensemble.pass(6000);
+        b.expire(killed);
+        QCOMPARE(
+            b.story(),
+            u"Its session expired at 7.0 s. It had closed its connection at 1.0 s: the program has probably ended. Meanwhile b took over."_s);
+        b.ensemble.pass(1000);
+        b.expire(next);
+        b.refuse();  // only b can have asked
+        b.refuse();  // its other attempt
+        const LockPicture lock = b.look();
+        QVERIFY(lock.lost.at(0).news.kind == ExpiryNews::Kind::Told);
+        QVERIFY(b.clients.expiries.refusedBy(b.ensemble.index.records().size()) == next);
+        QVERIFY(lossInWords(lock.lost.at(1)).contains(u"probably ended"_s));
+    }
+
+    void a_program_that_ended_while_it_waited_has_lost_no_lock() {
+        Bench b;
+        const SessionId holder = b.joinAsProgram("a", 0);
+        const SessionId waiter = b.joinAsProgram("b", 1);
+        b.ensemble.pass(1000);
+        b.leave(holder);
+        b.leave(waiter);
+        b.ensemble.pass(6000);
+        b.expire(holder);
+        b.ensemble.pass(500);
+        b.expire(waiter);
+        const LockPicture lock = b.look();
+        QCOMPARE(lock.lost.size(), std::size_t{1});
+        QCOMPARE(lock.lost[0].who, u"a"_s);
+        QVERIFY(lock.lost[0].next.isEmpty());
+    }
+
+    /// A library closes a connection over which nothing comes.
+    void a_closed_connection_is_no_end_under_a_fault_or_if_the_program_asks_again() {
+        for (const bool isCut : {true, false}) {
+            Bench b;
+            const SessionId session = b.joinAsProgram("a", 0);
+            if (isCut) b.ensemble.record({}, trace::ClientLinkChanged{b.ensemble.text("a"), 0b1110, {}});
+            b.leave(session);
+            b.ensemble.pass(6000);
+            b.expire(session);
+            if (!isCut) b.refuse();
+            QVERIFY2(b.story().endsWith(isCut ? u"may still be working."_s : u"has to stop by itself."_s),
+                     qPrintable(b.story()));
+        }
+    }
+
+    /// The record of a refusal names no session.
+    void of_two_programs_the_one_that_comes_back_was_told() {
+        using enum ExpiryNews::Kind;
+        Bench b;
+        const SessionId first = b.joinAsProgram("a", 0);
+        const SessionId second = b.joinAsProgram("b", 1);
+        for (const SessionId session : {first, second}) {
+            b.ensemble.pass(1000);
+            b.expire(session);
+        }
+        const auto news = [&b] {
+            const LockPicture lock = b.look();
+            return std::pair(lock.lost.at(1).news.kind, lock.lost.at(0).news.kind);
+        };
+        QVERIFY(b.look().isLock && b.look().queue.empty());
+        QVERIFY(news() == std::pair(None, None));
+        b.refuse();
+        QVERIFY(news() == std::pair(Perhaps, Perhaps));
+        b.program("a");
+        QVERIFY(news() == std::pair(Told, None));
+        b.program("b");
+        QVERIFY(news() == std::pair(Told, Back));
+    }
+
+    void the_session_of_a_program_runs_out_from_its_cut() {
+        Bench b;
+        b.joinAsProgram("a", 0);
+        QVERIFY(b.look().queue.at(0).life.isOutside);
+        b.ensemble.pass(10'000);
+        b.ensemble.record({}, trace::ClientLinkChanged{b.ensemble.text("a"), 0b1110, {}});
+        b.ensemble.pass(2000);
+        QCOMPARE(lifeInWords(b.look().queue.at(0).life), u"cut off, ~4 s left"_s);
+    }
+
+    void the_holders_of_a_busy_lock_are_not_kept_for_ever() {
+        Bench b;
+        for (int i = 0; i < 10'000; ++i) {
+            const std::string name = "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString();
+            b.join("a", name);
+            b.ensemble.remove("/lock/" + name);
+        }
+        b.ensemble.flush();
+        QVERIFY(b.clients.locks.tenures().size() <= LockLedger::MostTenures);
+    }
+
+    void the_newest_path_comes_first() {
+        Bench b;
+        b.ensemble.create("/other");
+        b.join("a", "x__lock__0000000000");
+        b.ensemble.create("/other/y__lock__0000000000", {}, tree::ZnodeKind::Ephemeral, b.ensemble.sessionOf("a"));
+        b.ensemble.create("/plain-0000000000");
+        b.ensemble.flush();
+        RecipePaths paths;
+        paths.follow(b.ensemble.index.tables());
+        QCOMPARE(paths.of(command::Recipe::Lock), (std::deque<std::string>{"/other", "/lock"}));
+        b.join("b", "z__lock__0000000001");
+        b.ensemble.flush();
+        paths.follow(b.ensemble.index.tables());
+        QCOMPARE(paths.of(command::Recipe::Lock), (std::deque<std::string>{"/lock", "/other"}));
+    }
+};
+
+QTEST_GUILESS_MAIN(TstLockPicture)
+
+}  // namespace tst_lock_picture
+
+#include "tst_lock_picture.moc"

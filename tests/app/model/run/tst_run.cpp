@@ -1,0 +1,82 @@
+// Tests which runs count as unsaved, and in which order the models of a run learn of a batch.
+#include <QTest>
+
+#include "app/model/run/run.h"
+#include "tests/support/small_ensemble.h"
+
+namespace tst_run {
+
+using namespace qs;
+using namespace qs::app;
+
+class TstRun : public QObject {
+    Q_OBJECT
+private slots:
+    void a_program_that_only_connects_does_nothing() {
+        test::SmallEnsemble ensemble;
+        Run run(trace::Setting{Membership::ofSize(3, 0)});
+        ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
+        const SessionId session{0x77};
+        ensemble.record({}, trace::CommandIssued{trace::CommandSource::OutsideClient, ensemble.text("conn 51 open 1")});
+        ensemble.record(ensemble.Leader, trace::ClientConnected{ConnectionId{51}, true});
+        ensemble.apply(tree::CreateSessionTxn{4000}, session);
+        ensemble.record(ensemble.Leader, trace::SessionOpened{ConnectionId{51}, session, 4000, false});
+        ensemble.settle();
+        QVERIFY(!run.hasUnsaved());
+        ensemble.create("/by-a-program", "x", tree::ZnodeKind::Persistent, session);
+        ensemble.settle();
+        QVERIFY(run.hasUnsaved());
+        run.markSaved();
+        run.excuse(command::RunRecipe{command::Recipe::Lock, "/lock"});
+        ensemble.run("recipe lock /lock");
+        ensemble.settle();
+        QVERIFY(!run.hasUnsaved());
+        ensemble.run("client ada: create /by-the-user");
+        ensemble.settle();
+        QVERIFY(run.hasUnsaved());
+    }
+
+    /// The commands of a file that is played are saved already, and so is what its programs outside wrote.
+    void a_played_file_is_no_loss() {
+        test::SmallEnsemble ensemble;
+        Run run(trace::Setting{Membership::ofSize(3, 0)});
+        run.playFile(ConnectionId{51});
+        ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
+        const auto write = [&ensemble](std::uint32_t connection, const char* path) {
+            const SessionId session{connection};
+            ensemble.record(ensemble.Leader, trace::ClientConnected{ConnectionId{connection}, true});
+            ensemble.record(ensemble.Leader, trace::SessionOpened{ConnectionId{connection}, session, 4000, false});
+            ensemble.create(path, "x", tree::ZnodeKind::Persistent, session);
+            ensemble.settle();
+        };
+        ensemble.run("client ada: create /by-the-user-of-the-file");
+        write(51, "/by-a-program-of-the-file");
+        QVERIFY(!run.hasUnsaved());
+        run.noteCommand("client ada: create /now");
+        QVERIFY(run.hasUnsaved());
+        run.markSaved();
+        write(53, "/by-a-program");
+        QVERIFY(run.hasUnsaved());
+    }
+
+    /// Views refresh when the index has changed. By hand no further batch follows that would set them right.
+    void views_find_the_answer_of_the_batch() {
+        test::SmallEnsemble ensemble;
+        Run run(trace::Setting{Membership::ofSize(3, 0)});
+        ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
+        bool answered = false;
+        connect(&run.index, &TraceIndex::updated, this, [&] {
+            const auto last = run.clients.requests.history().last("ada", run.index.now());
+            answered = last && !last->at.isNever();
+        });
+        ensemble.run("client ada: create /a");
+        ensemble.flush();
+        QVERIFY(answered);
+    }
+};
+
+QTEST_MAIN(TstRun)
+
+}  // namespace tst_run
+
+#include "tst_run.moc"

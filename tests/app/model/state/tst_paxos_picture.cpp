@@ -1,0 +1,327 @@
+// Tests what the window says of a Paxos ensemble: the headline and the captions of whole runs, in which they must be
+// true at each record, and the same whether the moment is the newest or one of the past.
+#include <QTest>
+
+#include "app/model/history/caption_causes.h"
+#include "app/model/text/caption_words.h"
+#include "app/model/text/paxos_words.h"
+#include "engine/simulation/scenario/runner.h"
+
+namespace tst_paxos_picture {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A scenario that was played to its end.
+struct Played {
+    explicit Played(const std::string& steps, const std::string& settings = "backoff=none")
+        : runner(
+              scenario::futures(
+                  scenario::parse("scenario \"x\"\nensemble paxos " + settings + "\n" + steps + "\n", "test").value())
+                  .front()),
+          index(runner.lab().setting()) {
+        runner.run();
+        index.append(runner.takeBatch());
+    }
+    QString headline() const { return paxosStanding(index.shown(), index.tables()).words; }
+    /// The headlines of the run, each once in a row.
+    QStringList headlines() {
+        QStringList out;
+        for (std::uint64_t seq = 1; seq <= index.records().size(); ++seq) {
+            index.showRecord(seq);
+            if (out.isEmpty() || out.last() != headline()) out << headline();
+        }
+        index.showLive();
+        return out;
+    }
+    /// Title and sentences of each caption, as they were said at its moment.
+    QStringList captions() {
+        QStringList out;
+        for (const Caption& caption : index.captions().captions()) {
+            index.showRecord(caption.record.seq);
+            const CaptionText text = wordsOf(caption, index, {});
+            out << text.title + u": "_s + text.what + u' ' + text.why;
+        }
+        index.showLive();
+        return out;
+    }
+
+    /// The record that led to the first proposal of a value of which a promise told.
+    const trace::Record& causeOfForcedValue() const {
+        for (const Caption& caption : index.captions().captions()) {
+            const auto* proposed = trace::as<trace::ValueProposed>(caption.record);
+            if (!proposed || !proposed->reporter) continue;
+            return index.records().at(std::max<std::uint64_t>(1, causeOf(caption, index.captions(), index.records())));
+        }
+        return index.records().at(1);
+    }
+
+    scenario::Runner runner;
+    TraceIndex index;
+};
+
+/// Steps after which A1 has accepted tea in ballot 1.1, A2 coffee in 1.2, and P1 begins again.
+constexpr const char* TwoValuesAreAccepted =
+    "hold ACCEPT P1->A2\nhold ACCEPT P1->A3\npropose P1 tea\nwait 100ms\ncut P2<->A1\nhold ACCEPT P2->A3\n"
+    "propose P2 coffee\nwait 100ms\nkill P2\ncut P1<->A3\nrelease ACCEPT P1->A2\nwait 100ms";
+
+}  // namespace
+
+class TstPaxosPicture : public QObject {
+    Q_OBJECT
+private slots:
+    void theHeadlineIsTrueAtEachRecord() {
+        Played run("propose P1 tea\nexpect learned tea on L1\nwait 1s");
+        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
+        const QStringList headlines = run.headlines();
+        QCOMPARE(headlines.first(4),
+                 (QStringList{u"Nothing is proposed yet: any value can win"_s,
+                              u"Nothing is chosen yet: any value can still win"_s, u"From now on only tea can win"_s,
+                              u"tea is chosen, and nobody knows it yet"_s}));
+        QVERIFY(headlines.last().startsWith(u"tea is chosen, and "_s) && headlines.last().contains(u"know"_s));
+    }
+
+    void aProposerHasToProposeTheValueOfItsRival() {
+        Played run("propose P1 tea\nexpect chosen tea\nkill P1\npropose P2 coffee\nexpect learned tea on P2");
+        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
+        const QString captions = run.captions().join(u'\n');
+        for (const char* sentence :
+             {"Chosen: A1 and A2 accepted tea in ballot 1.1, and 2 of 3 are a quorum.",
+              "They tell P2 that they have accepted tea in ballot 1.1.",
+              "P2 has to propose tea: A quorum of acceptors reported accepting it in ballot 1.1. P2 must adopt the "
+              "value of the highest-numbered accepted ballot reported, not coffee. It also knows that a value is "
+              "already chosen."})
+            QVERIFY2(captions.contains(QLatin1String(sentence)), qPrintable(captions));
+    }
+
+    void captionsFollowWhatTheNodeKnows_data() {
+        QTest::addColumn<QString>("settings");
+        QTest::addColumn<QString>("steps");
+        QTest::addColumn<QString>("said");
+        QTest::addColumn<QString>("notSaid");
+        const QString learned = u"propose P1 tea\nexpect learned tea on L1\nwait 1s\n"_s;
+        const QString onTwo = u"hold ACCEPT P1->A3\n"_s + learned;
+        const QString knows = u"knows that a value is already chosen"_s;
+        QTest::newRow("quorum of promises") << u""_s << learned + u"propose P2 coffee"_s << knows << u"cannot know"_s;
+        QTest::newRow("one promise") << u""_s << onTwo + u"cut P2<->A1\npropose P2 coffee"_s
+                                     << u"A2 has accepted it in ballot 1.1, and said so in its promise. It may be "
+                                        "chosen already, and P2 cannot know: so it gives up coffee, its own value."_s
+                                     << knows;
+        QTest::newRow("learned before") << u""_s
+                                        << u"cut P1<->A3\n"_s + learned +
+                                               u"heal all\ndrop P1->A3\ncut P1<->A1\npropose P1 coffee"_s
+                                        << knows << u"cannot know"_s;
+        QTest::newRow("own promise")
+            << u"replicas=3"_s
+            << u"hold ACCEPTED all->all\nhold CHOSEN all->all\npropose 1 tea\nexpect chosen tea\nwait 50ms\nkill "
+               "1\nkill 2\nrestart 2\nkill 3\nrestart 3\nhold ASK all->all\npropose 2 coffee"_s
+            << knows << u"cannot know"_s;
+        QTest::newRow("corrupted vote") << u""_s
+                                        << learned + u"kill A1,A2\ndisk A1 rot\nrestart A1\npropose P2 coffee"_s
+                                        << u"A promise does not count"_s << u"P2 may propose a value once"_s;
+        QTest::newRow("wiped proposer") << u""_s << learned + u"kill P1\ndisk P1 wipe\nrestart P1"_s
+                                        << u"may reuse a ballot"_s << u"never uses a ballot twice"_s;
+        QTest::newRow("lying disk") << u""_s << u"disk A1 lying\n"_s + learned + u"poweroff A1"_s << u"ignores fsync"_s
+                                    << u"Its disk keeps"_s;
+        QTest::newRow("no retry") << u""_s
+                                  << learned +
+                                         u"propose P2 coffee\nwait 1s\npropose P2 milk\nwait 1s\npropose P1 water"_s
+                                  << u"does not retry"_s << u"P1 tries again"_s;
+    }
+    void captionsFollowWhatTheNodeKnows() {
+        QFETCH(QString, settings);
+        QFETCH(QString, steps);
+        QFETCH(QString, said);
+        QFETCH(QString, notSaid);
+        Played run(steps.toStdString() + "\nwait 500ms", "backoff=none " + settings.toStdString());
+        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
+        const QString captions = run.captions().join(u'\n');
+        QVERIFY2(captions.contains(said) && !captions.contains(notSaid), qPrintable(captions));
+    }
+
+    void thePromiseThatToldOfAValueIsTheCauseOfProposingIt() {
+        const std::string steps = "propose P1 tea\nexpect chosen tea\nkill P1\n";
+        Played run(steps + "propose P2 coffee\nexpect learned tea on P2");
+        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
+        const auto* promised = trace::as<trace::BallotPromised>(run.causeOfForcedValue());
+        QVERIFY(promised && promised->ballot == Ballot::of(1, NodeId{2}));
+        // The sentence on the promises also tells of a later one: the message is the cause.
+        Played late(steps + "delay P2->A3 20ms\npropose P2 coffee\nexpect learned tea on P2\nwait 100ms");
+        QVERIFY2(!late.runner.failure(), late.runner.transcript().c_str());
+        const auto* sent = trace::as<trace::MessageSent>(late.causeOfForcedValue());
+        QVERIFY(sent && sent->kind == MessageKind::Promise && sent->ballot()->value.index != 0);
+    }
+
+    /// From the end of a ballot to the command that began it, sentence by sentence.
+    void eachStepLeadsToTheOneBefore() {
+        Played run("propose P1 tea\nwait 2s\npropose P2 coffee\nexpect learned tea on P2\nwait 1s");
+        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
+        const CaptionLog& log = run.index.captions();
+        const auto isLearned = [](const Caption& each) {
+            return trace::as<trace::ValueLearned>(each.record) && each.nodes.contains(NodeId{2});
+        };
+        const auto learned = std::ranges::find_if(log.captions(), isLearned);
+        QVERIFY(learned != log.captions().end());
+        QStringList titles;
+        for (const Caption* caption = &*learned; caption;) {
+            const std::uint64_t cause = causeOf(*caption, log, run.index.records());
+            if (cause == 0 || trace::as<trace::CommandIssued>(run.index.records().at(cause))) break;
+            caption = log.at(cause);
+            titles << wordsOf(*caption, run.index, {}).title;
+        }
+        QVERIFY2(titles.contains(u"P2 has to propose tea"_s), qPrintable(titles.join(u'\n')));
+        QCOMPARE(titles.last(), u"P2 prepares ballot 1.2"_s);
+    }
+
+    /// A sentence may tell that nodes learned a value of two ballots. It names the last one, and leads to that.
+    void whatIsKnownLeadsToTheBallotThatIsNamed() {
+        Played run("propose P1 tea\nwait 15ms\npropose P2 coffee\nwait 3s");
+        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
+        const CaptionLog& log = run.index.captions();
+        const auto ballotOf = [&](std::uint64_t seq) {
+            const auto* learned = trace::as<trace::ValueLearned>(run.index.records().at(seq));
+            return learned ? learned->ballot : Ballot{};
+        };
+        const auto isOfTwo = [&](const Caption& each) {
+            return ballotOf(each.record.seq) && ballotOf(each.first) != ballotOf(each.record.seq);
+        };
+        const auto learned = std::ranges::find_if(log.captions(), isOfTwo);
+        QVERIFY2(learned != log.captions().end(), qPrintable(run.captions().join(u'\n')));
+        QStringList titles;
+        for (const Caption* caption = &*learned; caption && titles.size() < 3;) {
+            const std::uint64_t cause = causeOf(*caption, log, run.index.records());
+            caption = log.at(cause);
+            if (caption) titles << wordsOf(*caption, run.index, {}).title;
+        }
+        QVERIFY2(titles.contains(u"P1 has to propose coffee"_s), qPrintable(titles.join(u'\n')));
+    }
+
+    /// A check says at the same time that a rule is broken.
+    void halfOfThePromisesAreNotCalledEnough() {
+        const std::string half = "acceptors=4 variant=half";
+        const QString few = Played("cut P1<->A3\ncut P1<->A4\npropose P1 tea\nwait 100ms", half).captions().join(u'\n');
+        QVERIFY2(few.contains(u"P1 proposes tea: By the bug that is switched on, half"_s), qPrintable(few));
+    }
+
+    void anAcceptorThatForgetsItsPromiseSaysSo() {
+        const std::string steps =
+            "propose P1 tea\nhold ACCEPT P1->A2\nwait 100ms\nkill A2\nwait 10ms\nrestart A2\nwait 10ms";
+        const QString forgetful = Played(steps, "variant=forgetful").captions().join(u'\n');
+        QVERIFY2(
+            forgetful.contains(u"A2 starts again: It has forgotten its promise of 1.1, so it may accept a lower"_s),
+            qPrintable(forgetful));
+        const QString sound = Played(steps).captions().join(u'\n');
+        QVERIFY2(sound.contains(u"A2 starts again: It holds to what its disk says"_s), qPrintable(sound));
+    }
+
+    void ofSeveralAcceptedValuesTheHighestBallotCounts() {
+        Played run(TwoValuesAreAccepted);
+        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
+        const QString captions = run.captions().join(u'\n');
+        QVERIFY2(captions.contains(u"P1 has to propose coffee: A2 has accepted it in ballot 1.2, and the highest "
+                                   "ballot counts."_s),
+                 qPrintable(captions));
+    }
+
+    void anAcceptorSaysThatItRefusesAValue() {
+        Played run(TwoValuesAreAccepted);
+        const QString captions = run.captions().join(u'\n');
+        QVERIFY2(captions.contains(u"A2 refuses tea: It has promised ballot 1.2, and tea comes in ballot 1.1."_s),
+                 qPrintable(captions));
+    }
+
+    /// The picture says "writing promise" at the same moment.
+    void aPromiseThatIsBeingWrittenIsNotCalledGiven() {
+        Played run(
+            "propose P1 tea\nhold ACCEPT P1->all\nwait 100ms\ndisk acceptors hold\npropose P2 coffee\nwait "
+            "100ms\nrelease ACCEPT P1->all\nwait 100ms");
+        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
+        const QString captions = run.captions().join(u'\n');
+        QVERIFY2(captions.contains(u"refuse tea: They hold to a higher ballot already, while their disks write"_s),
+                 qPrintable(captions));
+    }
+
+    /// A sentence on something still to come is said only while it can come.
+    void nothingIsAnnouncedThatIsOver() {
+        const auto said = [](const std::string& steps) {
+            Played run(steps);
+            return run.runner.failure() ? QString::fromStdString(run.runner.transcript()) : run.captions().join(u'\n');
+        };
+        const QString again = said(
+            "propose P1 tea\nexpect chosen tea\nkill P1\nhold ACCEPT P2->A2\nhold ACCEPT P2->A3\npropose P2 coffee\n"
+            "wait 100ms");
+        QVERIFY2(again.contains(u"It is chosen already; this ballot only repeats it."_s), qPrintable(again));
+        QVERIFY2(!again.contains(u"It is chosen as soon as"_s), qPrintable(again));
+        QVERIFY2(again.contains(u"A quorum has promised: P2 may propose a value once it hears from them."_s),
+                 qPrintable(again));
+        const QString busy = said("hold PREPARE P1->A1\npropose P1 tea\nwait 100ms\nkill P1");
+        QVERIFY2(busy.contains(u"P1 has crashed: What it has sent is still under way."_s), qPrintable(busy));
+        const QString idle = said("propose P1 tea\nexpect learned tea on L1\nwait 3s\nkill P1");
+        QVERIFY2(idle.contains(u"P1 has crashed:  "_s), qPrintable(idle));
+    }
+
+    /// With an acceptor that has lost its votes, a second value can be chosen, and is.
+    void aLostDiskIsToldBeforeItDoesHarm() {
+        Played run(
+            "cut P1<->A3\npropose P1 tea\nexpect learned tea on L1\nkill P1\ncut A1<->all\nkill A2\ndisk A2 wipe\n"
+            "restart A2\npropose P2 coffee\nexpect chosen coffee");
+        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
+        const QStringList headlines = run.headlines();
+        QVERIFY(headlines.contains(u"tea is chosen, and yet another value can still be"_s));
+        QCOMPARE(headlines.last(), u"tea and coffee are both chosen: that must never happen"_s);
+        QVERIFY(run.captions().join(u'\n').contains(u"A second value is chosen"_s));
+    }
+
+    /// An acceptor refuses lower ballots before its disk has the promise, and the picture says which it refuses.
+    void aPromiseCountsBeforeItIsOnDisk() {
+        Played run("disk A1 hold\npropose P2 tea\nwait 100ms");
+        const PaxosNodeView& acceptor = run.index.shown().paxos().node(NodeId{3});
+        QVERIFY(!acceptor.promised);
+        QVERIFY(acceptor.bound() == Ballot::of(1, NodeId{2}));
+        Played done("disk A1 hold\npropose P2 tea\nwait 100ms\ndisk A1 ok\nwait 100ms");
+        QVERIFY(!done.index.shown().paxos().node(NodeId{3}).writes);
+        QVERIFY(done.index.shown().paxos().node(NodeId{3}).promised);
+    }
+
+    void aWipedDiskIsEmptyAtOnce() {
+        Played run("propose P1 tea\nexpect learned tea on L1\nkill A1\ndisk A1 wipe");
+        QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
+        QVERIFY(run.index.shown().paxos().node(NodeId{3}).accepted == trace::TextRef{});
+    }
+
+    void aValueThatHasToWaitIsToldOf() {
+        Played run("hold all->all\npropose P1 tea\nwait 10ms\npropose P1 coffee\nwait 10ms");
+        const QString captions = run.captions().join(u'\n');
+        QVERIFY2(
+            captions.contains(u"P1 has got coffee: Its ballot 1.1 is still open, so it begins no other. It proposes "
+                              "coffee there, unless a promise tells of another value."_s),
+            qPrintable(captions));
+    }
+
+    /// Ballots that can no longer matter are forgotten, and what can still win stays known.
+    void manyBallotsTakeNoSpace() {
+        const PaxosRules rules = PaxosRules::apart(2, 3, 1);
+        PaxosPicture picture(rules);
+        trace::Interner tables;
+        std::uint64_t seq = 0;
+        const auto add = [&](NodeId node, const trace::Event& event) { picture.fold({++seq, {}, 0, node, event}); };
+        for (std::uint32_t round = 1; round <= 200; ++round) {
+            const NodeId proposer{static_cast<std::uint8_t>(1 + round % 2)};
+            const Ballot ballot = Ballot::of(round, proposer);
+            add(proposer, trace::BallotBegun{ballot});
+            for (const NodeId acceptor : rules.acceptors.nodes())
+                add(acceptor, trace::BallotPromised{ballot});
+        }
+        QCOMPARE(picture.ballots().size(), PaxosPicture::MostBallots);
+        QVERIFY(picture.outlook(tables).isKnown && picture.outlook(tables).any);
+    }
+};
+
+QTEST_APPLESS_MAIN(TstPaxosPicture)
+
+}  // namespace tst_paxos_picture
+
+#include "tst_paxos_picture.moc"

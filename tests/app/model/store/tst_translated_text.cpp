@@ -1,0 +1,54 @@
+// Tests that the window words a text by its phrase, and never by its English words.
+#include <QTest>
+#include <QTranslator>
+
+#include "app/model/store/text.h"
+#include "engine/base/phrases.h"
+
+namespace tst_translated_text {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Translates each phrase into itself in angle brackets.
+class Brackets : public QTranslator {
+public:
+    QString translate(const char* context, const char* source, const char*, int) const override {
+        if (QByteArray(context) != "Phrases") return {};
+        return u"<%1>"_s.arg(QString::fromUtf8(source));
+    }
+    bool isEmpty() const override { return false; }
+};
+
+}  // namespace
+
+class TstTranslatedText : public QObject {
+    Q_OBJECT
+
+private slots:
+    void initTestCase() { QVERIFY(QCoreApplication::installTranslator(&m_brackets)); }
+
+    void phrasesInsideAPhraseAreTranslatedToo() {
+        const Text lost = say<Phrase::FaultAtNode>(say<Phrase::DiskLostSynced>(), NodeId{3});
+        QCOMPARE(inWindowLanguage(lost), u"<<outside the model: a disk lost what it had synced>, node 3>"_s);
+    }
+    void aPathStaysAsItIs() {
+        QCOMPARE(inWindowLanguage(say<Phrase::WatchFiresAgain>("/a%1%2")),
+                 u"<the watch on /a%1%2 fires again, and was not set again>"_s);
+        QCOMPARE(inWindowLanguage(say<Phrase::SequenceNotNext>("the client closed", 7)),
+                 u"<the client closed was given a number that does not follow 7>"_s);
+    }
+    void partsMayChangePlaces() { QCOMPARE(filled(u"%2 before %1, 5 %"_s, {u"%2"_s, u"b"_s}), u"b before %2, 5 %"_s); }
+
+private:
+    Brackets m_brackets;
+};
+
+QTEST_GUILESS_MAIN(TstTranslatedText)
+
+}  // namespace tst_translated_text
+
+#include "tst_translated_text.moc"

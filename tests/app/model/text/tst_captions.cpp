@@ -1,0 +1,836 @@
+// Tests captions over hand-made records: what each kind must and must not say, and how many events of one kind share
+// one caption.
+#include <QTest>
+
+#include "app/model/history/caption_causes.h"
+#include "app/model/history/trace_index.h"
+#include "app/model/text/caption_words.h"
+#include "tests/support/batches.h"
+
+namespace tst_captions {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr VirtualTime ms(std::int64_t t) {
+    return VirtualTime::ofMs(t);
+}
+NodeId n(int id) {
+    return NodeId{static_cast<std::uint8_t>(id)};
+}
+NodeSet set(std::initializer_list<int> ids) {
+    NodeSet out;
+    for (const int id : ids)
+        out.insert(n(id));
+    return out;
+}
+const auto Z1 = Zxid::of(Epoch{1}, 1);
+
+/// A run with three voters. `settled`: node 3 leads epoch 1, the others follow it, and all serve.
+struct Fixture {
+    TraceIndex index{trace::Setting{Membership::ofSize(3, 0)}};
+    RequestLedger requests;
+    test::Batches b;
+    VirtualTime at = ms(10'000);
+
+    explicit Fixture(bool settled = true) {
+        for (int id = 1; id <= 3; ++id)
+            b.add({}, id, trace::NodeStarted{1});
+        if (!settled) return;
+        for (const int id : {3, 1, 2}) {
+            const auto role = id == 3 ? trace::Role::Leading : trace::Role::Following;
+            b.add({}, id, trace::RoleChanged{role, trace::Phase::Broadcast, n(3), Epoch{1}, {}});
+            b.add({}, id, trace::ServingStarted{Epoch{1}, {}, {}});
+        }
+    }
+    std::uint64_t add(int node, const trace::Event& event, std::uint64_t cause = 0) {
+        return b.add(at, node, event, cause);
+    }
+    /// Adds a record of the event `cause`, and one of the search for a leader that this event causes.
+    void look(int node, const trace::Event& cause) {
+        add(node, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, Epoch{1}, {}}, add(node, cause));
+    }
+    /// Adds a text to the tables, and returns its reference.
+    trace::TextRef say(const std::string& text) {
+        trace::Batch batch = b.take();
+        batch.texts.push_back(text);
+        index.append(batch);
+        return {static_cast<std::uint32_t>(index.tables().textCount() - 1)};
+    }
+    trace::TxnRef txn(const tree::TxnBody& body, Zxid zxid) {
+        trace::Batch batch = b.take();
+        tree::Txn made;
+        made.zxid = zxid;
+        made.session = SessionId{0x77};
+        made.body = body;
+        batch.txns.push_back({std::make_shared<const tree::Txn>(made), {}});
+        index.append(batch);
+        return {static_cast<std::uint32_t>(index.tables().txnCount() - 1)};
+    }
+    const std::deque<Caption>& captions() {
+        index.append(b.take());
+        return index.captions().captions();
+    }
+    CaptionText last() { return wordsOf(captions().back(), index, requests); }
+    QString all() {
+        const CaptionText text = last();
+        return text.title + u" | "_s + text.what + u" | "_s + text.why;
+    }
+    CaptionKind kind() { return captions().back().kind; }
+};
+
+trace::LinkChanged cut(int from, int to) {
+    return {n(from), n(to), trace::LinkState::Cut};
+}
+trace::LinkChanged heal(int from, int to) {
+    return {n(from), n(to), trace::LinkState::Up};
+}
+
+}  // namespace
+
+class TstCaptions : public QObject {
+    Q_OBJECT
+
+private slots:
+    void an_election_says_why_only_where_its_cause_tells() {
+        Fixture f;
+        f.look(1, trace::TimerFired{trace::TimerKind::LearnerSilence});
+        QCOMPARE(f.kind(), CaptionKind::ElectionBegun);
+        QCOMPARE(f.last().what, u"It has heard nothing from node 3 for 2 s."_s);
+        // The cause is a message, which tells no reason. The caption must not make one up.
+        f.look(2, trace::MessageReceived{1, n(3), trace::MessageKind::Commit, trace::Channel::Quorum});
+        QCOMPARE(f.last().what, u"It no longer follows node 3."_s);
+    }
+
+    void every_cause_of_an_election_has_its_words_data() {
+        QTest::addColumn<int>("node");
+        QTest::addColumn<trace::Event>("cause");
+        QTest::addColumn<GiveUp>("why");
+        const auto fired = [](trace::TimerKind timer) { return trace::Event{trace::TimerFired{timer}}; };
+        const trace::Event received =
+            trace::MessageReceived{1, n(3), trace::MessageKind::Trunc, trace::Channel::Quorum};
+        QTest::newRow("follower: silence") << 1 << fired(trace::TimerKind::LearnerSilence) << GiveUp::LeaderSilent;
+        QTest::newRow("follower: initLimit") << 1 << fired(trace::TimerKind::Init) << GiveUp::NotSynchronised;
+        QTest::newRow("follower: a packet") << 1 << received << GiveUp::Unknown;
+        QTest::newRow("leader: initLimit") << 3 << fired(trace::TimerKind::Init) << GiveUp::NoFollowers;
+        QTest::newRow("leader: syncLimit") << 3 << fired(trace::TimerKind::LeaderTick) << GiveUp::NoQuorumHeard;
+        QTest::newRow("leader: a packet") << 3 << received << GiveUp::Unknown;
+    }
+    void every_cause_of_an_election_has_its_words() {
+        QFETCH(int, node);
+        QFETCH(trace::Event, cause);
+        QFETCH(GiveUp, why);
+        Fixture f;
+        f.look(node, cause);
+        QCOMPARE(f.captions().back().why, why);
+    }
+
+    void a_connection_that_ends_right_before_is_the_cause() {
+        const trace::Event looking = trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, Epoch{1}, {}};
+        const auto ended = [&](int peer, const trace::Event* command) {
+            Fixture f;
+            const std::uint64_t cause = command ? f.add(0, *command) : 0;
+            f.add(1, trace::ConnectionClosed{n(peer), trace::Channel::Quorum, 7}, cause);
+            f.add(1, trace::ServingStopped{}, cause);
+            f.add(1, looking, cause);
+            return f.captions().back().why;
+        };
+        const trace::Event reset = trace::CommandIssued{};
+        QCOMPARE(ended(3, nullptr), GiveUp::ConnectionLost);
+        QCOMPARE(ended(3, &reset), GiveUp::ConnectionLost);
+        QCOMPARE(ended(2, &reset), GiveUp::Unknown);
+    }
+
+    void a_leader_that_was_never_reached_accepts_no_connection() {
+        Fixture f(false);
+        f.add(1, trace::RoleChanged{trace::Role::Following, trace::Phase::Discovery, n(3), {}, {}});
+        f.add(1, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
+        QCOMPARE(f.captions().back().why, GiveUp::NoConnection);
+        QVERIFY(f.last().what.contains(u"accepts no connection"_s));
+    }
+
+    void a_leader_without_numbers_says_so() {
+        Fixture f;
+        const auto last = Zxid::of(Epoch{1}, std::numeric_limits<std::uint32_t>::max() - 1);
+        const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, last);
+        f.add(3, trace::TxnLogged{txn, last});
+        f.look(3, trace::MessageReceived{1, n(1), trace::MessageKind::Request, trace::Channel::Quorum});
+        QCOMPARE(f.captions().back().why, GiveUp::CounterUsedUp);
+        QVERIFY(f.last().what.contains(u"used up"_s));
+    }
+
+    void those_who_look_for_the_same_reason_are_one_caption() {
+        Fixture f;
+        for (const int id : {1, 2})
+            f.look(id, trace::TimerFired{trace::TimerKind::LearnerSilence});
+        QCOMPARE(f.last().title, u"Nodes 1 and 2 look for a new leader"_s);
+        QCOMPARE(f.captions().back().count, 2);
+    }
+
+    void a_leader_that_steps_down_leaves_its_proposals_in_doubt() {
+        Fixture f;
+        const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
+        f.add(3, trace::Proposed{txn, Z1});
+        f.look(3, trace::TimerFired{trace::TimerKind::LeaderTick});
+        QCOMPARE(f.last().title, u"Node 3 leads no longer"_s);
+        QVERIFY(f.last().why.contains(u"may survive or be dropped"_s));
+    }
+
+    void a_new_epoch_keeps_what_is_in_its_history_and_cuts_off_the_rest() {
+        Fixture f;
+        const auto zxid = [](std::uint32_t counter) { return Zxid::of(Epoch{1}, counter); };
+        std::vector<trace::TxnRef> txns;
+        for (std::uint32_t i = 1; i <= 4; ++i) {
+            txns.push_back(f.b.create(zxid(i), "/n" + std::to_string(i)));
+            f.add(3, trace::Proposed{txns.back(), zxid(i)});
+        }
+        f.add(3, trace::Committed{txns[0], zxid(1), set({1, 3}).bits()});
+        f.at = ms(12'000);
+        // Nodes 1 and 2 have the first two of the four transactions; only the old leader has the others.
+        f.add(2, trace::EpochEstablished{Epoch{2}, txns[1], set({1, 2}).bits()});
+        QCOMPARE(f.captions().back().open, 1);
+        QCOMPARE(f.captions().back().dropped, 2);
+        QVERIFY(f.last().why.contains(u"1 undecided write(s) came with it"_s));
+        QVERIFY(f.last().why.contains(u"2 undecided write(s) are not in it"_s));
+        // The caption of the next epoch does not count these proposals again.
+        f.at = ms(14'000);
+        f.add(2, trace::EpochEstablished{Epoch{3}, txns[1], set({1, 2}).bits()});
+        QCOMPARE(f.captions().back().open + f.captions().back().dropped, 0);
+    }
+
+    void what_waits_for_an_answer_is_unknown_when_the_connection_ends() {
+        Fixture f;
+        f.add(1, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
+        f.add(1, trace::ClientCall{ConnectionId{1}, {}, 2, 4, {}});  // opcode 4 is a read
+        f.add(1, trace::ClientCall{ConnectionId{2}, {}, 1, 5, {}});
+        f.add(1, trace::ClientReturn{ConnectionId{2}, {}, 1, 5, {}, {}, 0});
+        const auto before = f.captions().size();
+        f.add(1, trace::ClientDisconnected{ConnectionId{2}, {}, {}});
+        QCOMPARE(f.captions().size(), before);
+        f.add(1, trace::ClientDisconnected{ConnectionId{1}, {}, {}});
+        QCOMPARE(f.kind(), CaptionKind::AnswersLost);
+        QCOMPARE(f.captions().back().unanswered, 1);
+        QVERIFY(f.last().why.contains(u"not a failure"_s));
+        QVERIFY(!f.last().what.contains(u"failed"_s));
+    }
+
+    void a_killed_replica_leaves_its_clients_without_an_answer() {
+        Fixture f;
+        f.add(1, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
+        f.add(1, trace::NodeKilled{1});
+        QCOMPARE(f.captions().back().unanswered, 1);
+        QVERIFY(f.last().what.contains(u"unknown, not failed"_s));
+    }
+
+    void a_lost_vote_is_within_the_model_and_a_lost_proposal_is_not() {
+        Fixture f;
+        const auto drop = [&](trace::MessageKind kind, trace::DropReason reason) {
+            f.at = f.at + ms(1000);
+            f.add(0, trace::MessageDropped{f.add(3, f.b.message(1, kind, Z1, f.at)), reason});
+        };
+        drop(trace::MessageKind::Proposal, trace::DropReason::Lost);
+        QCOMPARE(f.kind(), CaptionKind::MessageLost);
+        QVERIFY(f.last().what.startsWith(u"PROPOSAL is lost on 3→1"_s));
+        QVERIFY(f.last().why.contains(u"outside the model"_s));
+        drop(trace::MessageKind::Notification, trace::DropReason::Lost);
+        QVERIFY(!f.last().why.contains(u"outside the model"_s));
+        const auto before = f.captions().size();
+        drop(trace::MessageKind::Proposal, trace::DropReason::ConnectionBroken);
+        QCOMPARE(f.captions().size(), before);
+        const auto sent = f.add(3, f.b.message(1, trace::MessageKind::Commit, Z1, f.at));
+        f.add(3, trace::MessageRepeated{sent, sent});
+        QCOMPARE(f.kind(), CaptionKind::MessageRepeated);
+    }
+
+    void a_first_vote_for_oneself_is_no_news_and_a_changed_one_is() {
+        Fixture f(false);
+        for (const int id : {1, 2})
+            f.add(id, trace::VoteChanged{n(id), Z1, Epoch{1}, 1});
+        QVERIFY(f.captions().empty());
+        for (const int id : {1, 2}) {
+            f.add(id, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
+            f.add(id, trace::VoteChanged{n(3), Z1, Epoch{1}, 1});
+        }
+        QCOMPARE(f.kind(), CaptionKind::VotesChanged);
+        QCOMPARE(f.last().title, u"Nodes 1 and 2 now vote for node 3"_s);
+    }
+
+    void an_epoch_without_a_quorum_is_called_broken() {
+        Fixture f;
+        f.add(3, trace::EpochEstablished{Epoch{2}, {}, set({1, 3}).bits()});
+        QCOMPARE(f.last().title, u"Node 3 leads epoch 2"_s);
+        f.add(3, trace::EpochEstablished{Epoch{3}, {}, set({3}).bits()});
+        QVERIFY(f.last().title.contains(u"without a quorum"_s));
+    }
+
+    void an_observer_that_joins_makes_no_observers_of_followers() {
+        Fixture f;
+        f.at = ms(20'000);
+        f.add(1, trace::ServingStarted{Epoch{1}, {}, {}});
+        f.add(2, trace::RoleChanged{trace::Role::Observing, trace::Phase::Broadcast, n(3), Epoch{1}, {}});
+        f.add(2, trace::ServingStarted{Epoch{1}, {}, {}});
+        QCOMPARE(f.last().title, u"Node 2 observes node 3"_s);
+    }
+
+    void each_way_of_synchronising_has_its_words_data() {
+        QTest::addColumn<int>("mode");
+        QTest::addColumn<int>("replayed");
+        QTest::addColumn<QString>("words");
+        QTest::newRow("nothing missing") << int(trace::SyncMode::Diff) << 0 << u"Nothing that node 3 has is missing"_s;
+        QTest::newRow("missing") << int(trace::SyncMode::Diff) << 4 << u"4 write"_s;
+        QTest::newRow("trunc") << int(trace::SyncMode::Trunc) << 0 << u"back to write 1:1"_s;
+        QTest::newRow("snap") << int(trace::SyncMode::Snap) << 0 << u"whole state"_s;
+    }
+    void each_way_of_synchronising_has_its_words() {
+        QFETCH(int, mode);
+        QFETCH(int, replayed);
+        QFETCH(QString, words);
+        Fixture f;
+        f.add(3, trace::SyncChosen{n(1), trace::SyncMode(mode), Z1, static_cast<std::uint32_t>(replayed)});
+        QVERIFY2(f.all().contains(words), qPrintable(f.all()));
+    }
+
+    void a_proposal_after_quiet_is_news_and_those_of_a_flood_are_not() {
+        Fixture f;
+        for (std::uint32_t i = 1; i <= 50; ++i) {
+            const Zxid zxid = Zxid::of(Epoch{1}, i);
+            const auto txn = f.txn(tree::CreateTxn{"/n" + std::to_string(i), {}, tree::openAcl()}, zxid);
+            f.at = ms(10'000 + 20 * i);
+            f.add(3, trace::Proposed{txn, zxid});
+            f.add(3, trace::Committed{txn, zxid, set({1, 3}).bits()});
+        }
+        const auto& captions = f.captions();
+        const auto count = [&](CaptionKind kind) {
+            return std::count_if(captions.begin(), captions.end(), [&](const auto& c) { return c.kind == kind; });
+        };
+        QCOMPARE(count(CaptionKind::FirstProposal), 1);
+        QCOMPARE(count(CaptionKind::Committed), 1);
+        QVERIFY(f.last().title.startsWith(u"50 "_s));
+        // The caption covers 50 commits, and stands at the record of the last one.
+        QCOMPARE(f.captions().back().record.at.us, f.at.us);
+        QCOMPARE(f.index.captions().at(f.captions().back().record.seq - 1)->kind, CaptionKind::FirstProposal);
+    }
+
+    void a_flood_without_an_end_is_cut_into_pieces() {
+        Fixture f;
+        for (std::uint32_t i = 1; i <= 200; ++i) {
+            const Zxid zxid = Zxid::of(Epoch{1}, i);
+            const auto txn = f.txn(tree::CreateTxn{"/n" + std::to_string(i), {}, tree::openAcl()}, zxid);
+            f.at = ms(10'000 + 100 * i);
+            f.add(3, trace::Committed{txn, zxid, set({1, 3}).bits()});
+        }
+        const auto pieces = std::count_if(f.captions().begin(), f.captions().end(),
+                                          [](const auto& c) { return c.kind == CaptionKind::Committed; });
+        QCOMPARE(pieces, 4);
+    }
+
+    void committed_needs_a_quorum_of_acks() {
+        Fixture f;
+        const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
+        f.add(3, trace::Proposed{txn, Z1});
+        QCOMPARE(f.last().why, u"It is committed as soon as its leader knows that 2 of 3 nodes have it on disk."_s);
+        f.at = ms(10'010);
+        for (const int node : {1, 3}) {
+            f.add(node, trace::Persisted{trace::DurableKind::Txn, {}, txn, Z1});
+            f.add(3, trace::ProposalAcked{n(node), Z1});
+        }
+        f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
+        QCOMPARE(f.last().title, u"Written"_s);
+        QCOMPARE(f.last().what, u"/a is there, without data: 2 of 3 nodes have confirmed it (1 and 3)."_s);
+        QVERIFY(f.last().why.contains(u"as long as these disks keep it"_s));
+        f.at = ms(10'020);
+        f.add(3, trace::Committed{txn, Z1, set({3}).bits()});
+        QCOMPARE(f.last().title, u"Committed without a quorum"_s);
+    }
+
+    /// A node that gets the write later is named as soon as the leader knows, however the node gets it.
+    void a_committed_write_names_all_that_have_it_data() {
+        QTest::addColumn<bool>("snapshot");
+        QTest::newRow("a late ack") << false;
+        QTest::newRow("a snapshot") << true;
+    }
+    void a_committed_write_names_all_that_have_it() {
+        QFETCH(bool, snapshot);
+        Fixture f;
+        const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
+        f.add(3, trace::Proposed{txn, Z1});
+        trace::Persisted has{trace::DurableKind::Txn, {}, txn, Z1};
+        for (const int node : {1, 3}) {
+            f.add(node, has);
+            f.add(3, trace::ProposalAcked{n(node), Z1});
+        }
+        f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
+        QVERIFY2(f.last().what.endsWith(u"2 of 3 nodes have confirmed it (1 and 3)."_s), qPrintable(f.last().what));
+        if (snapshot) has.what = trace::DurableKind::Snapshot;
+        f.add(2, has);
+        QVERIFY2(f.last().what.contains(u"2 of 3"_s), qPrintable(f.last().what));
+        const trace::MessageSent ack =
+            f.b.message(3, trace::MessageKind::Ack, snapshot ? Zxid::of(Epoch{1}, 0) : Z1, f.at);
+        f.add(3, trace::MessageReceived{f.add(2, ack), n(2), ack.kind, ack.channel});
+        QVERIFY2(f.last().what.endsWith(u"all 3 nodes have confirmed it."_s), qPrintable(f.last().what));
+        QCOMPARE(f.index.proposals().back().durable.size(), 3);
+        f.add(2, trace::DiskLost{});
+        f.index.append(f.b.take());
+        QCOMPARE(f.index.proposals().back().durable, set({1, 3}));
+    }
+
+    void a_refused_write_changes_nothing() {
+        Fixture f;
+        const auto txn = f.txn(tree::ErrorTxn{tree::ErrorCode::NodeExists}, Z1);
+        f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
+        QVERIFY(f.last().why.contains(u"changes nothing"_s));
+        QVERIFY(f.last().what.contains(u"NodeExists"_s));
+    }
+
+    void a_refused_multi_is_not_called_written() {
+        Fixture f;
+        const auto txn =
+            f.txn(tree::MultiTxn{{tree::DeleteTxn{"/a"}, tree::ErrorTxn{tree::ErrorCode::BadVersion}}}, Z1);
+        f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
+        QCOMPARE(f.last().title, u"Not written"_s);
+    }
+
+    void a_partitioned_leader_cannot_commit_and_the_client_does_not_know() {
+        Fixture f;
+        for (const int id : {1, 2}) {
+            f.add(0, cut(3, id));
+            f.add(0, cut(id, 3));
+        }
+        QCOMPARE(f.captions().back().links.size(), std::size_t{4});
+        QCOMPARE(f.last().title, u"Node 3 is cut off from 1 and 2"_s);
+        QCOMPARE(f.last().why, u"Node 3 leads, but reaches no other node: nobody can write."_s);
+        const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
+        f.add(3, trace::Proposed{txn, Z1});
+        QCOMPARE(f.kind(), CaptionKind::Stranded);
+        QVERIFY(f.last().why.contains(u"not a failure"_s));
+        QVERIFY(!f.last().why.contains(u"lost"_s));
+    }
+
+    /// The sentence on a refused request may stand while the node finds a leader.
+    void a_refusal_stays_true() {
+        Fixture f;
+        f.add(3, trace::RequestGivenUp{f.say("ada"), 1, trace::GivenUp::NoLeader});
+        QCOMPARE(f.last().what, u"Node 3 had no leader."_s);
+        for (const int id : {1, 2}) {
+            f.add(0, cut(3, id));
+            f.add(0, cut(id, 3));
+        }
+        f.add(3, trace::RequestGivenUp{f.say("ada"), 2, trace::GivenUp::NoQuorum});
+        const QString refused = f.last().what;
+        QCOMPARE(refused, u"Node 3 reached no other node."_s);
+        const Caption caption = f.captions().back();
+        for (const int id : {1, 2}) {
+            f.add(0, heal(3, id));
+            f.add(0, heal(id, 3));
+        }
+        f.captions();
+        QCOMPARE(wordsOf(caption, f.index, f.requests).what, refused);
+    }
+
+    /// Not by the command after which the client's timer was armed.
+    void a_refusal_is_caused_by_a_fault() {
+        Fixture f;
+        const auto refuse = [&f](int node, trace::GivenUp outcome) {
+            const std::uint64_t command = f.add(0, trace::CommandIssued{trace::CommandSource::User, f.say("reset")});
+            f.add(node, trace::RequestGivenUp{f.say("ada"), 1, outcome}, command);
+            f.at = f.at + ms(5000);
+            const Caption caption = f.captions().back();
+            return causeOf(caption, f.index.captions(), f.index.records());
+        };
+        QCOMPARE(refuse(1, trace::GivenUp::NoLeader), std::uint64_t{0});
+        const std::uint64_t killed = f.add(2, trace::NodeKilled{});
+        QCOMPARE(refuse(2, trace::GivenUp::NoServer), killed);
+        QCOMPARE(refuse(1, trace::GivenUp::NoLeader), killed);
+        f.add(2, trace::NodeStarted{2});
+        QCOMPARE(refuse(1, trace::GivenUp::NoLeader), std::uint64_t{0});
+    }
+
+    void one_cut_follower_leaves_the_leader_its_quorum() {
+        Fixture f;
+        f.add(0, cut(3, 1));
+        QCOMPARE(f.last().title, u"Node 1 does not hear node 3"_s);
+        QCOMPARE(f.last().why, u"Node 3 leads, and nodes 2 and 3 can write."_s);
+        f.at = ms(11'000);
+        f.add(0, cut(3, 2));
+        QVERIFY(f.last().why.contains(u"nobody can write"_s));
+        f.at = ms(12'000);
+        f.add(0, heal(3, 1));
+        QVERIFY(f.last().what.contains(u"still cut"_s));
+        f.add(0, heal(3, 2));
+        QCOMPARE(f.last().title, u"Every link works again"_s);
+    }
+
+    void a_split_names_both_sides() {
+        TraceIndex index{trace::Setting{Membership::ofSize(5, 0)}};
+        test::Batches b;
+        for (const int one : {4, 5}) {
+            for (const int other : {1, 2, 3}) {
+                b.add(ms(1000), 0, cut(one, other));
+                b.add(ms(1000), 0, cut(other, one));
+            }
+        }
+        index.append(b.take());
+        const auto& captions = index.captions().captions();
+        QCOMPARE(captions.size(), std::size_t{1});
+        QCOMPARE(wordsOf(captions.back(), index, {}).title, u"Nodes 4 and 5 are cut off from 1, 2 and 3"_s);
+    }
+
+    void links_are_written_as_commands_write_them() {
+        Fixture f;
+        for (const auto& [from, to] : {std::pair{1, 2}, {2, 1}, {3, 1}}) {
+            trace::HoldChanged hold{};
+            hold.from = n(from);
+            hold.to = n(to);
+            hold.on = hold.anyKind = true;
+            f.add(0, hold);
+        }
+        QCOMPARE(f.last().what, u"Those on 1↔2, 3→1 wait until they are let go."_s);
+    }
+
+    void damage_that_a_start_notices_is_within_the_model() {
+        Fixture f;
+        f.add(1, trace::DiskDamaged{{}, false});
+        QVERIFY(!f.last().why.contains(u"outside the model"_s));
+        f.at = ms(11'000);
+        f.add(1, trace::DiskDamaged{{}, true});
+        QVERIFY(f.last().why.contains(u"outside the model"_s));
+    }
+
+    void who_has_crashed_and_what_remains() {
+        Fixture f;
+        f.add(3, trace::NodeKilled{1});
+        QCOMPARE(f.last().title, u"Node 3, the leader, has crashed"_s);
+        QCOMPARE(f.last().why, u"Nobody can write yet: the nodes elect a leader."_s);
+        f.at = ms(11'000);
+        f.add(1, trace::NodeKilled{1});
+        QCOMPARE(f.last().title, u"Node 1 has crashed"_s);
+        QCOMPARE(f.last().why, u"Nobody can write with only 1 of 3 nodes (a quorum is 2)."_s);
+    }
+
+    void a_crashed_follower_is_not_missed() {
+        Fixture f;
+        f.add(1, trace::NodeKilled{1});
+        QCOMPARE(f.last().why, u"Node 3 leads, and nodes 2 and 3 can write."_s);
+    }
+
+    void a_frozen_leader_is_waited_for() {
+        Fixture f;
+        f.add(3, trace::NodeFrozen{});
+        QCOMPARE(f.last().title, u"Node 3 is frozen"_s);
+        QVERIFY(f.last().why.contains(u"nobody can write before the others replace it"_s));
+        f.add(3, trace::NodeThawed{});
+        QVERIFY(f.last().what.contains(u"may be old"_s));
+    }
+
+    void a_disk_that_ends_a_replica_is_said_once() {
+        Fixture f;
+        const auto reason = f.say("no space");
+        trace::Batch batch = f.b.take();
+        const auto seq = f.index.records().size() + 1;
+        batch.records = {{seq, f.at, 0, n(1), trace::DiskFailed{reason}},
+                         {seq + 1, f.at, seq, n(1), trace::NodeKilled{1}}};
+        batch.upTo = f.at;
+        f.index.append(batch);
+        QCOMPARE(f.index.captions().captions().back().kind, CaptionKind::DiskEnded);
+    }
+
+    void every_disk_fault_has_its_words() {
+        Fixture f;
+        QSet<QString> said;
+        for (int state = 1; state <= int(trace::DiskState::Short); ++state) {
+            f.at = f.at + ms(1000);
+            f.add(1, trace::DiskChanged{trace::DiskState(state), 1});
+            said.insert(f.last().title);
+        }
+        QCOMPARE(said.size(), int(trace::DiskState::Short));
+        f.add(1, trace::DiskChanged{trace::DiskState::Lying, 1});
+        QVERIFY(f.last().why.contains(u"outside the model"_s));
+        f.at = f.at + ms(1000);
+        f.add(1, trace::DiskChanged{trace::DiskState::Ok, 1});
+        QCOMPARE(f.kind(), CaptionKind::Mended);
+    }
+
+    void an_expiry_is_a_matter_of_clocks_and_closes_in_one_transaction() {
+        Fixture f;
+        f.add(3, trace::SessionExpired{SessionId{0x77}});
+        QVERIFY(f.last().why.contains(u"Clocks"_s));
+        QVERIFY(f.last().why.contains(u"unknown"_s));
+        const auto txn = f.txn(tree::CloseSessionTxn{{"/e1", "/e2"}}, Z1);
+        f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
+        QVERIFY(f.last().what.contains(u"/e1, /e2"_s));
+        QCOMPARE(f.last().title, u"Client 0x77 has left"_s);
+    }
+
+    /// A lock that is gone has its reason: the client has not left, its node was unreachable.
+    void an_expired_session_is_no_farewell_data() {
+        QTest::addColumn<int>("fault");
+        QTest::addColumn<QString>("why");
+        QTest::newRow("cut") << 0 << u"It was at node 1, from which node 3, the leader, heard nothing."_s;
+        QTest::newRow("crashed") << 1 << u"It was at node 1, which had crashed, and came to no other in time."_s;
+        QTest::newRow("frozen") << 2 << u"It was at node 1, which was frozen, and came to no other in time."_s;
+        QTest::newRow("silent") << 3 << u"Node 3, the leader, heard nothing from it until its time was over."_s;
+    }
+    void an_expired_session_is_no_farewell() {
+        QFETCH(int, fault);
+        QFETCH(QString, why);
+        Fixture f;
+        const SessionId session{0x77};
+        f.add(1, trace::ClientConnected{ConnectionId{2}, false});
+        f.add(1, trace::SessionOpened{ConnectionId{2}, session, 4000, false});
+        std::uint64_t cause = 0;
+        if (fault == 0) cause = f.add(0, cut(1, 3));
+        if (fault == 1) cause = f.add(1, trace::NodeKilled{});
+        if (fault == 2) cause = f.add(1, trace::NodeFrozen{});
+        f.at = f.at + ms(5000);
+        f.add(3, trace::SessionExpired{session});
+        QCOMPARE(f.last().title, u"Client 0x77 was silent for too long"_s);
+        QCOMPARE(f.last().what, why);
+        const auto txn = f.txn(tree::CloseSessionTxn{{"/lock"}}, Z1);
+        f.add(3, trace::Committed{txn, Z1, set({2, 3}).bits()});
+        QCOMPARE(f.last().title, u"Client 0x77 has lost its session"_s);
+        QCOMPARE(f.last().what, u"1 ephemeral znode(s) went with it: /lock."_s);
+        QCOMPARE(f.last().why, why);
+        for (const Caption& caption : f.captions())
+            if (caption.expired) QCOMPARE(causeOf(caption, f.index.captions(), f.index.records()), cause);
+    }
+
+    /// The caption of a session that the user has ended names the deed, and leads to it.
+    void an_ordered_expiry_is_no_silence() {
+        Fixture f;
+        const SessionId session{0x77};
+        f.add(1, trace::ClientConnected{ConnectionId{2}, false});
+        f.add(1, trace::SessionOpened{ConnectionId{2}, session, 4000, false});
+        const trace::TextRef said = f.say("expire client a");
+        const std::uint64_t order = f.add(0, trace::CommandIssued{trace::CommandSource::User, said});
+        const std::uint64_t expired = f.add(3, trace::SessionExpired{session}, order);
+        QCOMPARE(f.last().title, u"A command took the session from 0x77"_s);
+        QCOMPARE(causeOf(f.captions().back(), f.index.captions(), f.index.records()), order);
+        const auto txn = f.txn(tree::CloseSessionTxn{{"/lock"}}, Z1);
+        f.add(3, trace::Committed{txn, Z1, set({2, 3}).bits()});
+        QCOMPARE(f.last().why, u"A command ended the session, not silence."_s);
+        QCOMPARE(causeOf(f.captions().back(), f.index.captions(), f.index.records()), expired);
+    }
+
+    void a_watch_says_that_and_not_what() {
+        Fixture f;
+        const auto path = f.say("/config");
+        for (int id = 1; id <= 2; ++id) {
+            f.add(id, trace::WatchFired{ConnectionId{static_cast<std::uint32_t>(id)}, SessionId{id},
+                                        tree::WatchEventType::NodeDataChanged, path});
+        }
+        QCOMPARE(f.captions().back().count, 2);
+        QVERIFY(f.last().what.contains(u"NodeDataChanged"_s));
+        QVERIFY(f.last().title.contains(u"/config"_s));
+        QVERIFY(f.last().why.contains(u"must read"_s));
+    }
+
+    void holds_clogs_slow_replicas_and_clocks_come_and_go() {
+        Fixture f;
+        const auto check = [&](int node, const trace::Event& event, CaptionKind kind) {
+            f.at = f.at + ms(1000);
+            f.add(node, event);
+            QCOMPARE(f.kind(), kind);
+            QVERIFY(!f.last().what.isEmpty());
+        };
+        check(0, trace::HoldChanged{n(1), n(2), true, true, {}, {}, {}}, CaptionKind::Held);
+        check(0, trace::HoldChanged{n(1), n(2), false, true, {}, {}, {}}, CaptionKind::HoldEnded);
+        check(0, trace::LinkClogged{n(1), n(2), ms(99'000)}, CaptionKind::Slowed);
+        check(0, trace::LinkDelayed{n(1), n(2), {}, {}}, CaptionKind::Mended);
+        check(1, trace::NodeSlowed{ms(5)}, CaptionKind::Slowed);
+        check(1, trace::NodeSlowed{{}}, CaptionKind::Mended);
+        check(1, trace::ClockChanged{ms(5), 1000}, CaptionKind::Slowed);
+        QVERIFY(f.last().why.contains(u"never depend on clocks"_s));
+        check(1, trace::ClockChanged{{}, 1000}, CaptionKind::Mended);
+        check(1, trace::TimersHeld{true}, CaptionKind::Slowed);
+        QVERIFY(f.last().title.contains(u"Timers"_s));
+        check(1, trace::TimersHeld{false}, CaptionKind::Mended);
+        check(1, trace::ReadOnlyChanged{true, Z1}, CaptionKind::ReadOnly);
+        QVERIFY(f.last().why.contains(u"never was committed"_s));
+    }
+
+    void neighbours_are_found_by_record() {
+        Fixture f;
+        const CaptionLog& log = f.index.captions();
+        f.add(1, trace::NodeKilled{1});
+        f.at = ms(20'000);
+        f.add(1, trace::NodeStarted{2});
+        const auto& captions = f.captions();
+        const std::uint64_t last = captions.back().record.seq;
+        QCOMPARE(log.at(last)->kind, CaptionKind::Restarted);
+        QCOMPARE(log.at(last - 1)->kind, CaptionKind::Killed);
+        QCOMPARE(log.at(log.before(last)->record)->kind, CaptionKind::Killed);
+        QCOMPARE(log.at(log.after(last - 1)->record)->kind, CaptionKind::Restarted);
+        QVERIFY(!log.after(last));
+        QVERIFY(!log.at(0));
+        QVERIFY(!log.before(captions.front().record.seq));
+    }
+
+    /// What a scenario says stays true until the user changes something; commands of the scenario itself are its story.
+    void what_is_said_stands_until_the_user_acts() {
+        Fixture f;
+        f.add(2, trace::Noted{});
+        trace::Batch batch = f.b.take();
+        batch.sayings = {{f.at, batch.records.back().seq, {"the answer"}}};
+        f.index.append(batch);
+        f.at = ms(60'000);
+        const auto heals = f.add(0, trace::CommandIssued{trace::CommandSource::Scenario, {}});
+        f.captions();
+        QVERIFY(f.index.captions().saying(heals));
+        const auto acts = f.add(0, trace::CommandIssued{trace::CommandSource::User, {}});
+        f.captions();
+        QVERIFY(f.index.captions().saying(heals));
+        QVERIFY(!f.index.captions().saying(acts));
+        QVERIFY(!f.index.captions().isUsersTurn(heals));
+        QVERIFY(f.index.captions().isUsersTurn(acts));
+    }
+
+    /// A text of the scenario gives way to the event that the scenario's next command brings about.
+    void what_is_said_gives_way_to_what_the_scenario_does_next() {
+        Fixture f;
+        f.add(2, trace::Noted{});
+        trace::Batch batch = f.b.take();
+        batch.sayings = {{f.at, batch.records.back().seq, {"the leader does not know yet"}}};
+        f.index.append(batch);
+        f.at = ms(11'000);
+        const auto command = f.add(0, trace::CommandIssued{trace::CommandSource::Scenario, {}});
+        const auto killed = f.add(1, trace::NodeKilled{1}, command);
+        f.captions();
+        QVERIFY(f.index.captions().saying(command));
+        QVERIFY(!f.index.captions().saying(killed));
+    }
+
+    /// Writes of the program's own clients are told one by one, however close they are in virtual time.
+    void each_write_of_an_own_client_is_one_sentence() {
+        Fixture f;
+        f.add(1, trace::ClientConnected{ConnectionId{1}, false});
+        f.add(1, trace::SessionOpened{ConnectionId{1}, SessionId{0x77}, 4000, false, {}});
+        const auto before = f.captions().size();
+        for (std::uint32_t i = 1; i <= 3; ++i) {
+            const Zxid zxid = Zxid::of(Epoch{1}, i);
+            const auto txn = f.txn(tree::SetDataTxn{"/hello", tree::Data("v" + std::to_string(i)), 1}, zxid);
+            f.at = f.at + ms(1);
+            f.add(3, trace::Committed{txn, zxid, set({1, 3}).bits()});
+        }
+        QCOMPARE(f.captions().size(), before + 3);
+        QCOMPARE(f.last().what, u"/hello is \"v3\": 2 of 3 nodes have confirmed it (1 and 3)."_s);
+    }
+
+    void a_client_that_comes_back_to_its_node_has_not_moved() {
+        Fixture f;
+        const auto serve = [&](int node, bool resumed) {
+            f.at = f.at + ms(1000);
+            f.add(node, trace::SessionOpened{ConnectionId{1}, SessionId{0x77}, 4000, resumed, {}});
+            return f.captions().size();
+        };
+        const auto before = serve(1, false);
+        QCOMPARE(serve(1, true), before);
+        QCOMPARE(serve(2, true), before + 1);
+        QCOMPARE(f.last().title, u"Client 0x77 is now at node 2"_s);
+        QCOMPARE(f.last().what, u"Node 3 leads, and all 3 nodes can write."_s);
+        f.add(3, trace::SessionOpened{ConnectionId{1}, SessionId{0x77}, 4000, true, {}});
+        QCOMPARE(f.last().title, u"Client 0x77 is now at node 3"_s);
+        f.add(2, trace::SessionOpened{ConnectionId{1}, SessionId{0x78}, 4000, true, {}});
+        QCOMPARE(f.last().title, u"2 client(s) are now at other nodes"_s);
+    }
+
+    /// The last sentence after a crash tells of the writes that the crash left without an answer.
+    void a_client_that_moves_tells_what_it_does_not_know() {
+        Fixture f;
+        f.add(1, trace::ClientConnected{ConnectionId{1}, false});
+        f.add(1, trace::SessionOpened{ConnectionId{1}, SessionId{7}, 4000, false, {}});
+        f.add(1, trace::ClientCall{ConnectionId{1}, SessionId{7}, 1, 5, {}});
+        f.add(1, trace::NodeKilled{1});
+        f.at = ms(11'000);
+        f.add(2, trace::ClientConnected{ConnectionId{2}, false});
+        f.add(2, trace::SessionOpened{ConnectionId{2}, SessionId{7}, 4000, true, {}});
+        QCOMPARE(f.last().what, u"1 write(s) have no answer: unknown, not failed."_s);
+        QCOMPARE(f.last().why, u"Node 3 leads, and nodes 2 and 3 can write."_s);
+    }
+
+    void a_client_that_the_user_puts_at_a_node_is_told_once() {
+        Fixture f;
+        const auto order = [&f](const std::string& text, trace::CommandSource source = trace::CommandSource::User) {
+            return f.add(0, trace::CommandIssued{source, f.say(text)});
+        };
+        const auto connect = [&f](int node, std::uint64_t cause) {
+            f.at = f.at + ms(100);
+            f.add(node, trace::ClientConnected{ConnectionId{1}, false}, cause);
+            return f.captions().size();
+        };
+        const std::uint64_t put = order("client amy at 1 patience 1s");
+        const auto told = connect(1, put);
+        QCOMPARE(f.all(),
+                 u"Client amy is now at node 1 | Node 1 answers its reads, and passes its writes on to node 3, the "
+                 u"leader. | Node 3 leads, and all 3 nodes can write."_s);
+        QCOMPARE(connect(1, put), told);  // it was sent away, and comes again
+        const std::uint64_t asks = order("client ben at 3");
+        order("client ben: get /hello");
+        QCOMPARE(connect(3, asks), told);  // what it asks has a caption of its own
+        QCOMPARE(connect(3, order("client cleo at 3", trace::CommandSource::Scenario)), told);
+        QCOMPARE(connect(3, order("client dan at 3")), told + 1);
+        QCOMPARE(f.last().what, u"Node 3 leads: it puts all writes in order."_s);
+    }
+
+    void a_connection_that_the_user_breaks_is_told() {
+        Fixture f;
+        f.add(1, trace::ClientConnected{ConnectionId{1}, false});
+        f.add(1, trace::SessionOpened{ConnectionId{1}, SessionId{0x77}, 4000, false, {}});
+        const auto before = f.captions().size();
+        const auto end = [&f](std::uint64_t cause) {
+            f.add(1, trace::ClientDisconnected{ConnectionId{1}, SessionId{0x77}, {}}, cause);
+            return f.captions().size();
+        };
+        QCOMPARE(end(0), before);
+        QCOMPARE(end(f.add(0, trace::CommandIssued{trace::CommandSource::User, f.say("client amy: close")})), before);
+        QCOMPARE(end(f.add(0, trace::CommandIssued{trace::CommandSource::User, f.say("reset client amy")})),
+                 before + 1);
+        QCOMPARE(f.last().title, u"Client 0x77 was disconnected from node 1"_s);
+    }
+
+    void a_read_tells_what_the_node_knows() {
+        Fixture f;
+        const auto path = f.say("/config");
+        const auto read = [&](int connection) {
+            const ConnectionId id{static_cast<std::uint32_t>(connection)};
+            f.add(1, trace::ClientConnected{id, connection != 1});
+            f.add(1, trace::ClientCall{id, SessionId{7}, 2, 4, path});
+            f.add(1, trace::ClientReturn{id, SessionId{7}, 2, 4, tree::ErrorCode::NoNode, {}, 0});
+            return f.captions().size();
+        };
+        const auto own = read(1);
+        QCOMPARE(f.last().what, u"Node 1 knows no /config."_s);
+        QCOMPARE(read(2), own);  // nobody in the window asked
+    }
+
+    void what_is_said_is_a_stop_of_its_own() {
+        Fixture f;
+        const CaptionLog& log = f.index.captions();
+        f.add(1, trace::NodeKilled{1});
+        const std::uint64_t killed = f.captions().back().record.seq;
+        f.at = ms(12'000);
+        const std::uint64_t quiet = f.add(2, trace::Noted{});
+        trace::Batch batch = f.b.take();
+        batch.sayings = {{ms(12'000), quiet, {"first"}}, {ms(12'100), quiet, {"second"}}};
+        f.index.append(batch);
+        f.at = ms(20'000);
+        f.add(1, trace::NodeStarted{2});
+        const std::uint64_t started = f.captions().back().record.seq;
+        QVERIFY(!log.saying(killed));
+        QCOMPARE(log.saying(quiet)->words.text, std::string("second"));
+        QVERIFY(log.saying(started));
+        QCOMPARE(log.before(started)->record, quiet);
+        QCOMPARE(log.before(quiet)->record, killed);
+        QCOMPARE(log.after(killed)->record, quiet);
+        QCOMPARE(log.after(quiet)->record, started);
+        QVERIFY(!log.after(started));
+    }
+};
+
+QTEST_APPLESS_MAIN(TstCaptions)
+
+}  // namespace tst_captions
+
+#include "tst_captions.moc"

@@ -1,0 +1,174 @@
+// Tests that the sentences about faults are true where several faults meet, over the trace of a real Lab.
+#include <QRegularExpression>
+#include <QTest>
+
+#include "app/model/history/trace_index.h"
+#include "app/model/text/caption_words.h"
+#include "app/model/text/status_sentence.h"
+#include "engine/simulation/simulator/lab.h"
+
+namespace tst_fault_sentences {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct Bench {
+    sim::Lab lab;
+    TraceIndex index{lab.setting()};
+    RequestLedger requests;
+
+    explicit Bench(Protocol protocol = Protocol::Zab) : lab(configOf(protocol)) { pass(3000); }
+    static sim::LabConfig configOf(Protocol protocol) {
+        sim::LabConfig out;
+        out.protocol = protocol;
+        return out;
+    }
+    void pass(int millis) {
+        lab.runUntil(lab.now() + VirtualTime::ofMs(millis));
+        index.append(lab.takeBatch());
+    }
+    /// Executes the command, and returns the caption about it.
+    CaptionText said(const char* command) {
+        const auto done = lab.execute(command::parse(command).value(), trace::CommandSource::User);
+        if (!done) qFatal("%s: %s", command, done.error().message().c_str());
+        index.append(lab.takeBatch());
+        const auto& captions = index.captions().captions();
+        return captions.empty() ? CaptionText() : wordsOf(captions.back(), index, requests);
+    }
+    QString title(const char* command) { return said(command).title; }
+    QString status() const { return statusSentence(index.shown(), index.membership()); }
+};
+
+}  // namespace
+
+class TstFaultSentences : public QObject {
+    Q_OBJECT
+private slots:
+    void a_link_is_fast_again_when_nothing_slows_it() {
+        Bench b;
+        b.title("delay 1->3 50ms");
+        b.title("clog 1->3 9s");
+        QCOMPARE(b.title("clog 1->3 0ms"), u"One fault of a link is over"_s);
+        QCOMPARE(b.title("delay 1->3 ok"), u"A link is fast again"_s);
+    }
+
+    void only_a_quorum_of_quick_disks_need_not_wait() {
+        Bench b;
+        QCOMPARE(b.said("disk 1 slow 10").why, u"Writes do not wait for it."_s);
+        QCOMPARE(b.said("disk 2 slow 10").why, u"Every quorum has such a disk in it, so each decision waits."_s);
+    }
+
+    void only_a_quorum_of_quick_nodes_need_not_wait() {
+        Bench b;
+        QCOMPARE(b.said("slow 1 5ms").why, u"Writes do not wait for it; its own clients do."_s);
+        QCOMPARE(b.said("slow 2 5ms").why, u"Every quorum has a slow node in it, so each decision waits."_s);
+        b.said("slow 1,2 ok");
+        QCOMPARE(b.said("slow leader 5ms").why, u"It leads, so every write goes through it and waits."_s);
+    }
+
+    void a_healed_link_may_still_be_held() {
+        Bench b;
+        b.said("hold 1->3");
+        b.said("cut 1<->3");
+        const CaptionText healed = b.said("heal 1<->3");
+        QCOMPARE(healed.title, u"One fault of a link is over"_s);
+        QCOMPARE(healed.what, u"Another one still stops or slows messages on 1→3."_s);
+        b.said("release 1->3");
+        b.said("cut 1<->3");
+        QCOMPARE(b.title("heal 1<->3"), u"Every link works again"_s);
+
+        Bench paxos(Protocol::Paxos);
+        paxos.said("hold P1->A1");
+        paxos.said("cut P1<->A1");
+        QCOMPARE(paxos.said("heal P1<->A1").what, u"Another one still stops or slows messages on P1→A1."_s);
+    }
+
+    /// A client that is cut off from some nodes goes on at another one.
+    void a_client_keeps_its_session_while_it_reaches_a_server() {
+        Bench b;
+        b.said("client a at 1");
+        const CaptionText some = b.said("cut client a at 2");
+        QCOMPARE(some.title, u"Client a is cut off in part"_s);
+        QVERIFY2(some.why.startsWith(u"To keep its session"_s), qPrintable(some.why));
+        const CaptionText all = b.said("cut client a");
+        QCOMPARE(all.title, u"Client a is cut off"_s);
+        QVERIFY2(all.why.contains(u"ends its session"_s), qPrintable(all.why));
+    }
+
+    /// Whether the nodes run that the client could reach is another matter.
+    void a_healed_client_may_have_no_server() {
+        Bench b;
+        b.said("client a at 1");
+        b.said("kill 1");
+        b.said("cut client a");
+        const CaptionText healed = b.said("heal client a");
+        QCOMPARE(healed.title, u"Client a is no longer cut off or delayed"_s);
+        QVERIFY2(!healed.what.contains(u"arrives"_s), qPrintable(healed.what));
+    }
+
+    void a_new_name_is_no_news_of_a_fault() {
+        Bench b;
+        b.said("conn 51 open 1");
+        b.said("name conn 51 python3");
+        QCOMPARE(b.title("delay client python3 300ms"), u"Client python3 is far away"_s);
+        QCOMPARE(b.title("name conn 51 joe"), u"Client python3 is far away"_s);
+    }
+
+    void a_store_without_a_leader_speaks_of_none() {
+        Bench b(Protocol::Eventual);
+        b.said("client c at 1");
+        for (const char* command :
+             {"kill 2", "restart 2", "client a at 1", "cut client a", "heal client a", "freeze client a",
+              "kill client a", "skew 1 3s", "slow 1 3ms", "disk all hold", "disk all ok", "hold timers 1", "cut 1->2",
+              "heal 1->2", "delay 1->2 30ms", "hold 1->*", "client c: create /a", "client d at 3,1"})
+            b.said(command);
+        b.pass(100);
+        b.said("duplicate 1->3");
+        b.said("drop 1->2");
+        b.said("kill 3");
+        b.said("disk 3 wipe");
+        b.pass(3000);  // client d moves to node 1
+        static const QRegularExpression foreign(u"leader|leads|quorum|session|elect|decision|ZAB|agreement"_s,
+                                                QRegularExpression::CaseInsensitiveOption);
+        int read = 0;
+        for (const Caption& caption : b.index.captions().captions()) {
+            b.index.showRecord(caption.record.seq);
+            const CaptionText text = wordsOf(caption, b.index, b.requests);
+            const QString all = text.title + u". "_s + text.what + u' ' + text.why;
+            QVERIFY2(!all.contains(foreign), qPrintable(all));
+            ++read;
+        }
+        QVERIFY(read >= 15);
+    }
+
+    void messages_go_on_when_nothing_stops_them() {
+        Bench b;
+        b.title("hold 1->3");
+        b.title("cut 1->3");
+        QCOMPARE(b.title("release 1->3"), u"One fault of a link is over"_s);
+        b.title("heal 1->3");
+        b.title("hold 1->3");
+        QCOMPARE(b.title("release 1->3"), u"Messages go on"_s);
+    }
+
+    /// The others replace a frozen leader only if they are a quorum.
+    void a_frozen_leader_of_too_few_is_not_replaced() {
+        Bench b;
+        QVERIFY(b.lab.leader() == NodeId{3});
+        b.title("freeze 3");
+        QVERIFY2(b.status().contains(u"before the others replace it"_s), qPrintable(b.status()));
+        b.title("kill 1");
+        QCOMPARE(b.status(), u"Nobody can write with only 1 of 3 nodes (a quorum is 2)."_s);
+        b.pass(10'000);
+        QCOMPARE(b.status(), u"Nobody can write with only 1 of 3 nodes (a quorum is 2)."_s);
+    }
+};
+
+QTEST_GUILESS_MAIN(TstFaultSentences)
+
+}  // namespace tst_fault_sentences
+
+#include "tst_fault_sentences.moc"

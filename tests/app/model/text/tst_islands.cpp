@@ -1,0 +1,206 @@
+// Tests the sides of a partition and their titles. A row describes each node by its number and a letter: L leads and
+// serves, l leads and does not serve yet, F3 follows node 3 and serves, ? looks, r looks and serves reads, x has
+// crashed, z leads and is frozen. A bar stands between the sides.
+#include <QTest>
+
+#include "app/model/history/trace_index.h"
+#include "app/model/store/text.h"
+#include "app/model/text/islands.h"
+#include "tests/support/batches.h"
+
+namespace tst_islands {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+NodeId id(int n) {
+    return NodeId{static_cast<std::uint8_t>(n)};
+}
+
+void addNode(test::Batches& b, int n, const QString& state) {
+    const char letter = state.at(0).toLatin1();
+    b.add({}, n, trace::NodeStarted{1});
+    const auto become = [&](trace::Role role, int leader, bool serves) {
+        b.add({}, n,
+              trace::RoleChanged{role, trace::Phase::Broadcast, NodeId::ofByte(std::uint8_t(leader)), Epoch{1}, {}});
+        if (serves) b.add({}, n, trace::ServingStarted{});
+    };
+    switch (letter) {
+        case 'L':
+        case 'l':
+        case 'z':
+            become(trace::Role::Leading, n, letter != 'l');
+            if (letter == 'z') b.add({}, n, trace::NodeFrozen{});
+            break;
+        case 'F':
+            become(trace::Role::Following, state.mid(1).toInt(), true);
+            break;
+        case 'r':
+            b.add({}, n, trace::ReadOnlyChanged{true, {}});
+            [[fallthrough]];
+        case '?':
+            become(trace::Role::Looking, 0, false);
+            break;
+        case 'x':
+            b.add({}, n, trace::NodeKilled{});
+            break;
+        default:
+            qFatal("unknown state: %c", letter);
+    }
+}
+
+/// Adds the nodes of `text`, and cuts the links between its sides.
+void addSides(test::Batches& b, const QString& text) {
+    std::vector<std::vector<int>> sides;
+    for (const QString& side : text.split(u'|')) {
+        sides.emplace_back();
+        for (const QString& node : side.split(u' ', Qt::SkipEmptyParts)) {
+            sides.back().push_back(node.left(1).toInt());
+            addNode(b, sides.back().back(), node.mid(1));
+        }
+    }
+    for (const auto& from : sides)
+        for (const auto& to : sides)
+            for (const int a : from)
+                for (const int z : to)
+                    if (&from != &to) b.add({}, 0, trace::LinkChanged{id(a), id(z), trace::LinkState::Cut});
+}
+
+}  // namespace
+
+class TestIslands : public QObject {
+    Q_OBJECT
+private slots:
+    void titles_data() {
+        QTest::addColumn<Membership>("membership");
+        QTest::addColumn<QString>("nodes");
+        QTest::addColumn<QStringList>("titles");
+        const auto row = [](const char* name, const Membership& m, const QString& nodes, const QStringList& titles) {
+            QTest::newRow(name) << m << nodes << titles;
+        };
+        const Membership five = Membership::ofSize(5, 0);
+        row("whole", five, u"1L 2F1 3F1 4F1 5F1"_s, {});
+        row("new leader", five, u"1F3 2F3 3L | 4? 5?"_s, {u"3 of 5: can write"_s, u"2 of 5: refuses"_s});
+        row("election", five, u"1? 2? 3? | 4? 5?"_s, {u"3 of 5: electing"_s, u"2 of 5: refuses"_s});
+        row("leader not ready", five, u"1? 2? 3l | 4? 5?"_s, {u"3 of 5: electing"_s, u"2 of 5: refuses"_s});
+        row("nobody noticed", five, u"1F5 2F5 3F5 | 4F5 5L"_s,
+            {u"3 of 5: lost its leader"_s, u"2 of 5: cannot commit"_s});
+        row("one noticed", five, u"1F5 2? 3F5 | 4F5 5L"_s, {u"3 of 5: electing"_s, u"2 of 5: cannot commit"_s});
+        row("reads only", five, u"1F3 2F3 3L | 4? 5r"_s, {u"3 of 5: can write"_s, u"2 of 5: reads only"_s});
+        row("crashed", five, u"1F3 2F3 3L 4x | 5x"_s, {u"3 of 5: can write"_s, u"0 of 5: refuses"_s});
+        row("too many crashed", five, u"1? 2x 3? | 4? 5?"_s, {u"2 of 5: refuses"_s, u"2 of 5: refuses"_s});
+        row("leader frozen", five, u"1F3 2F3 3z | 4? 5?"_s, {u"2 of 5: cannot commit"_s, u"2 of 5: refuses"_s});
+        row("old leader among the new", five, u"1L 2F3 3L 4F3 | 5?"_s, {u"4 of 5: can write"_s, u"1 of 5: refuses"_s});
+        row("three sides", five, u"1? 2? | 3? 4? | 5?"_s,
+            {u"2 of 5: refuses"_s, u"2 of 5: refuses"_s, u"1 of 5: refuses"_s});
+        const Membership observers = Membership::ofSize(3, 2);
+        row("observers do not vote", observers, u"1F2 2L | 3? 4? 5F2"_s,
+            {u"1 of 3 voters: cannot commit"_s, u"2 of 3 voters: can write"_s});
+        Membership weights = Membership::ofSize(3, 0);
+        weights.weights = {{id(3), 3}};
+        row("weights count", weights, u"1? 2? | 3L"_s, {u"2 of 5 votes: refuses"_s, u"3 of 5 votes: can write"_s});
+        Membership groups = Membership::ofSize(6, 0);
+        groups.groups = {NodeSet(0b000110), NodeSet(0b0011000), NodeSet(0b1100000)};
+        row("groups count", groups, u"1F4 2F4 3F4 4L | 5? 6?"_s,
+            {u"2 of 3 groups: can write"_s, u"1 of 3 groups: refuses"_s});
+    }
+    void titles() {
+        QFETCH(Membership, membership);
+        QFETCH(QString, nodes);
+        TraceIndex index{trace::Setting{membership}};
+        test::Batches b;
+        addSides(b, nodes);
+        index.append(b.take());
+        QStringList titles;
+        for (const Island& island : islandsOf(index.shown(), membership))
+            titles << islandTitle(island, membership);
+        QTEST(titles, "titles");
+    }
+
+    /// Node 3 hears both halves, or one node hears another that does not hear it: nobody stands on a side.
+    void aBridgeAndAOneWayCutHaveNoSides_data() {
+        QTest::addColumn<QList<QPair<int, int>>>("cuts");
+        QTest::newRow("bridge") << QList<QPair<int, int>>{{1, 4}, {4, 1}, {1, 5}, {5, 1},
+                                                          {2, 4}, {4, 2}, {2, 5}, {5, 2}};
+        QTest::newRow("one way") << QList<QPair<int, int>>{{1, 2}};
+        QTest::newRow("one link") << QList<QPair<int, int>>{{1, 2}, {2, 1}};
+    }
+    void aBridgeAndAOneWayCutHaveNoSides() {
+        using Cuts = QList<QPair<int, int>>;
+        QFETCH(Cuts, cuts);
+        TraceIndex index{trace::Setting{Membership::ofSize(5, 0)}};
+        test::Batches b;
+        for (const auto& [from, to] : cuts)
+            b.add(VirtualTime::ofMs(7), 0, trace::LinkChanged{id(from), id(to), trace::LinkState::Cut});
+        index.append(b.take());
+        QVERIFY(islandsOf(index.shown(), index.membership()).empty());
+        QCOMPARE(index.shown().cutAt().us, VirtualTime::ofMs(7).us);
+    }
+
+    void aCrashedNodeIsNoBridge() {
+        TraceIndex index{trace::Setting{Membership::ofSize(5, 0)}};
+        test::Batches b;
+        addSides(b, u"1x 2? 3? 4? 5?"_s);
+        for (const auto& [from, to] : {std::pair(2, 4), std::pair(2, 5), std::pair(3, 4), std::pair(3, 5)}) {
+            b.add({}, 0, trace::LinkChanged{id(from), id(to), trace::LinkState::Cut});
+            b.add({}, 0, trace::LinkChanged{id(to), id(from), trace::LinkState::Cut});
+        }
+        index.append(b.take());
+        QStringList titles;
+        for (const Island& island : islandsOf(index.shown(), index.membership()))
+            titles << islandTitle(island, index.membership());
+        QCOMPARE(titles, QStringList({u"2 of 5: refuses"_s, u"2 of 5: refuses"_s, u"0 of 5: refuses"_s}));
+    }
+
+    /// Links are cut in both directions, but for those after ">". The nodes after "x" have crashed.
+    void cutsWithoutSidesSayWhoReachesWhom_data() {
+        QTest::addColumn<QString>("cuts");
+        QTest::addColumn<QString>("title");
+        QTest::addColumn<QString>("whoLeads");
+        const QString each = u"Each node still reaches a quorum, and could lead."_s;
+        const auto row = [](const char* name, const QString& cuts, const QString& title, const QString& whoLeads) {
+            QTest::newRow(name) << cuts << title << whoLeads;
+        };
+        row("bridge", u"14 15 24 25"_s, u"Only node 3 reaches all others"_s, each);
+        row("bridge without its middle", u"14 15 24 25 x3"_s, {}, {});
+        row("two links, and one node down", u"25 15 x3"_s, u"Only node 4 reaches all others"_s,
+            u"Only nodes 1, 2 and 4 reach a quorum, and could lead."_s);
+        row("ring", u"13 14 24 25 35"_s, u"No node reaches all others"_s, each);
+        row("chain", u"13 14 15 24 25 35"_s, u"No node reaches all others"_s,
+            u"Only nodes 2, 3 and 4 reach a quorum, and could lead."_s);
+        row("one link", u"25"_s, u"Nodes 2 and 5 do not reach each other"_s, each);
+        row("one way", u">25"_s, u"Node 5 does not hear node 2"_s, each);
+        row("two links", u"25 15"_s, u"Only nodes 3 and 4 reach all others"_s, each);
+        row("sides", u"14 15 24 25 34 35"_s, {}, {});
+        row("none", {}, {}, {});
+    }
+    void cutsWithoutSidesSayWhoReachesWhom() {
+        QFETCH(QString, cuts);
+        TraceIndex index{trace::Setting{Membership::ofSize(5, 0)}};
+        test::Batches b;
+        addSides(b, u"1F5 2F5 3F5 4F5 5L"_s);
+        for (const QString& word : cuts.split(u' ', Qt::SkipEmptyParts)) {
+            if (word.startsWith(u'x')) {
+                addNode(b, word.mid(1).toInt(), u"x"_s);
+                continue;
+            }
+            const int one = word.right(2).left(1).toInt();
+            const int other = word.right(1).toInt();
+            b.add({}, 0, trace::LinkChanged{id(one), id(other), trace::LinkState::Cut});
+            if (!word.startsWith(u'>')) b.add({}, 0, trace::LinkChanged{id(other), id(one), trace::LinkState::Cut});
+        }
+        index.append(b.take());
+        const Reach reach = reachOf(index.shown(), index.membership()).value_or(Reach());
+        QTEST(reach.title, "title");
+        QTEST(reach.whoLeads, "whoLeads");
+    }
+};
+
+QTEST_APPLESS_MAIN(TestIslands)
+
+}  // namespace tst_islands
+
+#include "tst_islands.moc"

@@ -1,0 +1,46 @@
+// Tests the notice bar: a notice changes no size, stands in at most two lines and can be closed.
+#include <QSignalSpy>
+#include <QTest>
+#include <QToolButton>
+
+#include "app/ui/frame/notice_bar.h"
+#include "app/ui/style/theme.h"
+
+namespace tst_notice_bar {
+
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TstNoticeBar : public QObject {
+    Q_OBJECT
+
+private slots:
+    void a_notice_changes_no_size_and_can_be_closed() {
+        applyTheme(lightTheme());
+        QWidget window;
+        NoticeBar bar(&window);
+        bar.setGeometry(0, 0, 500, 40);
+        window.show();
+        const QSize hint = bar.sizeHint();
+        const QSize least = bar.minimumSizeHint();
+        auto* close = bar.findChild<QToolButton*>(u"noticeClose"_s);
+        QVERIFY(!close->isVisible() && bar.plate().isEmpty());
+        bar.setNotice(u"Port 2181 is in use."_s);
+        const int narrow = bar.plate().width();
+        QVERIFY(narrow > 100 && narrow < 300);
+        bar.setNotice(u"Very much is to be told. "_s.repeated(20));
+        QCOMPARE(bar.plate(), QRect(0, 2, 500, 36));
+        QCOMPARE(bar.sizeHint(), hint);
+        QCOMPARE(bar.minimumSizeHint(), least);
+        QVERIFY(close->isVisible() && bar.plate().contains(close->geometry()));
+        const QSignalSpy closed(&bar, &NoticeBar::closeAsked);
+        QTest::mouseClick(close, Qt::LeftButton);
+        QCOMPARE(closed.size(), 1);
+    }
+};
+
+QTEST_MAIN(TstNoticeBar)
+
+}  // namespace tst_notice_bar
+
+#include "tst_notice_bar.moc"

@@ -1,0 +1,36 @@
+// Tests the place of a second window on the screen.
+#include <QTest>
+
+#include "app/ui/widgets/screen_room.h"
+
+namespace tst_screen_room {
+
+using namespace qs::app;
+
+class TestScreenRoom : public QObject {
+    Q_OBJECT
+private slots:
+    void aWindowStandsBesideTheOther_data() {
+        QTest::addColumn<QRect>("other");
+        QTest::addColumn<QPoint>("place");
+        QTest::newRow("to the right") << QRect(0, 40, 1000, 800) << QPoint(1000, 40);
+        QTest::newRow("to the left") << QRect(900, 40, 1000, 800) << QPoint(260, 40);
+        QTest::newRow("over it") << QRect(100, 40, 1720, 800) << QPoint(1180, 40);
+        QTest::newRow("over all of the screen") << QRect(0, 0, 1920, 1080) << QPoint(1280, 24);
+        QTest::newRow("not below the screen") << QRect(0, 900, 1000, 800) << QPoint(1000, 560);
+    }
+    void aWindowStandsBesideTheOther() {
+        QFETCH(QRect, other);
+        QFETCH(QPoint, place);
+        const QRect screen(0, 24, 1920, 1056);
+        const QPoint found = placeBeside({640, 520}, other, screen);
+        QCOMPARE(found, place);
+        QVERIFY(screen.contains(QRect(found, QSize(640, 520))));
+    }
+};
+
+QTEST_MAIN(TestScreenRoom)
+
+}  // namespace tst_screen_room
+
+#include "tst_screen_room.moc"

@@ -1,0 +1,62 @@
+// Tests the sentence bar: its height never changes, and whole sentences stand in it as long as they fit.
+#include <QAction>
+#include <QFontMetrics>
+#include <QTest>
+
+#include "app/ui/frame/sentence_bar.h"
+
+namespace tst_sentence_bar {
+
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TstSentenceBar : public QObject {
+    Q_OBJECT
+
+private slots:
+    void whole_sentences_stay_as_long_as_they_fit() {
+        const QFontMetrics metrics{QFont()};
+        const QString first = u"It leads epoch 2.1 now."_s;
+        const QString both = first + u" The others follow it."_s;
+        QCOMPARE(fitting(both, metrics.horizontalAdvance(both), metrics), both);
+        QCOMPARE(fitting(both, metrics.horizontalAdvance(both) - 1, metrics), first);
+        const QString cut = fitting(both, metrics.horizontalAdvance(first) - 1, metrics);
+        QVERIFY(cut.startsWith(u"It leads"_s) && cut.endsWith(u'…'));
+        QCOMPARE(fitting(u"它领导。其他节点跟随。"_s, metrics.horizontalAdvance(u"它领导。其他节点"_s), metrics),
+                 u"它领导。"_s);
+    }
+
+    void a_long_sentence_goes_on_in_the_next_line() {
+        const QFontMetrics metrics{QFont()};
+        const QString one = u"ZAB answered nobody at node 2;"_s;
+        const QString both = one + u" the store answered everywhere."_s;
+        const int width = metrics.horizontalAdvance(both);
+        QCOMPARE(firstLineOf(both, width, metrics), both);
+        QCOMPARE(firstLineOf(both, width - 1, metrics), one);
+        QCOMPARE(firstLineOf(both, metrics.horizontalAdvance(u"ZAB answered nobo"_s), metrics), u"ZAB answered"_s);
+        QCOMPARE(firstLineOf(u"甲；乙。"_s, metrics.horizontalAdvance(u"甲；乙"_s), metrics), u"甲；"_s);
+    }
+
+    void no_sentence_changes_the_size() {
+        QAction back;
+        QAction forward;
+        QAction why(u"Why?"_s);
+        QAction present(u"Return"_s);
+        SentenceBar bar({&back, &forward, &why, &present});
+        bar.say({u"A title."_s, u"What happened."_s, u"Why."_s});
+        const QSize hint = bar.sizeHint();
+        const QSize least = bar.minimumSizeHint();
+        const QString much = u"Very much happened to very many nodes. "_s.repeated(100);
+        bar.say({much, much, much});
+        present.setEnabled(false);
+        QCOMPARE(bar.sizeHint(), hint);
+        QCOMPARE(bar.minimumSizeHint(), least);
+        QVERIFY(bar.accessibleDescription().contains(much.trimmed()));
+    }
+};
+
+QTEST_MAIN(TstSentenceBar)
+
+}  // namespace tst_sentence_bar
+
+#include "tst_sentence_bar.moc"

@@ -1,0 +1,198 @@
+// Tests the style: the text of a disabled menu entry is drawn once, in the colour for what is disabled; all fields have
+// one height; text and lines keep their contrast.
+#include <QComboBox>
+#include <QDialog>
+#include <QDoubleSpinBox>
+#include <QLineEdit>
+#include <QMenu>
+#include <QProxyStyle>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QStyleOptionMenuItem>
+#include <QTabBar>
+#include <QTest>
+#include <QToolButton>
+#include <QWheelEvent>
+#include <algorithm>
+#include <cmath>
+
+#include "app/ui/style/icons.h"
+#include "app/ui/style/theme.h"
+
+namespace tst_flat_style {
+
+using namespace qs::app;
+
+namespace {
+
+/// Relative luminance by WCAG 2.
+double luminance(const QColor& colour) {
+    const auto part = [](double c) { return c <= 0.03928 ? c / 12.92 : std::pow((c + 0.055) / 1.055, 2.4); };
+    return 0.2126 * part(colour.redF()) + 0.7152 * part(colour.greenF()) + 0.0722 * part(colour.blueF());
+}
+
+double contrast(const QColor& a, const QColor& b) {
+    const auto [dark, light] = std::minmax({luminance(a), luminance(b)});
+    return (light + 0.05) / (dark + 0.05);
+}
+
+}  // namespace
+
+class TestFlatStyle : public QObject {
+    Q_OBJECT
+private slots:
+    void disabledEntriesAreFlat() {
+        const Theme theme = darkTheme();
+        applyTheme(theme);
+        QMenu menu;
+        QAction* entry = menu.addAction(QStringLiteral("Undo"));
+        entry->setEnabled(false);
+        menu.resize(menu.sizeHint());
+        const QImage picture = menu.grab(menu.actionGeometry(entry).adjusted(4, 4, -4, -4)).toImage();
+        int lightest = 0;
+        for (int y = 0; y < picture.height(); ++y)
+            for (int x = 0; x < picture.width(); ++x)
+                lightest = std::max(lightest, qGray(picture.pixel(x, y)));
+        QVERIFY(lightest > qGray(theme.raised.rgb()));  // there is text
+        QVERIFY2(lightest <= qGray(theme.down.rgb()) + 4, qPrintable(QString::number(lightest)));
+    }
+
+    /// The icon of the chosen entry has the colour of the text beside it.
+    void theIconOfAChosenEntryCanBeSeen() {
+        const Theme theme = lightTheme();
+        applyTheme(theme);
+        QMenu menu;
+        QAction* entry = menu.addAction(lineIcon(Icon::Fault), QString());
+        menu.setActiveAction(entry);
+        menu.resize(menu.sizeHint());
+        const QImage picture = menu.grab(menu.actionGeometry(entry)).toImage();
+        int light = 0;
+        int dark = 0;
+        for (int y = 0; y < picture.height(); ++y) {
+            for (int x = 0; x < picture.width(); ++x) {
+                light += contrast(picture.pixelColor(x, y), theme.onAccent) < 1.5;
+                dark += contrast(picture.pixelColor(x, y), theme.text) < 1.5;
+            }
+        }
+        QVERIFY(light > 5);
+        QCOMPARE(dark, 0);
+    }
+
+    /// The line around a menu goes round its corners, and no entry covers it.
+    void aMenuHasOneClosedFrame() {
+        const Theme theme = lightTheme();
+        applyTheme(theme);
+        QMenu menu;
+        menu.setActiveAction(menu.addAction(QStringLiteral("Undo")));
+        menu.resize(menu.sizeHint());
+        const QImage picture = menu.grab().toImage();
+        const int right = picture.width() - 1;
+        const int middle = picture.height() / 2;
+        for (const QPoint at : {QPoint(0, middle), QPoint(right, middle), QPoint(right / 2, 0), QPoint(1, 1),
+                                QPoint(right - 1, 1), QPoint(1, picture.height() - 2)})
+            QVERIFY2(picture.pixelColor(at) != theme.surface && picture.pixelColor(at) != theme.accent,
+                     qPrintable(QStringLiteral("%1,%2").arg(at.x()).arg(at.y())));
+    }
+
+    void fieldsAndButtonsOfADialogHaveOneHeight() {
+        applyTheme(lightTheme());
+        QDialog dialog;
+        const int height = QPushButton(QStringLiteral("Start"), &dialog).sizeHint().height();
+        QComboBox choice(&dialog);
+        QComboBox typed(&dialog);
+        typed.setEditable(true);
+        for (const QWidget* field : std::initializer_list<QWidget*>{
+                 &choice, &typed, new QSpinBox(&dialog), new QDoubleSpinBox(&dialog), new QLineEdit(&dialog)})
+            QCOMPARE(field->sizeHint().height(), height);
+    }
+
+    /// A page scrolls on when a field comes under the mouse, also the one that was used last.
+    void theWheelChangesNothingOnItsWay() {
+        applyTheme(lightTheme());
+        QScrollArea area;
+        auto* page = new QWidget;
+        page->setFixedSize(200, 2000);
+        auto* choice = new QComboBox(page);
+        choice->addItems({QStringLiteral("a"), QStringLiteral("b"), QStringLiteral("c")});
+        auto* number = new QSpinBox(page);
+        number->setValue(7);
+        auto* tabs = new QTabBar(page);
+        tabs->addTab(QStringLiteral("a"));
+        tabs->addTab(QStringLiteral("b"));
+        area.setWidget(page);
+        area.resize(300, 300);
+        area.show();
+        QVERIFY(QTest::qWaitForWindowActive(&area));
+        // A field leaves the wheel to the page by ignoring its event.
+        const auto leavesWheel = [](QWidget* field) {
+            const QPointF at = field->rect().center();
+            QWheelEvent wheel(at, field->mapToGlobal(at), {}, {0, -120}, Qt::NoButton, Qt::NoModifier,
+                              Qt::NoScrollPhase, false);
+            QCoreApplication::sendEvent(field, &wheel);
+            return !wheel.isAccepted();
+        };
+        choice->setFocus();
+        for (QWidget* field : std::initializer_list<QWidget*>{choice, number, tabs})
+            QVERIFY2(leavesWheel(field), field->metaObject()->className());
+        QCOMPARE(choice->currentIndex(), 0);
+        QCOMPARE(number->value(), 7);
+        QCOMPARE(tabs->currentIndex(), 0);
+        QVERIFY(choice->hasFocus());
+        number->setFocus();
+        QVERIFY(!leavesWheel(number));
+        QCOMPARE(number->value(), 6);
+    }
+
+    void theKeyboardIsSeenOnEveryButton() {
+        for (const bool isPlain : {true, false}) {
+            QWidget window;
+            QToolButton button(&window);
+            button.setText(QStringLiteral("Why?"));
+            button.setAutoRaise(isPlain);
+            button.setFocusPolicy(Qt::TabFocus);
+            window.show();
+            QVERIFY(QTest::qWaitForWindowActive(&window));
+            button.clearFocus();
+            const QImage before = button.grab().toImage();
+            button.setFocus();
+            QVERIFY(button.grab().toImage() != before);
+        }
+    }
+
+    /// Qt cuts an entry that has less room than it would need with the ampersand.
+    void aMenuHasRoomForMnemonicsInBrackets() {
+        QMenu menu;
+        menu.addAction(QStringLiteral("简体中文(&C)"));
+        const QFontMetrics metrics = menu.fontMetrics();
+        const int words =
+            metrics.size(Qt::TextSingleLine | Qt::TextShowMnemonic, menu.actions().first()->text()).width();
+        QStyleOptionMenuItem item;
+        item.initFrom(&menu);
+        item.text = menu.actions().first()->text();
+        item.menuItemType = QStyleOptionMenuItem::Normal;
+        const QSize plain =
+            QProxyStyle(QStringLiteral("Fusion")).sizeFromContents(QStyle::CT_MenuItem, &item, {words, 16}, &menu);
+        const QSize ours = menu.style()->sizeFromContents(QStyle::CT_MenuItem, &item, {words, 16}, &menu);
+        QVERIFY(ours.width() >= plain.width() + metrics.horizontalAdvance(u'&'));
+    }
+
+    /// Words want 4.5:1 on every ground that they stand on, and lines that mean something 3:1.
+    void whatMustBeReadHasContrast() {
+        for (const Theme& t : {lightTheme(), darkTheme()}) {
+            for (const QColor& words :
+                 {t.text, t.muted, t.leading, t.following, t.looking, t.down, t.frozen, t.good, t.bad})
+                for (const QColor& ground :
+                     {t.background, t.surface, t.raised, t.soft, t.goodIsland, t.lookingIsland, t.badIsland})
+                    QVERIFY2(contrast(words, ground) >= 4.5, qPrintable(QStringLiteral("%1 on %2: %3")
+                                                                            .arg(words.name(), ground.name())
+                                                                            .arg(contrast(words, ground))));
+            QVERIFY(contrast(t.link, t.surface) >= 3);
+        }
+    }
+};
+
+QTEST_MAIN(TestFlatStyle)
+
+}  // namespace tst_flat_style
+
+#include "tst_flat_style.moc"

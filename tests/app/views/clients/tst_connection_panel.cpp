@@ -1,0 +1,128 @@
+// Tests the connection panel: its connect strings name the open ports, the Copy buttons copy them, and connected
+// clients are listed with node and session.
+#include <QApplication>
+#include <QClipboard>
+#include <QComboBox>
+#include <QGuiApplication>
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QTest>
+#include <QTextBlock>
+#include <QTreeWidget>
+
+#include "app/views/clients/client_lines.h"
+#include "app/views/clients/connection_panel.h"
+
+namespace tst_connection_panel {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct Bench {
+    ConnectionPanel panel{u"127.0.0.1"_s};
+    QPlainTextEdit* connect = panel.findChild<QPlainTextEdit*>(u"connectString"_s);
+    QPlainTextEdit* line = panel.findChild<QPlainTextEdit*>(u"clientLine"_s);
+    QPushButton* copy = panel.findChild<QPushButton*>(u"connectStringCopy"_s);
+    QTreeWidget* clients = panel.findChild<QTreeWidget*>(u"clientList"_s);
+    QLabel* none = panel.findChild<QLabel*>(u"noClients"_s);
+
+    Bench() { panel.show(); }
+    void listen() { panel.setEndpoints({{NodeId{2}, 2182}, {NodeId{1}, 2181}, {NodeId{3}, 0}}); }
+};
+
+}  // namespace
+
+class TstConnectionPanel : public QObject {
+    Q_OBJECT
+
+private slots:
+    void nothing_to_copy_before_it_listens() {
+        Bench b;
+        QVERIFY(b.connect->toPlainText().isEmpty());
+        QVERIFY(!b.copy->isEnabled());
+    }
+
+    void the_connect_string_is_in_node_order_and_copied() {
+        Bench b;
+        b.listen();
+        QCOMPARE(b.connect->toPlainText(), u"127.0.0.1:2181,127.0.0.1:2182"_s);
+        QTest::mouseClick(b.copy, Qt::LeftButton);
+        QCOMPARE(QGuiApplication::clipboard()->text(), b.connect->toPlainText());
+        QCOMPARE(b.copy->text(), u"Copied"_s);
+    }
+
+    /// A program that is started while a node is down needs that node, too, once it is back.
+    void a_node_that_crashed_stays_in_the_connect_string() {
+        Bench b;
+        b.listen();
+        b.panel.setEndpoints({{NodeId{1}, 0}, {NodeId{2}, 2182}, {NodeId{3}, 2183}});
+        QCOMPARE(b.connect->toPlainText(), u"127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183"_s);
+    }
+
+    void other_computers_get_the_address_at_which_it_listens() {
+        ConnectionPanel panel(u"192.168.1.7"_s);
+        panel.setEndpoints({{NodeId{1}, 2181}});
+        QCOMPARE(panel.findChild<QPlainTextEdit*>(u"connectString"_s)->toPlainText(), u"192.168.1.7:2181"_s);
+    }
+
+    void every_library_has_a_line_with_the_connect_string() {
+        Bench b;
+        b.listen();
+        auto* library = b.panel.findChild<QComboBox*>(u"clientLibrary"_s);
+        auto* copy = b.panel.findChild<QPushButton*>(u"clientLineCopy"_s);
+        QCOMPARE(b.line->toPlainText(), u"zkCli.sh -server 127.0.0.1:2181,127.0.0.1:2182"_s);
+        QStringList lines;
+        for (int i = 0; i < library->count(); ++i) {
+            QVERIFY(b.line->toPlainText().contains(b.connect->toPlainText()));
+            QTest::mouseClick(copy, Qt::LeftButton);
+            QCOMPARE(QGuiApplication::clipboard()->text(), b.line->toPlainText());
+            lines << b.line->toPlainText();
+            QTest::keyClick(library, Qt::Key_Down);
+        }
+        QCOMPARE(lines.size(), 5);
+        QCOMPARE(lines.removeDuplicates(), 0);
+    }
+
+    /// Each line is broken where the panel ends. No part of it needs scrolling.
+    void nothing_is_cut() {
+        Bench b;
+        b.panel.resize(280, 600);
+        b.panel.setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}, {NodeId{3}, 2183}, {NodeId{4}, 2184}});
+        auto* library = b.panel.findChild<QComboBox*>(u"clientLibrary"_s);
+        for (int i = 0; i < library->count(); ++i) {
+            library->setCurrentIndex(i);
+            QApplication::processEvents();
+            for (const QPlainTextEdit* text : {b.connect, b.line}) {
+                QVERIFY(text->blockCount() == 1 && text->document()->firstBlock().lineCount() > 1);
+                QCOMPARE(text->verticalScrollBar()->maximum(), 0);
+                QCOMPARE(text->horizontalScrollBar()->maximum(), 0);
+            }
+        }
+    }
+
+    void clients_are_listed_with_node_and_session() {
+        Bench b;
+        QVERIFY(b.none->isVisible());
+        b.panel.setClients({{ConnectionId{7}, NodeId{2}, u"127.0.0.1:51034"_s}});
+        QVERIFY(!b.none->isVisible());
+        QTreeWidgetItem* row = b.clients->topLevelItem(0);
+        QCOMPARE(row->text(0), u"127.0.0.1:51034"_s);
+        QCOMPARE(row->text(1), u"2"_s);
+        QCOMPARE(row->text(2), u"no session yet"_s);
+        b.panel.setSessions({{ConnectionId{7}, SessionId{0x1234}}});
+        QCOMPARE(b.clients->topLevelItem(0)->text(2), u"0x1234"_s);
+        b.panel.setClients({});
+        QVERIFY(b.none->isVisible());
+    }
+};
+
+QTEST_MAIN(TstConnectionPanel)
+
+}  // namespace tst_connection_panel
+
+#include "tst_connection_panel.moc"

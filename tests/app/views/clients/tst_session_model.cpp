@@ -1,0 +1,205 @@
+// Tests the models of sessions and watches over a small ensemble: the life, connection, ephemerals and watches of each
+// session.
+#include <QAbstractItemModelTester>
+#include <QTest>
+
+#include "app/views/clients/session_model.h"
+#include "app/views/znodes/browser/watch_models.h"
+#include "tests/support/small_ensemble.h"
+
+namespace tst_session_model {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct Bench {
+    test::SmallEnsemble ensemble;
+    ClientFacts facts;
+    SessionModel model{ensemble.index, facts};
+    QAbstractItemModelTester tester{&model, QAbstractItemModelTester::FailureReportingMode::QtTest};
+
+    Bench() {
+        ensemble.observer = [this](const trace::Batch& batch) { facts.observe(batch, ensemble.index.tables()); };
+    }
+    void refresh() {
+        ensemble.flush();
+        model.refresh(ensemble.Leader);
+    }
+    QStringList below(int session) const {
+        const QModelIndex row = model.index(session, 0);
+        QStringList out;
+        for (int i = 0; i < model.rowCount(row); ++i) {
+            const QModelIndex first = model.index(i, 0, row);
+            out.append(first.data().toString() + u" | "_s + first.siblingAtColumn(1).data().toString());
+        }
+        return out;
+    }
+    QString life(int session) const { return model.index(session, SessionModel::Life).data().toString(); }
+};
+
+}  // namespace
+
+class TstSessionModel : public QObject {
+    Q_OBJECT
+
+private slots:
+    void a_session_shows_what_hangs_on_it() {
+        Bench b;
+        b.ensemble.run("client ada: create -e /e x");
+        b.ensemble.run("client ada: get -w /e");
+        b.refresh();
+        QCOMPARE(b.model.rowCount(), 1);
+        QVERIFY(b.model.index(0, 0).data().toString().contains(u"ada"_s));
+        QCOMPARE(b.below(0),
+                 (QStringList{u"connection 2 | at node 1"_s, u"/e | ephemeral"_s, u"/e | watch: data, once"_s}));
+        QCOMPARE(b.life(0), u"connected"_s);
+        QVERIFY(!b.model.index(0, SessionModel::Life).data(SessionModel::FractionRole).isValid());
+    }
+
+    void a_watch_that_fired_is_gone_from_the_session_and_stands_in_the_list() {
+        Bench b;
+        FiredWatches fired(b.ensemble.index, b.facts);
+        WatchHolders holders(b.ensemble.index, b.facts);
+        const QAbstractItemModelTester firedTester(&fired, QAbstractItemModelTester::FailureReportingMode::QtTest);
+        b.ensemble.run("client ada: create /a x");
+        b.ensemble.run("client ada: get -w /a");
+        b.refresh();
+        holders.refresh("/a");
+        fired.refresh({});
+        QCOMPARE(holders.rowCount(), 1);
+        QCOMPARE(fired.rowCount(), 0);
+        b.ensemble.pass(10);
+        b.ensemble.run("client bob: set /a y");
+        b.refresh();
+        holders.refresh("/a");
+        fired.refresh({});
+        QCOMPARE(b.below(0), QStringList{u"connection 2 | at node 1"_s});
+        QCOMPARE(holders.rowCount(), 0);
+        QCOMPARE(fired.rowCount(), 1);
+        QCOMPARE(fired.index(0, FiredWatches::Event).data().toString(), u"NodeDataChanged"_s);
+        QVERIFY(fired.index(0, FiredWatches::Who).data().toString().contains(u"ada"_s));
+        fired.refresh("/other");
+        QCOMPARE(fired.rowCount(), 0);
+    }
+
+    /// A server keeps one watch for each connection and path in its data table, and one in its child table
+    /// (zookeeper-protocol.md 9.24). A persistent watch is in both.
+    void an_ordinary_watch_replaces_half_of_a_persistent_one() {
+        Bench b;
+        b.ensemble.run("client ada: create /a x");
+        b.ensemble.run("client ada: addwatch /a");
+        b.ensemble.run("client ada: get -w /a");
+        b.refresh();
+        QCOMPARE(b.below(0).mid(1), (QStringList{u"/a | watch: children, for good"_s, u"/a | watch: data, once"_s}));
+        b.ensemble.pass(10);
+        b.ensemble.run("client bob: set /a y");
+        b.refresh();
+        QCOMPARE(b.below(0).mid(1), QStringList{u"/a | watch: children, for good"_s});
+    }
+
+    void a_recursive_watch_covers_what_is_below() {
+        Bench b;
+        WatchHolders holders(b.ensemble.index, b.facts);
+        b.ensemble.run("client ada: create /a x");
+        b.ensemble.run("client ada: addwatch -r /a");
+        b.refresh();
+        holders.refresh("/a/b/c");
+        QCOMPARE(holders.rowCount(), 1);
+        QVERIFY(holders.index(0, WatchHolders::Kind).data().toString().contains(u"/a"_s));
+        holders.refresh("/ab");
+        QCOMPARE(holders.rowCount(), 0);
+    }
+
+    /// A cut holds back an attempt that the client gives up; when it is healed, the server sees it begin and end.
+    void an_attempt_given_up_ends_no_connection() {
+        Bench b;
+        b.ensemble.run("client ada: create /a x");
+        b.ensemble.run("client ada: get -w /a");
+        b.ensemble.pass(1000);
+        const SessionId session = b.ensemble.sessionOf("ada");
+        const ConnectionId late{90};
+        b.ensemble.record(b.ensemble.Follower, trace::ClientConnected{late, false});
+        b.ensemble.record(b.ensemble.Follower, trace::SessionOpened{late, session, 4000, true});
+        b.ensemble.record(b.ensemble.Follower, trace::ClientDisconnected{late, session, {}});
+        b.ensemble.pass(9000);
+        b.ensemble.record(b.ensemble.Leader, trace::TimerFired{});
+        b.refresh();
+        QCOMPARE(b.life(0), u"connected"_s);
+        QCOMPARE(b.below(0), (QStringList{u"connection 2 | at node 1"_s, u"/a | watch: data, once"_s}));
+    }
+
+    void a_silent_session_counts_down() {
+        Bench b;
+        b.ensemble.run("client ada: create -e /e x");
+        b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
+        b.ensemble.pass(1500);
+        b.ensemble.record(b.ensemble.Leader, trace::TimerFired{});
+        b.refresh();
+        QVERIFY2(b.life(0).contains(u"2.5 s"_s), qPrintable(b.life(0)));
+        const QVariant fraction = b.model.index(0, SessionModel::Life).data(SessionModel::FractionRole);
+        QVERIFY(qAbs(fraction.toDouble() - 0.625) < 0.001);
+        b.ensemble.pass(9000);
+        const SessionId session = b.ensemble.sessionOf("ada");
+        b.ensemble.record(b.ensemble.Leader, trace::SessionExpired{session});
+        b.refresh();
+        QVERIFY(b.life(0).contains(u"expired"_s));
+        b.ensemble.apply(tree::CloseSessionTxn{{"/e"}}, session);
+        b.refresh();
+        QCOMPARE(b.model.rowCount(), 0);
+    }
+
+    void without_a_leader_nobody_counts_and_a_new_one_begins_anew() {
+        Bench b;
+        b.ensemble.run("client ada: create /a x");
+        b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
+        b.ensemble.record(b.ensemble.Leader, trace::ServingStopped{});
+        b.ensemble.pass(3000);
+        b.refresh();
+        QVERIFY2(b.life(0).contains(u"no leader"_s), qPrintable(b.life(0)));
+        b.ensemble.record(b.ensemble.Leader, trace::ServingStarted{Epoch{2}, {}, {}, 0});
+        b.ensemble.pass(1000);
+        b.ensemble.record(b.ensemble.Leader, trace::TimerFired{});
+        b.refresh();
+        QVERIFY2(b.life(0).contains(u"3.0 s"_s), qPrintable(b.life(0)));
+    }
+
+    void sessions_come_and_go_without_a_reset() {
+        Bench b;
+        for (const char* line : {"client a: create /a x", "client b: create /b x", "client c: create /c x"})
+            b.ensemble.run(line);
+        b.refresh();
+        QCOMPARE(b.model.rowCount(), 3);
+        const QPersistentModelIndex last(b.model.index(2, 0));
+        b.ensemble.apply(tree::CloseSessionTxn{{}}, b.ensemble.sessionOf("b"));
+        b.refresh();
+        QCOMPARE(b.model.rowCount(), 2);
+        QCOMPARE(last.row(), 1);
+        QVERIFY(b.model.sessionAt(last) == b.ensemble.sessionOf("c"));
+    }
+
+    /// While rows are removed, a view with a selected fact (a row below a session) asks for the session of that fact.
+    void aFactKnowsItsSessionWhenOthersGo() {
+        Bench b;
+        for (const char* line : {"client a: create /a x", "client b: create -e /b x"})
+            b.ensemble.run(line);
+        b.refresh();
+        const QPersistentModelIndex fact(b.model.index(0, 0, b.model.index(1, 0)));
+        QVERIFY(fact.isValid());
+        SessionId whose;
+        connect(&b.model, &QAbstractItemModel::rowsRemoved, this, [&](const QModelIndex& above) {
+            if (!above.isValid()) whose = b.model.sessionAt(fact);
+        });
+        b.ensemble.apply(tree::CloseSessionTxn{{}}, b.ensemble.sessionOf("a"));
+        b.refresh();
+        QVERIFY(whose == b.ensemble.sessionOf("b"));
+    }
+};
+
+QTEST_MAIN(TstSessionModel)
+
+}  // namespace tst_session_model
+
+#include "tst_session_model.moc"

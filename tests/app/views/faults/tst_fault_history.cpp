@@ -1,0 +1,453 @@
+// Tests undo and redo of faults over a real Lab: undo reverses what a command really changed, and redo changes it
+// again.
+#include <QSignalSpy>
+#include <QTest>
+
+#include "app/model/history/trace_index.h"
+#include "app/views/faults/fault_history.h"
+#include "engine/base/rng.h"
+#include "engine/simulation/simulator/lab.h"
+#include "engine/zookeeper/codec/client_protocol.h"
+
+namespace tst_fault_history {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A Lab that executes the commands of the history. The history observes the trace of this Lab.
+class Bench : public CommandSink {
+public:
+    Bench() {
+        pass(3000);
+        (void)lab.execute(command::parse("client ada at all").value(), trace::CommandSource::Scenario);
+        observe();
+    }
+
+    void submit(const command::Command& command) override {
+        lines.append(QString::fromStdString(command::format(command)));
+        (void)lab.execute(command, trace::CommandSource::User);
+    }
+    void user(const char* text) {
+        history.submit(command::parse(text).value());
+        observe();
+    }
+    void undo() {
+        history.undo();
+        observe();
+    }
+    void redo() {
+        history.redo();
+        observe();
+    }
+    void pass(int millis) {
+        lab.runUntil(lab.now() + VirtualTime::ofMs(millis));
+        observe();
+    }
+    void observe() {
+        const trace::Batch batch = lab.takeBatch();
+        for (const trace::Record& r : batch.records)
+            if (const auto* killed = trace::as<trace::NodeKilled>(r)) noPower[r.node] = killed->power;
+        index.append(batch);
+        history.follow(index.records());
+    }
+    /// All faults that last, in words.
+    QString faults() const {
+        QStringList out;
+        for (const auto& [id, n] : index.nodes()) {
+            const bool off = !n.alive && noPower.contains(id) && noPower.at(id);
+            out << u"%1: alive %2 %3, frozen %4, slow %5, ahead %6, drift %7"_s.arg(id.value)
+                           .arg(n.alive)
+                           .arg(off)
+                           .arg(n.frozen)
+                           .arg(n.cost.us)
+                           .arg(n.ahead.us)
+                           .arg(n.clockPerMille) +
+                       (n.timersHeld ? u" timers"_s : QString());
+            for (const trace::DiskChanged& fault : n.disk.changes())
+                out.last() += u", disk %1 %2"_s.arg(static_cast<int>(fault.state)).arg(fault.factor);
+        }
+        const auto link = [&out](const char* what, NodeId from, NodeId to, std::int64_t more) {
+            out << u"%1 %2->%3 %4"_s.arg(QLatin1String(what)).arg(from.value).arg(to.value).arg(more);
+        };
+        for (const auto& [from, to] : index.cuts())
+            link("cut", from, to, 0);
+        for (const auto& [pair, delay] : index.delays())
+            link(delay.spread == trace::Spread::None ? "delay" : "random delay", pair.first, pair.second, delay.by.us);
+        for (const auto& [pair, until] : index.clogs())
+            if (until > index.now()) link("clog", pair.first, pair.second, until.us);
+        for (const trace::HoldChanged& hold : index.holds())
+            link(hold.anyKind ? "hold" : "hold a kind", hold.from, hold.to, static_cast<std::int64_t>(hold.path.index));
+        for (const auto& [name, fault] : index.live().clientFaults())
+            out << u"client %1: cut off from %2, %3 later"_s.arg(QString::fromStdString(name))
+                       .arg(fault.cutFrom)
+                       .arg(fault.delay.us);
+        out.sort();
+        return out.join(u'\n');
+    }
+
+    sim::Lab lab{sim::LabConfig{}};
+    TraceIndex index{lab.setting()};
+    FaultHistory history{*this};
+    QStringList lines;
+    std::map<NodeId, bool> noPower;  ///< by node: whether it died last by a power failure
+};
+
+/// A random command that brings or ends a fault.
+command::Command randomFault(Rng& rng) {
+    static constexpr const char* Patterns[] = {"kill {n}",
+                                               "poweroff {n}",
+                                               "restart {n}",
+                                               "restart all",
+                                               "freeze {n}",
+                                               "thaw {n}",
+                                               "thaw all",
+                                               "slow {n} 3ms",
+                                               "slow {n} 9ms",
+                                               "slow {n} ok",
+                                               "skew {n} 2s",
+                                               "drift {n} 900",
+                                               "disk {n} full",
+                                               "disk {n} slow 3",
+                                               "disk {n} slow 8",
+                                               "disk {n} hold",
+                                               "disk {n} short",
+                                               "disk {n} lying",
+                                               "disk {n} ok",
+                                               "disk all ok",
+                                               "hold timers {n}",
+                                               "release timers {n}",
+                                               "cut {l}",
+                                               "cut {n}<->*",
+                                               "heal {l}",
+                                               "heal all",
+                                               "hold {l}",
+                                               "hold PROPOSAL {l} path=/a",
+                                               "release {l}",
+                                               "release all",
+                                               "delay {l} 30ms",
+                                               "delay {l} 70ms exp",
+                                               "delay {l} ok",
+                                               "clog {l} 5s",
+                                               "clog {l} 9s",
+                                               "clog {l} 0ms",
+                                               "cut client ada",
+                                               "cut client ada at {n}",
+                                               "heal client ada",
+                                               "heal client ada at {n}",
+                                               "delay client ada 30ms",
+                                               "delay client ada 70ms",
+                                               "delay client ada ok"};
+    const auto node = [&rng](std::uint64_t from) { return QString::number(from + rng.below(2)); };
+    QString text = QLatin1String(Patterns[rng.below(std::size(Patterns))]);
+    text.replace(u"{l}"_s, node(1) + (rng.chance(1, 2) ? u"->"_s : u"<->"_s) + u"3"_s);
+    text.replace(u"{n}"_s, node(2));
+    return command::parse(text.toStdString()).value();
+}
+
+}  // namespace
+
+class TstFaultHistory : public QObject {
+    Q_OBJECT
+
+private slots:
+    void a_deed_is_named_in_words_and_as_a_command() {
+        QCOMPARE(deedInWords(QStringLiteral("kill leader")), QStringLiteral("crash (kill leader)"));
+        QCOMPARE(deedInWords(QStringLiteral("fire init 1")), QStringLiteral("fire init 1"));
+    }
+
+    void nothing_to_undo_at_first() {
+        Bench b;
+        QVERIFY(!b.history.canUndo() && !b.history.canRedo());
+        b.undo();
+        b.redo();
+        QVERIFY(b.lines.isEmpty());
+    }
+
+    void the_leader_that_was_killed_comes_back() {
+        Bench b;
+        const NodeId leader = b.lab.leader();
+        b.user("kill leader");
+        QVERIFY(!b.lab.alive(leader));
+        QCOMPARE(b.history.undoText(), u"kill leader"_s);
+        b.pass(5000);  // meanwhile another node becomes the leader
+        b.undo();
+        QVERIFY(b.lab.alive(leader));
+        QVERIFY(!b.history.canUndo());
+        QCOMPARE(b.history.redoText(), u"kill leader"_s);
+        b.redo();
+        QVERIFY(!b.lab.alive(leader));
+        QVERIFY(b.history.canUndo() && !b.history.canRedo());
+    }
+
+    void heal_all_is_undone_cut_by_cut_with_what_was_held_and_delayed() {
+        Bench b;
+        b.user("cut 1<->2");
+        b.user("cut 3->1");
+        b.user("hold PROPOSAL 1->3 path=/x");
+        b.user("delay 2->3 70ms exp");
+        b.user("hold timers 3");
+        b.user("heal all");
+        QVERIFY(!b.lab.linkCut(NodeId{1}, NodeId{2}) && b.index.holds().empty());
+        b.undo();
+        for (const auto& [from, to] : {std::pair{1, 2}, {2, 1}, {3, 1}})
+            QVERIFY(b.lab.linkCut(NodeId{static_cast<std::uint8_t>(from)}, NodeId{static_cast<std::uint8_t>(to)}));
+        QVERIFY(!b.lab.linkCut(NodeId{1}, NodeId{3}));
+        QCOMPARE(b.index.holds().size(), std::size_t{1});
+        QCOMPARE(b.index.delays().at({NodeId{2}, NodeId{3}}).by.ms(), 70);
+        QVERIFY(b.index.delays().at({NodeId{2}, NodeId{3}}).spread == trace::Spread::Exponential);
+        QVERIFY(b.index.node(NodeId{3}).timersHeld);
+    }
+
+    void values_go_back_to_what_they_were() {
+        Bench b;
+        b.user("slow 2 5ms");
+        b.user("slow 2 20ms");
+        b.user("skew 1 3s");
+        b.user("drift 1 1100");
+        b.user("disk 3 slow 4");
+        b.user("disk 3 full");
+        const auto disk = [&b] { return b.index.node(NodeId{3}).disk; };
+        QVERIFY(disk().has(trace::DiskState::Full) && disk().factor() == 4);
+        b.undo();
+        QVERIFY(!disk().has(trace::DiskState::Full) && disk().factor() == 4);
+        b.undo();
+        QVERIFY(!disk().any());
+        b.undo();
+        QCOMPARE(b.index.node(NodeId{1}).clockPerMille, std::uint32_t{1000});
+        QCOMPARE(b.index.node(NodeId{1}).ahead.ms(), 3000);
+        b.undo();
+        QCOMPARE(b.index.node(NodeId{1}).ahead.us, 0);
+        b.undo();
+        QCOMPARE(b.index.node(NodeId{2}).cost.ms(), 5);
+        b.undo();
+        QCOMPARE(b.index.node(NodeId{2}).cost.us, 0);
+        for (int i = 0; i < 6; ++i)
+            b.redo();
+        QCOMPARE(b.index.node(NodeId{2}).cost.ms(), 20);
+        QVERIFY(disk().has(trace::DiskState::Full) && disk().factor() == 4);
+    }
+
+    void one_click_is_one_entry() {
+        Bench b;
+        b.history.submitAll({command::parse("cut 1<->2").value(), command::parse("freeze 3").value()});
+        b.observe();
+        b.undo();
+        QVERIFY(!b.lab.linkCut(NodeId{1}, NodeId{2}) && !b.lab.frozen(NodeId{3}));
+        QVERIFY(!b.history.canUndo());
+        QCOMPARE(b.lines.mid(2), (QStringList{u"thaw 3"_s, u"heal 1<->2"_s}));
+    }
+
+    void what_was_refused_and_what_clients_did_is_no_entry() {
+        Bench b;
+        b.user("thaw 1");
+        b.user("client x at all");
+        b.user("client x: create /x");
+        QVERIFY(!b.history.canUndo());
+        b.user("freeze 2");
+        QCOMPARE(b.history.undoText(), u"freeze 2"_s);
+    }
+
+    /// Each undo restores the faults as they were before a click, and each redo as they were after it. Clicks that
+    /// changed no fault are passed over.
+    void random_faults_go_back_and_forth() {
+        for (std::uint64_t seed = 1; seed <= 60; ++seed) {
+            Rng rng(seed);
+            Bench b;
+            QStringList states{b.faults()};
+            for (int click = 0; click < 30; ++click) {
+                std::vector<command::Command> commands(1 + rng.below(2));
+                std::ranges::generate(commands, [&rng] { return randomFault(rng); });
+                b.history.submitAll(commands);
+                b.observe();
+                if (b.faults() != states.last()) states << b.faults();
+            }
+            // The faults that are not as they were, and the last commands.
+            const auto told = [&](qsizetype at) {
+                QStringList is = b.faults().split(u'\n');
+                QStringList was = states[at].split(u'\n');
+                const QStringList all = is;
+                is.removeIf([&](const QString& each) { return was.contains(each); });
+                was.removeIf([&](const QString& each) { return all.contains(each); });
+                return (QStringList{u"seed %1: is"_s.arg(seed)} + is + QStringList{u"was"_s} + was + b.lines.last(12))
+                    .join(u'\n')
+                    .toUtf8();
+            };
+            for (qsizetype at = states.size() - 2; at >= 0; --at) {
+                b.undo();
+                QVERIFY2(b.faults() == states[at], told(at).constData());
+            }
+            for (qsizetype at = 1; at < states.size(); ++at) {
+                b.redo();
+                QVERIFY2(b.faults() == states[at], told(at).constData());
+            }
+        }
+    }
+
+    void a_frozen_client_wakes() {
+        Bench b;
+        b.user("client x at all");
+        b.user("cut 1<->2");
+        b.user("freeze client x");
+        b.undo();
+        b.redo();
+        QCOMPARE(b.lines.mid(3), (QStringList{u"thaw client x"_s, u"freeze client x"_s}));
+        QVERIFY(b.lab.linkCut(NodeId{1}, NodeId{2}));
+    }
+
+    /// Nothing brings it back, so that undo takes the fault before it.
+    void a_killed_client_is_no_entry() {
+        Bench b;
+        b.user("client x at all");
+        b.user("freeze 2");
+        b.user("freeze client x");
+        b.user("kill client x");
+        b.undo();
+        QCOMPARE(b.lines.last(), u"thaw 2"_s);
+        QVERIFY(!b.lab.frozen(NodeId{2}) && !b.history.canUndo());
+    }
+
+    /// A disk that is full, or fails, ends the process at its next write. Another fault may come before that.
+    void what_could_not_use_its_disk_comes_back_with_it_data() {
+        QTest::addColumn<QByteArray>("fault");
+        QTest::newRow("full") << QByteArray("disk 2 full");
+        QTest::newRow("failing") << QByteArray("disk 2 failing");
+    }
+    void what_could_not_use_its_disk_comes_back_with_it() {
+        QFETCH(QByteArray, fault);
+        Bench b;
+        b.user(fault.constData());
+        b.user("delay 1->2 5ms");
+        b.user("client a at 1");
+        b.user("client a: create /a");
+        b.pass(3000);
+        QVERIFY(!b.lab.alive(NodeId{2}));
+        b.undo();
+        QCOMPARE(b.lines.last(), u"delay 1->2 ok"_s);
+        b.undo();
+        QCOMPARE(b.lines.mid(b.lines.size() - 2), (QStringList{u"disk 2 ok"_s, u"restart 2"_s}));
+        QVERIFY(b.lab.alive(NodeId{2}) && !b.index.node(NodeId{2}).disk.any() && !b.history.canUndo());
+        b.redo();
+        QVERIFY(!b.lab.alive(NodeId{2}) && b.index.node(NodeId{2}).disk.any());
+    }
+
+    /// A name is no fault, and the faults of a program go with it.
+    void a_renamed_program_keeps_its_faults() {
+        Bench b;
+        b.user("conn 51 open 1");
+        b.user("name conn 51 python3");
+        b.user("delay client python3 300ms");
+        b.user("cut client python3 at 2");
+        b.user("name conn 51 joe");
+        QCOMPARE(b.history.undoText(), u"cut client python3 at 2"_s);
+        b.undo();
+        b.undo();
+        QCOMPARE(b.lines.mid(5), (QStringList{u"heal client joe at 2"_s, u"delay client joe ok"_s}));
+        QVERIFY(b.index.live().clientFaults().empty() && !b.history.canUndo());
+        b.redo();
+        QCOMPARE(b.index.live().clientFaults().at("joe").delay.ms(), 300);
+        b.undo();
+        b.user("name conn 51 mary");
+        b.redo();
+        QCOMPARE(b.index.live().clientFaults().at("mary").delay.ms(), 300);
+    }
+
+    void a_program_is_renamed_on_its_second_connection() {
+        Bench b;
+        codec::ConnectRequest request;
+        request.timeoutMs = 4000;
+        const auto connect = [&](ConnectionId connection) {
+            for (const command::Command& each : std::vector<command::Command>{
+                     command::ConnectionOpen{connection, NodeId{1}}, command::NameClient{connection, "python3"},
+                     command::ConnectionSend{connection, codec::encodeConnectRequest(request)}})
+                QVERIFY(b.lab.execute(each, trace::CommandSource::OutsideClient));
+            b.pass(500);
+        };
+        connect(ConnectionId{51});
+        const auto response = codec::decodeConnectResponse(b.lab.takeClientOutput().at(0).bytes.substr(4));
+        request.session = response->session;
+        request.password = response->password;
+        b.user("delay client python3 200ms");
+        b.undo();
+        b.user("name conn 51 joe");
+        b.user("drop client joe");
+        connect(ConnectionId{53});
+        b.user("name conn 53 mary");
+        b.redo();
+        QCOMPARE(b.lines.last(), u"delay client mary 200ms"_s);
+    }
+
+    void a_power_failure_comes_again_as_one() {
+        Bench b;
+        b.user("poweroff 3");
+        b.undo();
+        b.redo();
+        QCOMPARE(b.lines, (QStringList{u"poweroff 3"_s, u"restart 3"_s, u"poweroff 3"_s}));
+    }
+
+    void a_frozen_node_comes_back_frozen() {
+        Bench b;
+        b.user("freeze 3");
+        b.user("kill 3");
+        b.undo();
+        QVERIFY(b.lab.alive(NodeId{3}) && b.lab.frozen(NodeId{3}));
+    }
+
+    /// What is left of a clog comes back. A clog that has ended by itself is no entry any more.
+    void a_clog_has_its_time() {
+        Bench b;
+        b.user("freeze 2");
+        b.user("clog 1->3 5s");
+        b.pass(2000);
+        b.user("heal all");
+        b.pass(4000);
+        b.undo();
+        QCOMPARE((b.index.clogs().at({NodeId{1}, NodeId{3}}) - b.lab.now()).ms() / 100, 30);
+        b.pass(4000);
+        b.undo();
+        QVERIFY(!b.lab.frozen(NodeId{2}));
+    }
+
+    void a_death_at_the_disk_is_an_entry_of_its_own() {
+        Bench b;
+        b.user("freeze 2");
+        b.user("disk 3 slow 4");
+        b.user("disk 3 crash 900");
+        QCOMPARE(b.history.undoText(), u"disk 3 crash 900"_s);
+        b.undo();
+        QCOMPARE(b.lines.mid(3), (QStringList{u"disk 3 ok"_s, u"disk 3 slow 4"_s}));
+        QVERIFY(b.lab.frozen(NodeId{2}) && b.index.node(NodeId{3}).disk.factor() == 4);
+        b.redo();
+        QCOMPARE(b.lines.last(), u"disk 3 crash 900"_s);
+    }
+
+    void what_died_at_its_disk_comes_back() {
+        Bench b;
+        b.user("disk 3 crash 1");
+        b.user("client a at all");
+        b.user("client a: create /a");
+        b.pass(3000);
+        QVERIFY(!b.lab.alive(NodeId{3}));
+        b.undo();
+        QVERIFY(b.lab.alive(NodeId{3}) && !b.history.canUndo());
+    }
+
+    void something_new_ends_what_could_be_done_again() {
+        Bench b;
+        QSignalSpy changes(&b.history, &FaultHistory::changed);
+        b.user("freeze 2");
+        b.undo();
+        QVERIFY(b.history.canRedo());
+        b.user("freeze 1");
+        QVERIFY(!b.history.canRedo());
+        QVERIFY(changes.size() >= 4);
+    }
+};
+
+QTEST_GUILESS_MAIN(TstFaultHistory)
+
+}  // namespace tst_fault_history
+
+#include "tst_fault_history.moc"

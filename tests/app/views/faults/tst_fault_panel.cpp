@@ -1,0 +1,246 @@
+// Tests activeFaults() and the commands that end these faults, and the fault panel with real clicks: the button of each
+// row ends its fault, and two more buttons submit `heal all` and `restart all`.
+#include <QLabel>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTest>
+
+#include "app/views/faults/fault_panel.h"
+#include "app/views/faults/network_shapes.h"
+#include "lab_bench.h"
+#include "recording_sink.h"
+#include "tests/support/batches.h"
+
+namespace tst_fault_panel {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+command::Selection node(std::uint8_t n) {
+    return {command::NodeSelector::of(NodeId{n})};
+}
+
+struct Bench {
+    RecordingSink sink;
+    FaultPanel panel{sink};
+    QLabel* none = panel.findChild<QLabel*>(u"noFaults"_s);
+    QPushButton* healAll = panel.findChild<QPushButton*>(u"healAll"_s);
+    QPushButton* restartAll = panel.findChild<QPushButton*>(u"restartAll"_s);
+
+    Bench() { panel.show(); }
+    QPushButton* buttonOf(int row) {
+        return panel.findChildren<QWidget*>(u"fault"_s).at(row)->findChild<QPushButton*>();
+    }
+};
+
+}  // namespace
+
+class TstFaultPanel : public QObject {
+    Q_OBJECT
+
+private slots:
+    /// activeFaults() gives with each fault the command that ends only this fault.
+    void every_fault_of_the_network_and_of_clocks_has_its_remedy() {
+        TraceIndex index({Membership::ofSize(3, 0)});
+        trace::Batch batch;
+        std::uint64_t seq = 0;
+        const auto add = [&](NodeId at, const trace::Event& event) {
+            batch.records.push_back({++seq, VirtualTime::ofMs(5), 0, at, event});
+        };
+        const NodeId a{1};
+        const NodeId b{2};
+        const NodeId c{3};
+        for (const NodeId n : {a, b, c})
+            add(n, trace::NodeStarted{1});
+        add({}, trace::HoldChanged{a, b, true, false, MessageKind::Proposal, {}, {}});
+        add({}, trace::HoldChanged{b, a, true, true, {}, {}, {}});
+        add({}, trace::HoldChanged{b, a, false, true, {}, {}, {}});
+        add({}, trace::LinkDelayed{a, b, VirtualTime::ofMs(200), trace::Spread::Exponential});
+        add({}, trace::LinkClogged{b, a, VirtualTime::ofMs(900)});
+        add({}, trace::LinkClogged{a, b, VirtualTime::ofMs(2)});
+        add(c, trace::NodeSlowed{VirtualTime::ofMs(20)});
+        add(c, trace::ClockChanged{VirtualTime::ofMs(-3000), 1100});
+        add(b, trace::TimersHeld{true});
+        add(a, trace::DiskChanged{trace::DiskState::Slow, 7});
+        batch.upTo = VirtualTime::ofMs(5);
+        index.append(batch);
+        QStringList remedies;
+        for (const ActiveFault& fault : activeFaults(index)) {
+            QVERIFY(!fault.words.contains(u'%') || fault.words.contains(u"110 %"));
+            remedies << QString::fromStdString(command::format(fault.remedy));
+        }
+        QCOMPARE(remedies,
+                 (QStringList{u"disk 1 ok"_s, u"release timers 2"_s, u"slow 3 ok"_s, u"skew 3 0s"_s, u"drift 3 1000"_s,
+                              u"release PROPOSAL 1->2"_s, u"delay 1->2 ok"_s, u"clog 2->1 0s"_s}));
+    }
+
+    void a_replica_that_is_to_start_is_not_dead() {
+        TraceIndex index({Membership::ofSize(3, 0)});
+        test::Batches b;
+        for (int n = 1; n <= 3; ++n)
+            b.add({}, n, trace::NodeStarted{1});
+        const std::uint64_t killed = b.add(VirtualTime::ofMs(5), 3, trace::NodeKilled{});
+        b.add(VirtualTime::ofMs(9), 3, trace::NodeStarted{2});
+        index.append(b.take());
+        index.showRecord(1);
+        QCOMPARE(activeFaults(index).size(), 0);
+        index.showRecord(killed);
+        QCOMPARE(activeFaults(index).size(), 1);
+    }
+
+    /// However many links it takes, a partition is one fault with one remedy.
+    void a_split_is_one_fault() {
+        LabBench b(5);
+        b.order("cut 1,2<->3,4,5");
+        const auto faults = activeFaults(b.index);
+        QCOMPARE(faults.size(), 1);
+        QCOMPARE(faults.first().words, u"Nodes 1 and 2 are cut off from 3, 4 and 5"_s);
+        b.order("cut 1->2");
+        QCOMPARE(activeFaults(b.index).size(), 2);  // one for each command
+        b.order("heal 1->2");
+        b.submit(activeFaults(b.index).first().remedy);
+        QVERIFY(activeFaults(b.index).isEmpty());
+        QVERIFY(b.refusals.isEmpty());
+    }
+
+    /// A shape without sides, such as a bridge, is one fault with one remedy, too.
+    void a_shape_of_the_network_is_one_fault() {
+        for (const NetworkShape shape : {NetworkShape::Bridge, NetworkShape::Ring, NetworkShape::Chain}) {
+            LabBench b(5);
+            for (const command::Command& each : planOf(shape, b.index, b).commands)
+                b.submit(each);
+            const auto faults = activeFaults(b.index);
+            QCOMPARE(faults.size(), 1);
+            b.submit(faults.first().remedy);
+            QVERIFY(b.index.cuts().empty());
+        }
+        for (const char* more : {"cut 1<->2", "cut 2->3"}) {
+            LabBench ring(5);
+            for (const command::Command& each : planOf(NetworkShape::Ring, ring.index, ring).commands)
+                ring.submit(each);
+            ring.order(more);
+            const auto faults = activeFaults(ring.index);
+            QCOMPARE(faults.size(), 1);
+            QCOMPARE(faults.first().words,
+                     u"Ring: each node hears only its two neighbours, and 1 more link(s) are cut"_s);
+            ring.submit(faults.first().remedy);
+            QVERIFY(ring.index.cuts().empty());
+        }
+        LabBench b(5);
+        b.order("cut 1,4<->3,5");
+        b.order("cut 2->3");
+        QCOMPARE(activeFaults(b.index).size(), 2);
+        QCOMPARE(activeFaults(b.index).first().words, u"Nodes 1 and 4 are cut off from 3 and 5"_s);
+    }
+
+    void what_a_film_holds_is_no_fault() {
+        LabBench b;
+        b.stage("hold PROPOSAL leader->followers");
+        QVERIFY(activeFaults(b.index).isEmpty());
+        b.order("hold ACK 1->3");
+        QCOMPARE(activeFaults(b.index).size(), 1);
+    }
+
+    void all_faults_have_few_remedies() {
+        LabBench b(5);
+        for (const char* order : {"kill 1", "kill 2", "freeze 3", "cut 4->5", "delay 4->3 20ms", "disk 5 full"})
+            b.order(order);
+        const auto remedies = remediesOf(activeFaults(b.index));
+        QStringList texts;
+        for (const command::Command& each : remedies)
+            texts << QString::fromStdString(command::format(each));
+        QCOMPARE(texts, (QStringList{u"restart all"_s, u"thaw all"_s, u"heal all"_s, u"disk 5 ok"_s}));
+        for (const command::Command& each : remedies)
+            b.submit(each);
+        QVERIFY(activeFaults(b.index).isEmpty());
+    }
+
+    void what_is_armed_has_a_row_of_its_own() {
+        Bench b;
+        const QSignalSpy disarmed(&b.panel, &FaultPanel::disarmAsked);
+        b.panel.setTrap(u"The leader dies with its next ack."_s);
+        auto* row = b.panel.findChild<QWidget*>(u"trap"_s);
+        QVERIFY(row->isVisible() && !b.none->isVisible());
+        QTest::mouseClick(row->findChild<QPushButton*>(), Qt::LeftButton);
+        QCOMPARE(disarmed.size(), 1);
+        b.panel.setTrap({});
+        QVERIFY(!row->isVisible() && b.none->isVisible());
+    }
+
+    void manual_mode_is_one_line() {
+        LabBench b;
+        b.order("hold timers all");
+        b.order("hold all<->all");
+        const auto faults = activeFaults(b.index);
+        QCOMPARE(faults.size(), 1);
+        b.submit(faults.first().remedy);
+        QVERIFY(b.refusals.isEmpty());
+        QVERIFY(activeFaults(b.index).isEmpty());
+    }
+
+    void without_faults_it_says_how_to_make_one() {
+        Bench b;
+        QVERIFY(b.none->isVisible());
+        QVERIFY(!b.healAll->isVisible() && !b.restartAll->isVisible());
+    }
+
+    void each_fault_ends_by_its_own_command() {
+        Bench b;
+        b.panel.setFaults({{u"3 is dead"_s, u"Restart"_s, command::Restart{node(3)}},
+                           {u"2 is frozen"_s, u"Thaw"_s, command::Thaw{node(2)}},
+                           {u"1 and 2 are cut"_s, u"Heal"_s, command::Heal{node(1), node(2), true}}});
+        for (int row = 0; row < 3; ++row)
+            QTest::mouseClick(b.buttonOf(row), Qt::LeftButton);
+        QCOMPARE(b.sink.lines, (QStringList{u"restart 3"_s, u"thaw 2"_s, u"heal 1<->2"_s}));
+        QCOMPARE(b.buttonOf(2)->toolTip(), u"heal 1<->2"_s);
+    }
+
+    void heal_all_and_restart_all() {
+        Bench b;
+        b.panel.setFaults({{u"3 is dead"_s, u"Restart"_s, command::Restart{node(3)}},
+                           {u"1 to 2 is cut"_s, u"Heal"_s, command::Heal{node(1), node(2), false}}});
+        QVERIFY(!b.none->isVisible());
+        QTest::mouseClick(b.healAll, Qt::LeftButton);
+        QTest::mouseClick(b.restartAll, Qt::LeftButton);
+        QCOMPARE(b.sink.lines, (QStringList{u"heal all"_s, u"restart all"_s}));
+    }
+
+    void what_is_left_of_a_fault_counts_down_and_leaves_the_keyboard() {
+        Bench b;
+        const command::Command end = command::Clog{node(1), node(2), false, {}};
+        b.panel.setFaults({{u"clogged: 900 ms left"_s, u"End"_s, end}});
+        QPushButton* button = b.buttonOf(0);
+        button->setFocus();
+        b.panel.setFaults({{u"clogged: 400 ms left"_s, u"End"_s, end}});
+        QCOMPARE(b.buttonOf(0), button);
+        QCOMPARE(b.panel.findChild<QWidget*>(u"fault"_s)->findChild<QLabel*>()->text(), u"clogged: 400 ms left"_s);
+    }
+
+    /// Below the panel stands the form with the faults to choose from.
+    void the_first_fault_moves_nothing_below() {
+        Bench b;
+        const int before = b.panel.minimumSizeHint().height();
+        b.panel.setFaults({{u"1 and 2 are cut off from each other: messages wait"_s, u"Heal"_s,
+                            command::Heal{node(1), node(2), true}}});
+        QVERIFY(!b.healAll->isVisible());
+        QCOMPARE(std::max(b.panel.minimumHeight(), b.panel.minimumSizeHint().height()),
+                 std::max(b.panel.minimumHeight(), before));
+    }
+
+    void heal_all_is_there_only_for_cuts() {
+        Bench b;
+        b.panel.setFaults({{u"3 is dead"_s, u"Restart"_s, command::Restart{node(3)}}});
+        QVERIFY(!b.healAll->isVisible());
+        b.panel.setFaults({});
+        QVERIFY(b.none->isVisible());
+    }
+};
+
+QTEST_MAIN(TstFaultPanel)
+
+}  // namespace tst_fault_panel
+
+#include "tst_fault_panel.moc"

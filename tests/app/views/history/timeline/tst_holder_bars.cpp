@@ -1,0 +1,50 @@
+// Tests the bars of the holders of a lock whose clients tell nothing of what they take for true.
+#include <QTest>
+
+#include "app/views/history/timeline/holder_bars.h"
+#include "tests/support/run_lab.h"
+
+namespace tst_holder_bars {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TstHolderBars : public QObject {
+    Q_OBJECT
+
+private slots:
+    void the_bar_of_a_holder_that_is_not_told_lies_beside_that_of_the_next() {
+        RunLab b;
+        for (const std::string name : {"zoe", "yan"}) {
+            b.order("client " + name + " at 1");
+            b.order("client " + name + ": create -e -s /x-lock-");
+            b.pass(1000);
+        }
+        b.order("cut client zoe");
+        b.pass(30'000);
+        BandIndex band(b.run.index.records(), b.run.index.membership());
+        const auto bars = [&](const std::string& path) {
+            band.follow();
+            return holderBarsOf(path, band, b.run.index, b.run.clients);
+        };
+        const std::vector<HolderBar> untold = bars("/");
+        QCOMPARE(untold.size(), std::size_t{3});
+        QCOMPARE(untold[1].words, u"zoe may not know"_s);
+        QVERIFY(!untold[0].isWrong && untold[1].isWrong && !untold[2].isWrong);
+        QVERIFY(untold[1].lane == untold[0].lane && untold[2].lane != untold[1].lane);
+        QCOMPARE(untold[1].right, untold[2].right);
+        b.order("heal all");
+        b.pass(30'000);
+        const std::vector<HolderBar> told = bars("/");
+        QCOMPARE(told.size(), std::size_t{3});
+        QVERIFY(told[1].isWrong && told[1].right < told[2].right);
+        QVERIFY(bars("/other").empty());
+    }
+};
+
+QTEST_GUILESS_MAIN(TstHolderBars)
+
+}  // namespace tst_holder_bars
+
+#include "tst_holder_bars.moc"

@@ -1,0 +1,393 @@
+// Tests the time band over a real Lab: the story that it tells, the ways to its moments, and that it is painted when
+// the story goes on and not when time does.
+#include <QHelpEvent>
+#include <QSignalSpy>
+#include <QTest>
+#include <QToolTip>
+
+#include "app/model/run/arrival.h"
+#include "app/views/history/timeline/time_band.h"
+#include "engine/simulation/simulator/lab.h"
+
+namespace tst_time_band {
+
+using namespace qs;
+using namespace qs::app;
+using Kind = BandStop::Kind;
+
+namespace {
+
+sim::LabConfig five() {
+    sim::LabConfig out;
+    out.voters = 5;
+    return out;
+}
+
+/// Counts how often the band is painted.
+class CountedBand : public TimeBand {
+public:
+    using TimeBand::TimeBand;
+    int paints = 0;
+
+protected:
+    void paintEvent(QPaintEvent* event) override {
+        ++paints;
+        TimeBand::paintEvent(event);
+    }
+};
+
+struct Bench {
+    sim::Lab lab;
+    TraceIndex index{lab.setting()};
+    ViewState state;
+    CountedBand band{index, state};
+
+    explicit Bench(const sim::LabConfig& config = five()) : lab(config) {
+        band.resize(1100, 83);
+        band.show();
+        if (!QTest::qWaitForWindowExposed(&band)) qFatal("no window");
+        pass(3000);
+        QObject::connect(&state, &ViewState::cursorChanged, &band, [this] {
+            if (!state.cursor()) return index.showLive();
+            if (state.cursor()->record != 0) return index.showRecord(state.cursor()->record);
+            index.showMoment(state.cursor()->moment);
+        });
+    }
+    void pass(int millis) {
+        lab.runUntil(lab.now() + VirtualTime::ofMs(millis));
+        index.append(lab.takeBatch());
+    }
+    void order(const std::string& text) {
+        const auto answer = lab.execute(command::parse(text).value(), trace::CommandSource::User);
+        if (!answer) qFatal("%s", text.c_str());
+        pass(300);
+    }
+    const std::vector<BandStop>& stops() const { return band.band().stops(); }
+    int count(Kind kind) const { return static_cast<int>(std::ranges::count(stops(), kind, &BandStop::kind)); }
+    QPoint pointOf(const BandStop& stop) const { return {static_cast<int>(band.pixelOf(stop.at)), band.height() / 4}; }
+};
+
+}  // namespace
+
+class TestTimeBand : public QObject {
+    Q_OBJECT
+private slots:
+    /// The end of the words may be cut off, so they begin with the one that matters.
+    void aChosenValueIsToldByItsFirstWord() {
+        sim::LabConfig paxos;
+        paxos.protocol = Protocol::Paxos;
+        paxos.paxos.rules = PaxosRules::apart(2, 3, 1);
+        Bench b(paxos);
+        b.order("propose P1 tea");
+        const auto chosen = std::ranges::find(b.stops(), Kind::Decided, &BandStop::kind);
+        QVERIFY(chosen != b.stops().end());
+        const QPoint at = b.pointOf(*chosen);
+        QHelpEvent help(QEvent::ToolTip, at, b.band.mapToGlobal(at));
+        QCoreApplication::sendEvent(&b.band, &help);
+        QVERIFY2(QToolTip::text().startsWith(QStringLiteral("chosen: tea")), qPrintable(QToolTip::text()));
+    }
+
+    /// An AP store lacks no leader: it has none by design.
+    void anApStoreMissesNoLeader() {
+        sim::LabConfig store;
+        store.protocol = Protocol::Eventual;
+        Bench b(store);
+        const QPoint bar(static_cast<int>(b.band.pixelOf(VirtualTime::ofMs(1000))), b.band.height() * 6 / 10);
+        QHelpEvent help(QEvent::ToolTip, bar, b.band.mapToGlobal(bar));
+        QCoreApplication::sendEvent(&b.band, &help);
+        QVERIFY2(QToolTip::text().startsWith(QStringLiteral("no leader is needed")), qPrintable(QToolTip::text()));
+    }
+
+    /// By hand no time passes between the two choices that break the protocol.
+    void twoChosenValuesHaveAMarkEach() {
+        sim::LabConfig paxos;
+        paxos.protocol = Protocol::Paxos;
+        paxos.variant = paxos.paxos.rules.variant = ProtocolVariant::Notes;
+        Bench b(paxos);
+        const auto isWanted = [&](const FlightView& flight, const std::string& move) {
+            const trace::Tables& tables = b.index.tables();
+            return move == std::string(toString(flight.message.kind)) + " " + tables.nameOf(flight.from) + "->" +
+                               tables.nameOf(flight.message.to);
+        };
+        for (const std::string move :
+             {"propose P1 tea", "propose P2 coffee", "PREPARE P1->A1", "PREPARE P1->A2", "PROMISE A1->P1",
+              "PROMISE A2->P1", "PREPARE P2->A3", "ACCEPT P1->A1", "PREPARE P2->A1", "PROMISE A3->P2", "PROMISE A1->P2",
+              "ACCEPT P2->A3", "ACCEPT P1->A2", "ACCEPT P2->A1"}) {
+            const auto& flights = b.index.flights();
+            const auto found =
+                std::ranges::find_if(flights, [&](const auto& each) { return isWanted(each.second, move); });
+            const command::Command next =
+                found == flights.end() ? command::parse(move).value()
+                                       : arrivalOf(found->second.from, found->second.message, found->second.sent);
+            QVERIFY(b.lab.execute(next, trace::CommandSource::User).ok());
+            b.lab.runUntil(b.lab.now());
+            b.lab.settle();
+            b.index.append(b.lab.takeBatch());
+        }
+        QCOMPARE(b.count(Kind::Decided), 2);
+        const auto first = std::ranges::find(b.stops(), Kind::Decided, &BandStop::kind);
+        QVERIFY(std::next(first)->x - first->x > 100);  // each has room for its words
+        const auto newest = std::ranges::find(b.stops().rbegin(), b.stops().rend(), Kind::Decided, &BandStop::kind);
+        QVERIFY(b.band.band().length() - newest->x < BandIndex::Tail);  // no time has passed since
+    }
+
+    /// Ballots of two proposers overlap, so each has a bar in a line of its own. By hand no time passes, and the steps
+    /// of the user stand apart all the same.
+    void ballotsThatOverlapStandBelowEachOther() {
+        sim::LabConfig paxos;
+        paxos.protocol = Protocol::Paxos;
+        Bench b(paxos);
+        for (const char* text : {"hold all->all", "propose P1 tea", "propose P2 coffee"}) {
+            QVERIFY(b.lab.execute(command::parse(text).value(), trace::CommandSource::User).ok());
+            b.lab.settle();
+            b.index.append(b.lab.takeBatch());
+        }
+        const auto& reigns = b.band.band().reigns();
+        QCOMPARE(reigns.size(), std::size_t{3});
+        QVERIFY(reigns[1].lane != reigns[2].lane);
+        QVERIFY(reigns[1].until.isNever() && reigns[2].until.isNever());
+        QVERIFY(b.stops()[reigns[1].stop].at == b.stops()[reigns[2].stop].at);
+        QVERIFY(b.stops()[reigns[2].stop].x - b.stops()[reigns[1].stop].x > 20);
+        b.order("release all");
+        b.pass(3000);
+        QVERIFY(!reigns[1].until.isNever());
+    }
+
+    void tellsWhoLedAndWhatWasDecided() {
+        Bench b;
+        const NodeId first = b.lab.leader();
+        QVERIFY(b.band.band().reigns().back().leader == first);
+        b.order("client x at all");
+        QCOMPARE(b.count(Kind::Decided), 0);  // a session is no change of znodes
+        b.order("client x: create /hello a");
+        b.order("client x: set /hello b");
+        QCOMPARE(b.count(Kind::Decided), 2);
+        b.order("kill leader");
+        b.pass(5000);
+        const auto& reigns = b.band.band().reigns();
+        QVERIFY(reigns.back().leader == b.lab.leader());
+        QVERIFY(reigns.back().epoch > Epoch{1});
+        QVERIFY(!reigns[reigns.size() - 2].leader);
+        QVERIFY(reigns[reigns.size() - 3].leader == first);
+        const auto fault = std::ranges::find(b.stops(), Kind::Fault, &BandStop::kind);
+        QVERIFY(fault != b.stops().end() && fault->fault == FaultKind::Dead && fault->nodes.contains(first));
+    }
+
+    /// One cut is one mark, whatever the number of links.
+    void aSplitIsOneMarkAndKnowsItsSides() {
+        Bench b;
+        b.order("cut 1,2<->3,4,5");
+        QCOMPARE(b.count(Kind::Fault), 1);
+        QCOMPARE(b.stops().back().sides, (std::vector{3, 2}));
+        b.order("heal all");
+        QCOMPARE(b.count(Kind::Mended), 1);
+    }
+
+    /// A mark tells of one kind of fault, so two commands at one moment make two marks, each with room for its words.
+    void faultsOfDifferentKindsAreMarksOfTheirOwn() {
+        Bench b;
+        for (const char* order : {"kill 4", "cut 1,2<->3,4,5"})
+            QVERIFY(b.lab.execute(command::parse(order).value(), trace::CommandSource::User).ok());
+        b.pass(10);
+        QCOMPARE(b.count(Kind::Fault), 2);
+        const BandStop& cut = b.stops().back();
+        const BandStop& crash = b.stops()[b.stops().size() - 2];
+        QVERIFY(crash.fault == FaultKind::Dead && cut.fault == FaultKind::Cut);
+        QCOMPARE(crash.nodes.size(), 1);
+        QVERIFY(cut.x - crash.x > 60);
+    }
+
+    /// A film holds messages to show one after the other. That is no part of its story.
+    void messagesThatAFilmHoldsAreNoFault() {
+        Bench b;
+        for (const char* order : {"hold PROPOSAL leader->followers", "release all"}) {
+            QVERIFY(b.lab.execute(command::parse(order).value(), trace::CommandSource::Scenario).ok());
+            b.pass(300);
+        }
+        QCOMPARE(b.count(Kind::Fault) + b.count(Kind::Mended), 0);
+        b.order("hold ACK 1->leader");
+        QCOMPARE(b.count(Kind::Fault), 1);
+    }
+
+    void aProposalWithoutAQuorumIsMarked() {
+        Bench b;
+        b.order("client x at leader");
+        b.order("cut leader->all");
+        b.order("client x: create /lonely");
+        QCOMPARE(b.count(Kind::Stranded), 1);
+    }
+
+    void aRefusedWriteIsMarked() {
+        Bench b;
+        b.order("client dan at 1 patience 1s");
+        b.order("cut 1<->all");
+        b.pass(5000);
+        b.order("client dan: create /hello a");
+        b.pass(3000);
+        QCOMPARE(b.count(Kind::Refused), 1);
+        QCOMPARE(b.count(Kind::Unknown), 0);
+    }
+
+    /// A lock that is gone with its session has a mark.
+    void anExpiredSessionIsMarked() {
+        Bench b;
+        const std::string node = toString(b.lab.leader() == NodeId{1} ? NodeId{2} : NodeId{1});
+        b.order("client x at " + node);
+        b.order("client x: create -e /lock");
+        b.order("client x: close");
+        QCOMPARE(b.count(Kind::Expired), 0);
+        b.order("client y at " + node);
+        b.order("client y: create -e /lock");
+        b.order("cut " + node + "<->all");
+        b.pass(20'000);
+        QCOMPARE(b.count(Kind::Expired), 1);
+    }
+
+    void faultsOfAClientAreMarked() {
+        Bench b;
+        b.order("client x at 1");
+        for (const char* each : {"drop client x", "delay client x 100ms", "delay client x ok", "cut client x",
+                                 "heal all", "freeze client x", "thaw client x", "kill client x"})
+            b.order(each);
+        QStringList marks;
+        for (const BandStop& stop : b.stops())
+            if (stop.isMark()) marks << b.band.wordsOf(stop);
+        QCOMPARE(
+            marks.join(QLatin1String(", ")),
+            QLatin1String("x: connection broken, x delayed, x back, x cut off, x back, x frozen, x back, x crashed"));
+    }
+
+    /// The run goes on while the user looks at the past. Neither the cursor nor a mark in view moves for that.
+    void thePastStandsStill() {
+        Bench b;
+        b.order("client x at all");
+        b.order("client x: create /hello a");
+        b.pass(2000);
+        const double present = b.band.pixelOf(b.lab.now());
+        const VirtualTime between = b.lab.now() - VirtualTime::ofMs(900);  // after the last mark
+        b.state.setCursor(Cursor{between, 0});
+        const double place = b.band.pixelOf(between);
+        const VirtualTime written = b.stops()[b.stops().size() - 2].at;
+        const double mark = b.band.pixelOf(written);
+        QVERIFY(mark < place && place < present);
+        b.pass(4000);
+        QCOMPARE(b.band.pixelOf(between), place);
+        for (const char* order : {"kill 1", "client x: set /hello b", "restart 1", "freeze 2", "thaw 2"}) {
+            b.order(order);
+            b.pass(1500);
+            QCOMPARE(b.band.pixelOf(between), place);
+            QCOMPARE(b.band.pixelOf(written), mark);
+        }
+        // Back in the present, the band is as if the user had never left.
+        b.state.setCursor({});
+        CountedBand fresh(b.index, b.state);
+        fresh.resize(b.band.size());
+        fresh.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&fresh));
+        QCOMPARE(b.stops().size(), fresh.band().stops().size());
+        for (std::size_t i = 0; i < b.stops().size(); ++i)
+            QVERIFY(std::abs(b.stops()[i].x - fresh.band().stops()[i].x) < 0.01);
+        for (std::size_t i = 0; i < fresh.band().reigns().size(); ++i)
+            QCOMPARE(b.band.band().reigns()[i].stop, fresh.band().reigns()[i].stop);
+    }
+
+    /// Many writes in a row share a mark, so that they do not push everything else out of view.
+    void manyWritesAreCounted() {
+        Bench b;
+        b.order("client x at leader");
+        b.order("client x: create /a");
+        for (int i = 0; i < 50; ++i)
+            QVERIFY(b.lab.execute(command::parse("client x: set /a b").value(), trace::CommandSource::User).ok());
+        b.pass(2000);
+        QVERIFY2(b.count(Kind::Decided) <= 6, qPrintable(QString::number(b.count(Kind::Decided))));
+        int all = 0;
+        for (const BandStop& stop : b.stops())
+            all += stop.kind == Kind::Decided ? stop.count : 0;
+        QCOMPARE(all, 51);
+    }
+
+    void placesAndMomentsAreInverse() {
+        Bench b;
+        b.order("client x at all");
+        b.order("client x: create /hello a");
+        b.pass(20'000);
+        b.order("client x: set /hello b");
+        b.pass(2000);
+        const BandIndex& band = b.band.band();
+        const VirtualTime end = b.lab.now();
+        double before = -1;
+        for (std::int64_t us = 0; us <= end.us; us += 100'000) {
+            const double place = band.placeOf(VirtualTime{us}, end);
+            QVERIFY(place >= before && place <= band.length());
+            before = place;
+            const VirtualTime back = band.momentAt(place, end);
+            QVERIFY2(std::abs(back.us - us) <= 50, qPrintable(QString::number(back.us - us)));
+        }
+        for (std::size_t i = 1; i < b.stops().size(); ++i)
+            QVERIFY(b.stops()[i].x - b.stops()[i - 1].x <= BandIndex::Fold);
+    }
+
+    void aClickGoesThereAndADoubleClickAsksForTheLanes() {
+        Bench b;
+        b.order("client x at all");
+        b.order("client x: create /hello a");
+        b.pass(2000);
+        const QSignalSpy lanes(&b.band, &TimeBand::lanesAsked);
+        const BandStop written = b.stops().back();
+        QTest::mouseClick(&b.band, Qt::LeftButton, {}, b.pointOf(written));
+        QVERIFY(b.state.cursor());
+        QCOMPARE(b.state.cursor()->record, quint64{written.seq});
+        QTest::mouseClick(&b.band, Qt::LeftButton, {}, {b.band.width() - 4, 60});
+        QVERIFY(!b.state.cursor());
+        // As the window system does it: the second press comes as a double click. QTest sends both.
+        QTest::mouseClick(&b.band, Qt::LeftButton, {}, b.pointOf(written));
+        const QPointF at = b.pointOf(written);
+        QMouseEvent second(QEvent::MouseButtonDblClick, at, b.band.mapToGlobal(at), Qt::LeftButton, Qt::LeftButton, {});
+        QApplication::sendEvent(&b.band, &second);
+        QCOMPARE(lanes.size(), 1);
+        QVERIFY(!b.state.cursor());
+    }
+
+    void theKeyboardGoesFromMarkToMark() {
+        Bench b;
+        b.order("client x at all");
+        b.order("client x: create /hello a");
+        b.order("client x: set /hello b");
+        b.band.setFocus();
+        const QSignalSpy lanes(&b.band, &TimeBand::lanesAsked);
+        const std::vector<BandStop> stops = b.stops();
+        QTest::keyClick(&b.band, Qt::Key_Left);
+        QCOMPARE(b.state.cursor()->record, quint64{stops.back().seq});
+        QTest::keyClick(&b.band, Qt::Key_Left);
+        QCOMPARE(b.state.cursor()->record, quint64{stops[stops.size() - 2].seq});
+        QTest::keyClick(&b.band, Qt::Key_Right);
+        QTest::keyClick(&b.band, Qt::Key_Right);
+        QVERIFY(!b.state.cursor());
+        QTest::keyClick(&b.band, Qt::Key_Home);
+        QCOMPARE(b.state.cursor()->moment.us, std::int64_t{0});
+        QTest::keyClick(&b.band, Qt::Key_End);
+        QVERIFY(!b.state.cursor());
+        QTest::keyClick(&b.band, Qt::Key_Return);
+        QCOMPARE(lanes.size(), 1);
+    }
+
+    void timeAlonePaintsNothing() {
+        Bench b;
+        QTest::qWait(50);
+        QCoreApplication::processEvents();  // qWait() may end with a sleep during which a repaint became due.
+        const int before = b.band.paints;
+        for (int i = 0; i < 40; ++i) {
+            b.pass(250);
+            QCoreApplication::processEvents();
+        }
+        QCOMPARE(b.band.paints, before);
+        b.order("kill 1");
+        QTRY_VERIFY(b.band.paints > before);
+    }
+};
+
+QTEST_MAIN(TestTimeBand)
+
+}  // namespace tst_time_band
+
+#include "tst_time_band.moc"

@@ -1,0 +1,264 @@
+#include <QContextMenuEvent>
+#include <QMenu>
+#include <QScrollBar>
+#include <QTest>
+#include <set>
+
+#include "app/views/history/txn_log/log_grid.h"
+#include "tests/support/batches.h"
+#include "tests/support/sliced_work.h"
+
+namespace tst_log_grid {
+
+using namespace qs;
+using namespace qs::app;
+using trace::TxnRef;
+
+namespace {
+
+struct Fixture {
+    TraceIndex index{trace::Setting{Membership::ofSize(3, 0)}};
+    ViewState state;
+    LogGrid grid{index, state};
+    test::Batches batches;
+    int clock = 0;
+    Epoch epoch{1};
+    std::uint32_t counter = 0;  ///< of the last transaction of the epoch
+
+    Fixture() {
+        for (int n = 1; n <= 3; ++n)
+            batches.add({}, n, trace::NodeStarted{1});
+        flush();
+        grid.resize(700, 220);
+        grid.show();
+        grid.activateWindow();
+        grid.setFocus();
+        if (!QTest::qWaitForWindowActive(&grid)) qFatal("the window never became active");
+    }
+    void flush() {
+        index.append(batches.take());
+        test::finishSlicedWork();
+    }
+    /// Adds a transaction that node 1 proposes and that is durable on nodes 1 and 2. Returns the seq of node 2's
+    /// Persisted record.
+    std::uint64_t write() {
+        const Zxid zxid = Zxid::of(epoch, ++counter);
+        const TxnRef txn = batches.create(zxid, "/n" + toString(zxid));
+        const VirtualTime at = VirtualTime::ofMs(++clock * 10);
+        batches.add(at, 1, trace::Proposed{txn, zxid});
+        std::uint64_t last = 0;
+        for (int n = 1; n <= 2; ++n) {
+            batches.add(at, n, trace::TxnLogged{txn, zxid});
+            last = batches.add(at, n, trace::Persisted{trace::DurableKind::Txn, {}, txn, zxid});
+        }
+        flush();
+        return last;
+    }
+    QPoint centre(std::size_t row, std::size_t column) { return grid.geometryNow().cellRect({row, column}).center(); }
+    void click(std::size_t row, std::size_t column) {
+        QTest::mouseClick(grid.viewport(), Qt::LeftButton, {}, centre(row, column));
+    }
+};
+
+}  // namespace
+
+class TestLogGrid : public QObject {
+    Q_OBJECT
+private slots:
+    void clickSelectsReplicaAndRecord() {
+        Fixture f;
+        const auto durable = f.write();
+        f.click(1, 0);
+        QCOMPARE(f.state.selectedNode().value, 2);
+        QCOMPARE(f.state.selectedRecord(), quint64{durable});
+        QVERIFY(!f.state.cursor());
+    }
+
+    void doubleClickAndEnterMoveTheCursor() {
+        Fixture f;
+        const auto first = f.write();
+        const auto second = f.write();
+        QTest::mouseDClick(f.grid.viewport(), Qt::LeftButton, {}, f.centre(1, 0));
+        QCOMPARE(f.state.cursor(), std::optional(Cursor{f.index.records().at(first).at, first}));
+        f.state.setCursor(std::nullopt);
+        f.click(1, 0);
+        QTest::keyClick(&f.grid, Qt::Key_Right);
+        QTest::keyClick(&f.grid, Qt::Key_Return);
+        QCOMPARE(f.state.cursor(), std::optional(Cursor{f.index.records().at(second).at, second}));
+    }
+
+    void nothingHappensOnAnEmptyCell() {
+        Fixture f;
+        f.write();
+        f.click(2, 0);
+        QCOMPARE(f.grid.currentCell(), std::optional(GridCell{2, 0}));
+        QCOMPARE(f.state.selectedRecord(), quint64{0});
+        QTest::keyClick(&f.grid, Qt::Key_Return);
+        QVERIFY(!f.state.cursor());
+    }
+
+    /// Nobody wrote the opening of a session. Beside a refused write it would pass for it.
+    void theOpeningOfASessionIsQuieterThanAWrite() {
+        Fixture f;
+        f.write();
+        trace::Batch batch;
+        tree::Txn opening;
+        opening.zxid = Zxid::of(f.epoch, 2);
+        opening.body = tree::CreateSessionTxn{4000};
+        batch.txns.push_back({std::make_shared<const tree::Txn>(opening), {1}});
+        f.index.append(batch);
+        const TxnRef txn{2};
+        f.batches.add(VirtualTime::ofMs(20), 1, trace::Proposed{txn, opening.zxid});
+        f.batches.add(VirtualTime::ofMs(20), 1, trace::TxnLogged{txn, opening.zxid});
+        f.batches.add(VirtualTime::ofMs(20), 1, trace::Persisted{trace::DurableKind::Txn, {}, txn, opening.zxid});
+        f.flush();
+        const QImage image = f.grid.viewport()->grab().toImage();
+        const auto darkest = [&](std::size_t column) {
+            const QRect cell = f.grid.geometryNow().cellRect({0, column});
+            int out = 255;
+            for (int x = cell.left() + 2; x < cell.right() - 2; ++x)
+                for (int y = cell.top() + 2; y < cell.bottom() - 2; ++y)
+                    out = std::min(out, qGray(image.pixel(x, y)));
+            return out;
+        };
+        QVERIFY2(darkest(1) > darkest(0) + 60, qPrintable(QString::number(darkest(1))));
+    }
+
+    void followsTheNewestUnlessScrolledAway() {
+        Fixture f;
+        for (int i = 0; i < 80; ++i)
+            f.write();
+        QScrollBar* bar = f.grid.horizontalScrollBar();
+        QVERIFY(bar->maximum() > 0);
+        QCOMPARE(bar->value(), bar->maximum());
+        bar->setValue(50);
+        QVERIFY(!f.grid.follows());
+        f.write();
+        QCOMPARE(bar->value(), 50);
+        QTest::keyClick(&f.grid, Qt::Key_End);
+        QVERIFY(f.grid.follows());
+        f.write();
+        QCOMPARE(bar->value(), bar->maximum());
+    }
+
+    /// The number of an epoch stands over its first column, even if the epoch before it has a single column.
+    void everyEpochIsNamed() {
+        Fixture f;
+        for (std::uint32_t epoch = 1; epoch <= 3; ++epoch) {
+            f.epoch = Epoch{epoch};
+            f.counter = 0;
+            f.write();
+        }
+        const QImage image = f.grid.viewport()->grab().toImage();
+        const GridGeometry grid = f.grid.geometryNow();
+        for (std::size_t column = 0; column < 3; ++column) {
+            const QRect cell = grid.cellRect({0, column});
+            const QRect head(cell.x() + 1, 0, cell.width() - 2, f.grid.fontMetrics().height());
+            std::set<QRgb> colours;
+            for (int x = head.left(); x <= head.right(); ++x)
+                for (int y = head.top(); y <= head.bottom(); ++y)
+                    colours.insert(image.pixel(x, y));
+            QVERIFY2(colours.size() > 1, qPrintable(QStringLiteral("epoch %1 has no heading").arg(column + 1)));
+        }
+    }
+
+    /// A heading stands over its own columns only: a sliver of an old epoch does not name the columns of the next one.
+    void aSliverOfAnEpochHasNoHeading() {
+        Fixture f;
+        for (int i = 0; i < 40; ++i)
+            f.write();
+        f.epoch = Epoch{2};
+        f.counter = 0;
+        for (int i = 0; i < 40; ++i)
+            f.write();
+        const GridMetrics metrics = f.grid.geometryNow().metrics;
+        f.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - 3);
+        const auto heads = f.grid.epochHeads();
+        QCOMPARE(heads.size(), std::size_t{2});
+        QCOMPARE(heads[0].place.width(), 3);
+        QVERIFY(heads[0].words.isEmpty());
+        QCOMPARE(heads[1].words, QStringLiteral("epoch 2"));
+        QCOMPARE(heads[1].place.x(), f.grid.geometryNow().body().x() + 3);
+        // Scrolled back, with most columns of epoch 1 in view, each part still has its own.
+        const int half = f.grid.geometryNow().body().width() / 2;
+        f.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - half);
+        QCOMPARE(f.grid.epochHeads()[0].words, QStringLiteral("epoch 1"));
+        QCOMPARE(f.grid.epochHeads()[1].words, QStringLiteral("epoch 2"));
+    }
+
+    void theFirstWriteOfAnEpochHasAWholeHeading() {
+        Fixture f;
+        for (int i = 0; i < 3; ++i)
+            f.write();
+        f.epoch = Epoch{2};
+        f.counter = 0;
+        f.write();
+        QCOMPARE(f.grid.epochHeads().back().words, QStringLiteral("epoch 2"));
+    }
+
+    void pastIsAsItWas() {
+        Fixture f;
+        const auto first = f.write();
+        f.write();
+        const QImage now = f.grid.grab().toImage();
+        f.index.showRecord(first - 1);
+        const QImage then = f.grid.grab().toImage();
+        QVERIFY(now != then);
+        f.click(1, 0);
+        QCOMPARE(f.state.selectedRecord(), quint64{first - 1});
+        f.index.showLive();
+        f.state.selectRecord(0);
+    }
+
+    void recordChosenElsewhereBecomesTheCurrentCell() {
+        Fixture f;
+        const auto first = f.write();
+        for (int i = 0; i < 80; ++i)
+            f.write();
+        f.state.selectRecord(first);
+        QCOMPARE(f.grid.currentCell(), std::optional(GridCell{1, 0}));
+        QVERIFY(f.grid.geometryNow().body().contains(f.centre(1, 0)));
+        // The grid moves its current cell without changing the selection.
+        QCOMPARE(f.state.selectedRecord(), quint64{first});
+    }
+
+    void widthChangesByKeyAndWheel() {
+        Fixture f;
+        f.write();
+        const int before = f.grid.geometryNow().metrics.cellWidth;
+        QTest::keyClick(&f.grid, Qt::Key_Plus);
+        QVERIFY(f.grid.geometryNow().metrics.cellWidth > before);
+        QTest::keyClick(&f.grid, Qt::Key_Minus);
+        QTest::keyClick(&f.grid, Qt::Key_Minus);
+        const int narrow = f.grid.geometryNow().metrics.cellWidth;
+        QVERIFY(narrow < before);
+        const QPoint at = f.centre(0, 0);
+        QWheelEvent wheel(at, f.grid.viewport()->mapToGlobal(at), {}, {0, 120}, Qt::NoButton, Qt::ControlModifier,
+                          Qt::NoScrollPhase, false);
+        QCoreApplication::sendEvent(f.grid.viewport(), &wheel);
+        QCOMPARE(f.grid.geometryNow().metrics.cellWidth, before);
+    }
+
+    void menuTellsTheStoryAndGoesThere() {
+        Fixture f;
+        const auto durable = f.write();
+        QContextMenuEvent event(QContextMenuEvent::Mouse, f.centre(1, 0), f.grid.mapToGlobal(f.centre(1, 0)));
+        QCoreApplication::sendEvent(f.grid.viewport(), &event);
+        auto* menu = f.grid.findChild<QMenu*>();
+        QVERIFY(menu);
+        QAction* written = nullptr;
+        for (QAction* action : menu->actions())
+            if (action->text().contains(QStringLiteral("written to its log"))) written = action;
+        QVERIFY(written);
+        written->trigger();
+        QVERIFY(f.state.cursor());
+        QCOMPARE(f.state.cursor()->record, quint64{durable - 1});
+        menu->close();
+    }
+};
+
+QTEST_MAIN(TestLogGrid)
+
+}  // namespace tst_log_grid
+
+#include "tst_log_grid.moc"

@@ -1,0 +1,533 @@
+// Tests that every caption is true of the picture at its moment, over all scenarios of resources/ and tests/, and tests
+// the narrator: its words for a moment, and the ways from one to another.
+#include <QAction>
+#include <QDir>
+#include <QRegularExpression>
+#include <QSignalSpy>
+#include <QTest>
+#include <QWidget>
+#include <functional>
+
+#include "app/model/text/caption_words.h"
+#include "app/views/playback/narrator.h"
+#include "engine/base/phrases.h"
+#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/simulator/lab.h"
+#include "lab_bench.h"
+#include "recording_sink.h"
+#include "tests/support/batches.h"
+
+namespace tst_narrator {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int PatienceMs = 60'000;
+
+/// Lets the narrator's refresh timer fire, however long the process is suspended.
+void waitForRefresh() {
+    QTest::qWait(600);
+    QCoreApplication::processEvents();  // qWait() may end with a sleep during which the timer expired.
+}
+
+const ProposalView* proposalOf(trace::TxnRef txn, const Picture& picture) {
+    for (const ProposalView& p : picture.zab().proposals()) {
+        if (p.txn == txn) return &p;
+    }
+    return nullptr;
+}
+
+bool all(NodeSet nodes, const Picture& picture, const std::function<bool(const NodeView&)>& holds) {
+    const std::vector<NodeId> ids = nodes.nodes();
+    return std::all_of(ids.begin(), ids.end(), [&](NodeId id) { return holds(picture.node(id)); });
+}
+
+/// Whether caption `c` is true of `p`, the picture right after the caption's record.
+bool holds(const Caption& c, const Picture& p, const Membership& membership) {
+    const NodeView* node = c.node ? &p.node(c.node) : nullptr;
+    const auto cut = [&](const Link& link) { return p.cuts().contains(link); };
+    switch (c.kind) {
+        case CaptionKind::ElectionBegun:
+            return all(c.nodes, p, [](const NodeView& n) { return n.alive && n.zab.role == trace::Role::Looking; });
+        case CaptionKind::VotesChanged:
+            return all(c.nodes, p, [&](const NodeView& n) { return n.zab.vote.leader == c.about; });
+        case CaptionKind::LeaderElected:
+            return node->zab.role == trace::Role::Leading && !node->serving;
+        case CaptionKind::EpochEstablished:
+            return c.quorum == membership.isQuorum(c.nodes) && node->zab.role == trace::Role::Leading;
+        case CaptionKind::Joined:
+            return all(c.nodes, p, [&](const NodeView& n) { return n.serving && n.zab.leader == c.about; });
+        case CaptionKind::FirstProposal:
+        case CaptionKind::Stranded: {
+            const ProposalView* proposal = proposalOf(std::get<trace::Proposed>(c.record.event).txn, p);
+            const bool linked = membership.isQuorum(linkedWith(c.node, p, p.cuts()));
+            return proposal && !proposal->committed && linked == (c.kind == CaptionKind::FirstProposal);
+        }
+        case CaptionKind::Committed:
+        case CaptionKind::SessionClosed: {
+            const ProposalView* proposal = proposalOf(std::get<trace::Committed>(c.record.event).txn, p);
+            return proposal && proposal->committed && c.quorum == membership.isQuorum(c.nodes);
+        }
+        case CaptionKind::SessionExpired:
+            return node->zab.role == trace::Role::Leading;
+        case CaptionKind::Killed:
+            return !node->alive;
+        case CaptionKind::Restarted:
+            return node->alive && !node->serving;
+        case CaptionKind::Frozen:
+            return node->frozen;
+        case CaptionKind::Thawed:
+            return !node->frozen;
+        case CaptionKind::LinksCut:
+            return std::all_of(c.links.begin(), c.links.end(), cut);
+        case CaptionKind::LinksHealed:
+            return std::none_of(c.links.begin(), c.links.end(), cut) && c.quorum == p.cuts().empty();
+        case CaptionKind::DiskFault:
+            return node->disk.any();
+        default:
+            return true;
+    }
+}
+
+/// The reason that the replica notes in the trace for its new election. GiveUp::Unknown: the replica notes no reason,
+/// or one for which captions have no words.
+GiveUp notedReason(const Caption& c, const TraceIndex& index) {
+    static const std::map<Phrase, GiveUp> Known{
+        {Phrase::LeaderNotHeard, GiveUp::LeaderSilent},
+        {Phrase::LeaderConnectionLost, GiveUp::ConnectionLost},
+        {Phrase::NoQuorumWithinSyncLimit, GiveUp::NoQuorumHeard},
+        {Phrase::NoQuorumWithinInitLimit, GiveUp::NoFollowers},
+        {Phrase::NotSynchronised, GiveUp::NotSynchronised},
+        {Phrase::LeaderAcceptsNoConnection, GiveUp::NoConnection},
+        {Phrase::CounterUsedUp, GiveUp::CounterUsedUp},
+    };
+    for (std::uint64_t seq = c.record.seq - 1; seq > c.record.cause; --seq) {
+        const trace::Record& r = index.records().at(seq);
+        const auto* note = trace::as<trace::Noted>(r);
+        if (!note || r.node != c.record.node || r.cause != c.record.cause) continue;
+        const auto it = Known.find(index.tables().said(note->text).phrase);
+        return it == Known.end() ? GiveUp::Unknown : it->second;
+    }
+    return GiveUp::Unknown;
+}
+
+/// Whether the caption gives the reason that the replica noted. If the connection broke while the replica handled a
+/// message, the caption may give no reason instead.
+bool reasonHolds(const Caption& c, const TraceIndex& index) {
+    const GiveUp noted = notedReason(c, index);
+    if (c.why == noted) return true;
+    const bool inPacket = c.record.cause != 0 && trace::as<trace::MessageReceived>(index.records().at(c.record.cause));
+    return c.why == GiveUp::Unknown && noted == GiveUp::ConnectionLost && inPacket;
+}
+
+/// A narrator over a run in which node 1 is killed at 1 s and restarted at 11 s.
+struct Bench {
+    Run run{trace::Setting{Membership::ofSize(3, 0)}};
+    RecordingSink sink;
+    LiveFacts live;
+    test::Batches b;
+    std::unique_ptr<Narrator> narrator;
+
+    Bench() {
+        for (int node = 1; node <= 3; ++node)
+            b.add({}, node, trace::NodeStarted{1});
+        b.add(VirtualTime::ofMs(1000), 1, trace::NodeKilled{1});
+        b.add(VirtualTime::ofMs(11'000), 1, trace::NodeStarted{2});
+        b.add(VirtualTime::ofMs(20'000), 2, trace::TimerFired{});
+        run.append(b.take());
+        narrator = std::make_unique<Narrator>(Context{run, sink, live});
+        QObject::connect(&run.state, &ViewState::cursorChanged, &run.index, [this] {
+            if (run.state.cursor()) {
+                run.index.showRecord(run.state.cursor()->record);
+            } else {
+                run.index.showLive();
+            }
+        });
+    }
+    QString words() const {
+        const Narrator::Words& words = narrator->words();
+        return words.title + u' ' + words.what + u' ' + words.why;
+    }
+};
+
+}  // namespace
+
+class TstNarrator : public QObject {
+    Q_OBJECT
+
+private slots:
+    void no_caption_of_a_scenario_lies_data() {
+        QTest::addColumn<QString>("file");
+        const QString source = QStringLiteral(QS_SOURCE_DIR);
+        for (const QString& folder : {source + u"/resources/scenarios"_s, source + u"/tests/scenarios"_s}) {
+            for (const QString& name : QDir(folder).entryList({u"*.scenario"_s}, QDir::Files, QDir::Name))
+                QTest::newRow(qPrintable(QFileInfo(name).completeBaseName())) << folder + u'/' + name;
+        }
+    }
+    void no_caption_of_a_scenario_lies() {
+        QFETCH(QString, file);
+        QFile in(file);
+        QVERIFY(in.open(QIODevice::ReadOnly));
+        const auto parsed = scenario::parse(in.readAll().toStdString(), file.toStdString());
+        QVERIFY(parsed.ok());
+        if (parsed->config.protocol == Protocol::Eventual) QSKIP("the window plays no AP store");
+        static const QRegularExpression Unfilled(u"%[0-9n]"_s);
+        for (const scenario::Scenario& future : scenario::futures(*parsed)) {
+            scenario::Runner runner(future);
+            runner.run();
+            TraceIndex index(runner.lab().setting());
+            index.append(runner.takeBatch());
+            const auto& captions = index.captions().captions();
+            QVERIFY(captions.size() >= 4);
+            std::uint64_t previous = 0;
+            for (const Caption& caption : captions) {
+                QVERIFY(caption.record.seq > previous);
+                previous = caption.record.seq;
+                index.showRecord(previous);
+                const CaptionText text = wordsOf(caption, index, {});
+                const QString whole = text.title + u" | "_s + text.what + u" | "_s + text.why;
+                const QString place = u"#%1 at %2: %3"_s.arg(previous).arg(caption.record.at.ms()).arg(whole);
+                QVERIFY2(holds(caption, index.shown(), index.membership()), qPrintable(place));
+                QVERIFY2(caption.kind != CaptionKind::ElectionBegun || reasonHolds(caption, index), qPrintable(place));
+                QVERIFY2(!text.title.isEmpty() && !text.what.isEmpty(), qPrintable(place));
+                QVERIFY2(!Unfilled.match(whole).hasMatch(), qPrintable(place));
+            }
+        }
+    }
+
+    void back_and_forward_walk_through_the_run() {
+        Bench b;
+        QVERIFY(b.words().contains(u"starts again"_s));
+        QVERIFY(!b.narrator->present()->isEnabled());
+        QSignalSpy next(&b.live, &LiveFacts::nextSentenceAsked);
+        b.narrator->forward()->trigger();  // in the present, the run goes on to the next sentence
+        QCOMPARE(next.size(), 1);
+        b.live.setRealTime(true);
+        QVERIFY(!b.narrator->forward()->isEnabled());
+        b.live.setRealTime(false);
+        b.narrator->back()->trigger();
+        QVERIFY(b.words().contains(u"crashed"_s));
+        QVERIFY(!b.run.index.isLive());
+        QVERIFY(!b.run.index.node(NodeId{1}).alive);
+        QCOMPARE(b.run.state.selectedRecord(), quint64(4));
+        QVERIFY(!b.narrator->back()->isEnabled());
+        b.narrator->forward()->trigger();
+        QVERIFY(b.words().contains(u"starts again"_s));
+        QVERIFY(!b.run.index.isLive());
+        b.narrator->forward()->trigger();
+        QVERIFY(b.run.index.isLive());
+        b.narrator->back()->trigger();
+        b.narrator->present()->trigger();
+        QVERIFY(b.run.index.isLive());
+    }
+
+    void it_says_what_was_then_and_not_what_came_later() {
+        Bench b;
+        b.run.state.setCursor(Cursor{VirtualTime::ofMs(1000), 4});
+        QVERIFY(b.words().contains(u"crashed"_s));
+        b.run.state.setCursor(Cursor{VirtualTime{}, 1});
+        QVERIFY(b.words().contains(u"Nothing has happened"_s));
+    }
+
+    void what_the_scenario_says_stands_above_the_events() {
+        Bench b;
+        trace::Batch said;
+        said.upTo = VirtualTime::ofMs(20'500);
+        said.sayings.push_back({said.upTo, 6, {"Who <leads> now?"}});
+        b.run.append(said);
+        QTRY_VERIFY(b.words().contains(u"Who <leads> now?"_s));
+        QVERIFY(b.words().contains(u"starts again"_s));
+        b.narrator->back()->trigger();
+        QVERIFY(b.words().contains(u"starts again"_s));
+        QVERIFY(!b.words().contains(u"now?"_s));
+        b.narrator->forward()->trigger();
+        QVERIFY(b.words().contains(u"now?"_s));
+        b.run.state.setCursor({});
+        // The node freezes by itself: the answer stays, and the event stands below it.
+        b.b.add(VirtualTime::ofMs(40'000), 2, trace::NodeFrozen{});
+        b.run.append(b.b.take());
+        b.narrator->refreshNow();
+        QVERIFY(b.narrator->words().what.contains(u"now?"_s));
+        QVERIFY(b.narrator->words().why.contains(u"frozen"_s));
+        b.b.add(VirtualTime::ofMs(41'000), 0, trace::CommandIssued{trace::CommandSource::User, {}});
+        b.run.append(b.b.take());
+        b.narrator->refreshNow();
+        QVERIFY(!b.words().contains(u"now?"_s));
+    }
+
+    void a_broken_promise_is_said_from_then_on() {
+        Bench b;
+        trace::Batch found;
+        found.upTo = VirtualTime::ofMs(20'500);
+        found.findings.push_back({"Z-01", 5, "two leaders in one epoch"});
+        b.run.append(found);
+        b.narrator->refreshNow();
+        QVERIFY(b.narrator->words().why.contains(u"two leaders"_s));
+        b.run.state.setCursor(Cursor{VirtualTime::ofMs(1000), 4});
+        QVERIFY(!b.narrator->words().why.contains(u"two leaders"_s));
+    }
+
+    void new_captions_are_said_while_the_present_is_shown() {
+        Bench b;
+        b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
+        b.run.append(b.b.take());
+        QTRY_VERIFY_WITH_TIMEOUT(b.words().contains(u"frozen"_s), PatienceMs);
+    }
+
+    /// What follows at once is told once the event has stood long enough, or as soon as the user pauses.
+    void an_event_stands_until_it_can_be_read() {
+        Bench b;
+        b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
+        b.run.append(b.b.take());
+        QTRY_VERIFY_WITH_TIMEOUT(b.words().contains(u"frozen"_s), PatienceMs);
+        b.b.add(VirtualTime::ofMs(31'000), 3, trace::NodeKilled{1});
+        b.run.append(b.b.take());
+        waitForRefresh();
+        QVERIFY(b.words().contains(u"frozen"_s));
+        b.live.setPace(app::Pace{true, false, 1});
+        waitForRefresh();
+        QVERIFY2(b.words().contains(u"crashed"_s), qPrintable(b.words()));
+    }
+
+    /// Three sentences of which nobody reads the last in three seconds. The reason is read only if it is new.
+    void a_long_sentence_stands_longer() {
+        const Narrator::Words forced{
+            u"P2 has to propose tea."_s, u"A2 has accepted it in ballot 1.1, and said so in its promise."_s,
+            u"It may be chosen already, and P2 cannot know: so it gives up coffee, its own."_s};
+        const int whole = Narrator::readingMs(forced, {});
+        QVERIFY2(whole > 5000 && whole < 8000, qPrintable(QString::number(whole)));
+        QVERIFY(Narrator::readingMs(forced, forced) < whole - 2000);
+        QVERIFY(Narrator::readingMs({u"Chosen."_s, {}, {}}, forced) < 1500);
+    }
+
+    /// Why a proposer gives up its own value is what Paxos is about: no sentence before it keeps it away.
+    void a_value_that_is_taken_over_is_told_at_once() {
+        sim::LabConfig config;
+        config.protocol = Protocol::Paxos;
+        sim::Lab lab(config);
+        Run run(lab.setting());
+        RecordingSink sink;
+        LiveFacts live;
+        const Narrator narrator(Context{run, sink, live});
+        const auto isTakenOver = [](const trace::Record& r) {
+            const auto* proposed = trace::as<trace::ValueProposed>(r);
+            return proposed && proposed->reporter;
+        };
+        QVERIFY(lab.execute(command::parse("propose P1 tea").value(), trace::CommandSource::User).ok());
+        lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
+        QVERIFY(lab.execute(command::parse("propose P2 coffee").value(), trace::CommandSource::User).ok());
+        run.append(lab.takeBatch());
+        QTRY_VERIFY(narrator.words().title.startsWith(u"P2 prepares"_s));
+        for (bool found = false; !found;) {
+            QVERIFY(lab.nextEventAt());
+            lab.runUntil(*lab.nextEventAt());
+            const trace::Batch news = lab.takeBatch();
+            found = std::ranges::any_of(news.records, isTakenOver);
+            run.append(news);
+        }
+        waitForRefresh();
+        QCOMPARE(narrator.words().title, u"P2 has to propose tea."_s);
+        lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
+        run.append(lab.takeBatch());
+        waitForRefresh();
+        QCOMPARE(narrator.words().title, u"P2 has to propose tea."_s);
+    }
+
+    /// In Paxos a promise is a message, so no promise is "broken".
+    void a_broken_rule_of_paxos_is_no_broken_promise() {
+        sim::LabConfig config;
+        config.protocol = Protocol::Paxos;
+        config.variant = config.paxos.rules.variant = ProtocolVariant::Notes;
+        sim::Lab lab(config);
+        Run run(lab.setting());
+        RecordingSink sink;
+        LiveFacts live;
+        for (const char* order : {"propose P1 tea", "propose P2 coffee"}) {
+            QVERIFY(lab.execute(command::parse(order).value(), trace::CommandSource::User).ok());
+            lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
+        }
+        trace::Batch batch = lab.takeBatch();
+        batch.findings.push_back({"P-06", 1, "P2 proposes coffee"});
+        run.append(batch);
+        const Narrator narrator(Context{run, sink, live});
+        const QString why = narrator.words().why;
+        QVERIFY2(why.startsWith(u"A rule is broken: "_s) && why.endsWith(u'.'), qPrintable(why));
+    }
+
+    /// A notice can be read even if events follow at once, and gives way to them after that.
+    void a_notice_stands_until_the_next_event() {
+        Bench b;
+        emit b.live.noticed(u"Saved: some file"_s);
+        QCOMPARE(b.narrator->notice(), u"Saved: some file."_s);
+        QVERIFY(b.words().contains(u"starts again"_s) && !b.words().contains(u"Saved"_s));
+        b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
+        b.run.append(b.b.take());
+        b.narrator->refreshNow();
+        QVERIFY(b.words().contains(u"frozen"_s));
+        QVERIFY(b.narrator->notice().contains(u"Saved"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(b.narrator->notice().isEmpty(), PatienceMs);
+    }
+
+    void a_notice_is_a_sentence_and_goes_with_the_next_act() {
+        const auto noticed = [](Bench& b) {
+            emit b.live.noticed(u"no message is under way"_s);
+            return b.narrator->notice();
+        };
+        Bench b;
+        QCOMPARE(noticed(b), u"No message is under way."_s);
+        b.live.setPace(app::Pace{true, false, 1});
+        QVERIFY(b.narrator->notice().isEmpty());
+        noticed(b);
+        QWidget window;
+        QTest::keyClick(&window, Qt::Key_Escape);
+        QVERIFY(b.narrator->notice().isEmpty());
+        noticed(b);
+        QTest::qWait(600);
+        b.live.answer(u"kill leader"_s, true, u"killed 3"_s);
+        QVERIFY(b.narrator->notice().isEmpty());
+        // Of two commands that are given together, one is refused: the other does not hide that.
+        noticed(b);
+        b.live.answer(u"heal all"_s, true, u"healed"_s);
+        QVERIFY(!b.narrator->notice().isEmpty());
+    }
+
+    void why_leads_to_the_cause() {
+        Bench b;
+        // The proposal of node 2 is the cause of its commit.
+        const auto zxid = Zxid::of(Epoch{1}, 1);
+        const auto txn = b.b.create(zxid, "/a");
+        b.b.add(VirtualTime::ofMs(21'000), 2,
+                trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{2}, Epoch{1}, {}});
+        const auto proposed = b.b.add(VirtualTime::ofMs(22'000), 2, trace::Proposed{txn, zxid});
+        b.b.add(VirtualTime::ofMs(23'000), 2, trace::Committed{txn, zxid, 0}, proposed);
+        b.run.append(b.b.take());
+        b.narrator->refreshNow();
+        QVERIFY2(b.narrator->why()->isEnabled(), qPrintable(b.words()));
+        b.narrator->why()->trigger();
+        QCOMPARE(b.run.state.selectedRecord(), quint64{proposed});
+        QVERIFY(!b.narrator->why()->isEnabled());
+    }
+
+    /// Each way of causes through a split ends at the command that made it, or at the start of the nodes.
+    void every_event_of_a_split_has_its_cause() {
+        sim::LabConfig config;
+        config.voters = 7;
+        sim::Lab lab(config);
+        Run run(lab.setting());
+        RecordingSink sink;
+        LiveFacts live;
+        const auto pass = [&](int millis) { lab.runUntil(lab.now() + VirtualTime::ofMs(millis)); };
+        const auto order = [&](const char* text) {
+            QVERIFY(lab.execute(command::parse(text).value(), trace::CommandSource::User).ok());
+        };
+        pass(3000);
+        order("client window at all");
+        order("client window: create /hello a");
+        pass(3000);
+        order("cut minority<->majority");
+        pass(15'000);
+        order("heal all");
+        pass(10'000);
+        run.append(lab.takeBatch());
+        Narrator narrator(Context{run, sink, live});
+        QObject::connect(&run.state, &ViewState::cursorChanged, &run.index, [&run] {
+            if (run.state.cursor()) run.index.showRecord(run.state.cursor()->record);
+        });
+        int ends = 0;
+        for (const Caption& caption : run.index.captions().captions()) {
+            if (caption.record.at < VirtualTime::ofMs(3000)) continue;
+            run.state.setCursor(Cursor{caption.record.at, caption.record.seq});
+            const QString event = narrator.words().title;
+            quint64 at = caption.record.seq;
+            while (narrator.why()->isEnabled()) {
+                narrator.why()->trigger();
+                QVERIFY2(run.state.selectedRecord() < at, qPrintable(event));
+                at = run.state.selectedRecord();
+            }
+            QVERIFY2(at != caption.record.seq, qPrintable(event));
+            QVERIFY2(trace::as<trace::CommandIssued>(run.index.records().at(at)), qPrintable(event));
+            QCOMPARE(narrator.words().title, u"You did this."_s);
+            ++ends;
+        }
+        QVERIFY(ends > 10);
+    }
+
+    /// What the user does to a client has a sentence, and so has the deed at which "Why?" ends.
+    /// "Node 3 proposes ...": whoever goes back to that sentence sees the proposal under way.
+    void a_step_back_shows_the_messages_that_the_event_sent() {
+        LabBench lab;
+        lab.order("client ada at 1");
+        lab.pass(1000);
+        lab.order("client ada: create /hello 1");
+        lab.pass(3000);
+        const CaptionLog& log = lab.index.captions();
+        int sentences = 0;
+        for (const Caption& each : log.captions()) {
+            const bool isCommitted = each.kind == CaptionKind::Committed;
+            if (!isCommitted && each.kind != CaptionKind::FirstProposal) continue;
+            ++sentences;
+            const Cursor moment = log.momentOf(each);
+            lab.index.showRecord(moment.record);
+            QCOMPARE(log.at(moment.record)->record.seq, each.record.seq);
+            const MessageKind kind = isCommitted ? MessageKind::Commit : MessageKind::Proposal;
+            const auto isOfIt = [kind](const auto& flight) { return flight.second.message.kind == kind; };
+            QCOMPARE(std::ranges::count_if(lab.index.flights(), isOfIt), 2);
+        }
+        QVERIFY(sentences >= 2);
+    }
+
+    void what_the_user_does_is_told_in_words_data() {
+        QTest::addColumn<QByteArray>("command");
+        QTest::addColumn<QString>("title");
+        QTest::addColumn<QString>("deed");
+        QTest::newRow("a cut") << QByteArray("cut 2<->all") << u"Node 2 is cut off from 1 and 3."_s
+                               << u"You did this. Node 2 is cut off from 1 and 3. The command: cut 2<->all"_s;
+        QTest::newRow("a client comes") << QByteArray("client ben at 2") << u"Client ben is now at node 2."_s
+                                        << u"You did this. Client ben is now at node 2. The command: client ben at 2"_s;
+        QTest::newRow("its connection breaks")
+            << QByteArray("reset client amy") << u"Client amy was disconnected from node 1."_s
+            << u"You did this. Client amy was disconnected from node 1. The command: reset client amy"_s;
+        QTest::newRow("it is frozen") << QByteArray("freeze client amy") << u"Client amy is frozen."_s
+                                      << u"You did this. Client amy is frozen. The command: freeze client amy"_s;
+        QTest::newRow("it leaves") << QByteArray("client amy: close") << u"Client amy has left."_s
+                                   << u"You did this. Client amy asked for it. The command: client amy: close"_s;
+    }
+    void what_the_user_does_is_told_in_words() {
+        QFETCH(QByteArray, command);
+        sim::Lab lab(sim::LabConfig{});
+        Run run(lab.setting());
+        RecordingSink sink;
+        LiveFacts live;
+        for (const std::string& order : {std::string("client amy at 1"), command.toStdString()}) {
+            lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
+            QVERIFY(lab.execute(command::parse(order).value(), trace::CommandSource::User).ok());
+        }
+        lab.runUntil(lab.now() + VirtualTime::ofMs(60));
+        run.append(lab.takeBatch());
+        Narrator narrator(Context{run, sink, live});
+        QTEST(narrator.words().title, "title");
+        QObject::connect(&run.state, &ViewState::cursorChanged, &run.index, [&run] {
+            if (run.state.cursor()) run.index.showRecord(run.state.cursor()->record);
+        });
+        while (narrator.why()->isEnabled())
+            narrator.why()->trigger();
+        const Narrator::Words& words = narrator.words();
+        QTEST(QStringList({words.title, words.what, words.why}).join(u' '), "deed");
+    }
+
+    void a_failure_stays() {
+        Bench b;
+        b.live.setFailure(u"port 2181 is busy"_s);
+        b.narrator->refreshNow();
+        QVERIFY(b.words().contains(u"Port 2181 is busy."_s));
+    }
+};
+
+QTEST_MAIN(TstNarrator)
+
+}  // namespace tst_narrator
+
+#include "tst_narrator.moc"

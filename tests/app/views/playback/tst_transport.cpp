@@ -1,0 +1,479 @@
+// Tests the controls of time with real clicks: a click asks for a pace, a step or a goal, or begins or ends a
+// recording. The row shows the time and the pace without changing its width.
+#include <QAction>
+#include <QActionGroup>
+#include <QComboBox>
+#include <QElapsedTimer>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTest>
+#include <QTimer>
+#include <QToolButton>
+
+#include "app/views/playback/past_player.h"
+#include "app/views/playback/run_until_dialog.h"
+#include "app/views/playback/time_controls.h"
+#include "engine/base/phrases.h"
+#include "lab_bench.h"
+
+namespace tst_transport {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct Bench {
+    TraceIndex index{{Membership::ofSize(3, 0)}};
+    LiveFacts live;
+    QWidget window;
+    ViewState state;
+    Transport& time = *new Transport(index, state, live, window);
+    TimeControls& row = *new TimeControls(index, live, time, &window);
+    QSignalSpy paces{&time, &Transport::paceChosen};
+    QSignalSpy goals{&time, &Transport::goalChosen};
+    QPushButton* pause = row.findChild<QPushButton*>(u"timePause"_s);
+    QPushButton* step = row.findChild<QPushButton*>(u"timeStep"_s);
+    QLabel* shown = row.findChild<QLabel*>(u"timeShown"_s);
+    QToolButton* pace = row.findChild<QToolButton*>(u"timePace"_s);
+
+    Bench() { window.show(); }
+    static void click(QWidget* button) { QTest::mouseClick(button, Qt::LeftButton); }
+    void choose(const QString& text) {
+        for (QAction* action : time.paceMenu()->actions())
+            if (action->text() == text) return action->trigger();
+        qFatal("no pace %s", qPrintable(text));
+    }
+};
+
+}  // namespace
+
+class TstTransport : public QObject {
+    Q_OBJECT
+
+private slots:
+    /// Server processes run in real time: pause and step are grey, in their places.
+    void realTimeCannotBeStopped() {
+        Bench b;
+        const QRect place = b.pause->geometry();
+        b.live.setRealTime(true);
+        b.live.setSpeed({1.0, {}, 120, 1.0});
+        QCOMPARE(b.pace->text(), u"real time"_s);
+        QVERIFY2(b.pace->toolTip().contains(u"120 events/s"_s), qPrintable(b.pace->toolTip()));
+        for (QAction* action : b.time.actions() + QList<QAction*>{b.time.recordAction()})
+            QVERIFY2(!action->isEnabled(), qPrintable(action->text()));
+        QVERIFY(b.pause->isVisible() && !b.pause->isEnabled() && !b.step->isEnabled());
+        QCOMPARE(b.pause->geometry(), place);
+        b.time.setPaused(true);
+        b.time.changeSpeed(1);
+        b.time.step();
+        b.time.runUntil(RunGoal{RunGoal::What::RoleChange});
+        QVERIFY(!b.time.pace().paused);
+        QVERIFY(b.paces.isEmpty() && b.goals.isEmpty());
+    }
+
+    void pause_and_continue_share_one_width() {
+        Bench b;
+        const int width = b.pause->width();
+        QCOMPARE(b.pause->text(), u"Pause"_s);
+        b.click(b.pause);
+        QVERIFY(b.time.pace().paused);
+        QCOMPARE(b.pause->text(), u"Continue"_s);
+        QCOMPARE(b.pause->width(), width);
+        QVERIFY(b.pause->sizeHint().width() <= width);
+        b.click(b.pause);
+        QVERIFY(!b.time.pace().paused);
+        QCOMPARE(b.paces.size(), 2);
+        QCOMPARE(b.paces.first().first().value<app::Pace>(), (app::Pace{true, true, 1.0}));
+    }
+
+    void a_step_pauses_first() {
+        Bench b;
+        const QSignalSpy messages(&b.time, &Transport::stepMessageAsked);
+        b.click(b.step);
+        QVERIFY(b.time.pace().paused);
+        QCOMPARE(messages.size(), 0);
+        b.click(b.step);
+        QCOMPARE(messages.size(), 1);
+    }
+
+    /// By hand no time passes: the message that the picture marks arrives, which need not be the first to come.
+    void a_step_by_hand_delivers_the_marked_message() {
+        sim::LabConfig paxos;
+        paxos.protocol = Protocol::Paxos;
+        LabBench lab(paxos);
+        LiveFacts live;
+        QWidget window;
+        Transport time(lab.index, lab.view, live, window);
+        QObject::connect(&time, &Transport::stepByHandAsked, [&](const command::Command& it) { lab.submit(it); });
+        time.setByHand(true);
+        const QSignalSpy said(&live, &LiveFacts::noticed);
+        time.step();
+        QCOMPARE(said.size(), 1);
+        lab.order("propose P1 tea");
+        lab.lab.settle();  // the round is on disk
+        lab.observe();
+        QVERIFY(lab.index.flights().size() >= 2);
+        const std::uint64_t first = lab.index.flights().begin()->first;
+        const std::uint64_t last = lab.index.flights().rbegin()->first;
+        time.step();
+        QCOMPARE(lab.lines.size(), 1);
+        QVERIFY2(lab.lines.first().endsWith(u"sent=%1"_s.arg(first)), qPrintable(lab.lines.first()));
+        lab.view.selectRecord(last);
+        time.step();
+        QVERIFY2(lab.lines.last().endsWith(u"sent=%1"_s.arg(last)), qPrintable(lab.lines.last()));
+        live.setHintedStep(u"propose P2 coffee"_s);  // with a hint, the step is that of the hint
+        time.step();
+        QCOMPARE(lab.lines.last(), u"propose P2 coffee"_s);
+    }
+
+    void a_pace_is_chosen_in_the_menu() {
+        Bench b;
+        QCOMPARE(b.pace->text(), u"calm pace"_s);
+        b.choose(u"&Fast (10x)"_s);
+        QCOMPARE(b.pace->text(), u"10x"_s);
+        QCOMPARE(b.paces.last().first().value<app::Pace>(), (app::Pace{false, false, 10.0}));
+        b.choose(u"&Real time"_s);
+        QCOMPARE(b.pace->text(), u"real time"_s);
+        b.choose(u"&Calm: slow while messages are under way"_s);
+        QVERIFY(b.time.pace().automatic);
+        QCOMPARE(b.paces.size(), 3);
+    }
+
+    /// The menu shows them as a choice of one.
+    void one_pace_is_checked() {
+        Bench b;
+        for (const QString& text :
+             {u"&Real time"_s, u"By &hand: each message waits for you"_s, u"&Fast (10x)"_s, u"&Fast (10x)"_s}) {
+            b.choose(text);
+            QStringList checked;
+            for (const QAction* action : b.time.paceMenu()->actions().first(4)) {
+                QVERIFY(action->actionGroup() && action->actionGroup()->isExclusive());
+                if (action->isChecked()) checked << action->text();
+            }
+            QCOMPARE(checked, QStringList{text});
+        }
+    }
+
+    /// By hand is a pause in which messages are delivered. Any other pace, and Continue, let time run again.
+    void by_hand_stands_until_another_pace_is_chosen() {
+        Bench b;
+        for (const QString& other : {u"&Calm: slow while messages are under way"_s, u"&Real time"_s}) {
+            b.choose(u"By &hand: each message waits for you"_s);
+            QVERIFY(b.time.pace().byHand && b.time.pace().paused);
+            QCOMPARE(b.pace->text(), u"by hand"_s);
+            QCOMPARE(b.pause->text(), u"Continue"_s);
+            b.choose(other);
+            QVERIFY(!b.time.pace().byHand && !b.time.pace().paused);
+        }
+        b.time.setByHand(true);
+        b.click(b.pause);
+        QVERIFY(!b.time.pace().byHand && !b.time.pace().paused);
+        QCOMPARE(b.pace->text(), u"real time"_s);
+    }
+
+    void the_run_stops_at_each_new_sentence() {
+        LabBench lab;
+        LiveFacts live;
+        QWidget window;
+        Transport time(lab.index, lab.view, live, window);
+        lab.order("kill 1");
+        QVERIFY(!time.pace().paused);
+        live.setPace({false, true, 1, false, true});
+        lab.pass(1000);
+        live.setPace({false, true, 1, false, true});
+        lab.pass(1000);
+        QVERIFY(!time.pace().paused);  // nothing new is said
+        lab.order("freeze 2");
+        QVERIFY(time.pace().paused);
+        time.setPaused(false);
+        lab.pass(10);
+        QVERIFY(!time.pace().paused);
+        time.runUntil(RunGoal{});
+        lab.order("thaw 2");
+        QVERIFY(!time.pace().paused);  // a goal is not given up for a sentence
+    }
+
+    /// Each sentence of a crash can be read before the next one comes.
+    void the_run_goes_on_to_the_next_sentence() {
+        LabBench lab;
+        LiveFacts live;
+        QWidget window;
+        Transport time(lab.index, lab.view, live, window);
+        time.setPaused(true);
+        emit live.nextSentenceAsked();
+        QVERIFY(!time.pace().paused && time.pace().stopsAtSentences);
+        lab.order("kill 1");
+        QVERIFY(time.pace().paused && !time.pace().stopsAtSentences);
+        time.setPaused(false);
+        lab.order("freeze 2");
+        QVERIFY(!time.pace().paused);  // it was one sentence, not each
+        emit live.nextSentenceAsked();
+        time.setPaused(true);
+        QVERIFY(!time.pace().stopsAtSentences);
+    }
+
+    /// Nothing happens behind the back of somebody who looks at the past.
+    void time_waits_while_the_past_is_shown() {
+        Bench b;
+        connect(&b.state, &ViewState::cursorChanged, &b.index, [&b] {
+            if (b.state.cursor()) return b.index.showMoment(b.state.cursor()->moment);
+            b.index.showLive();
+        });
+        trace::Batch batch;
+        batch.upTo = VirtualTime::ofMs(5000);
+        b.index.append(batch);
+        const Cursor past{VirtualTime::ofMs(1000), 0};
+        b.state.setCursor(past);
+        QVERIFY(b.time.pace().paused);
+        b.state.setCursor({});
+        QVERIFY(!b.time.pace().paused);
+        b.state.setCursor(past);
+        b.time.setPaused(false);
+        QVERIFY(!b.time.pace().paused && b.index.isLive());
+        b.time.setPaused(true);
+        b.state.setCursor(past);
+        b.state.setCursor({});
+        QVERIFY(b.time.pace().paused);  // as it was
+        b.state.setCursor(past);
+        b.click(b.step);
+        QVERIFY(b.time.pace().paused && b.index.isLive());
+        QSignalSpy steps(&b.time, &Transport::stepEventAsked);
+        b.state.setCursor(past);
+        b.window.findChild<QAction*>(u"transportStepEvent"_s)->trigger();
+        QVERIFY2(b.index.isLive() && steps.isEmpty(), "a step in the past only returns to the present");
+    }
+
+    /// Somebody who shows a moment again wants to see what came after it.
+    void continue_plays_the_past_up_to_the_present() {
+        LabBench lab;
+        LiveFacts live;
+        QWidget window;
+        Transport time(lab.index, lab.view, live, window);
+        connect(&lab.view, &ViewState::cursorChanged, &lab.index, [&lab] {
+            const auto& cursor = lab.view.cursor();
+            if (!cursor) return lab.index.showLive();
+            if (cursor->record) return lab.index.showRecord(cursor->record);
+            lab.index.showMoment(cursor->moment);
+        });
+        const VirtualTime written = lab.lab.now();
+        lab.order("client ada at 3");
+        lab.order("client ada: create /a");
+        lab.pass(60'000);
+        const std::uint64_t end = lab.index.live().seq();
+        PastPlayer past(lab.index, lab.view, live, &window);
+        lab.view.setCursor(Cursor{written, 0});
+        QVERIFY(live.pace().paused);
+        past.play();
+        QVERIFY(past.isPlaying());
+        int wallMs = 0;
+        int onTheWay = 0;  // time for which a proposal is seen on its way
+        std::uint64_t seq = 0;
+        for (; !lab.index.isLive() && wallMs < 60'000; wallMs += 20) {
+            QVERIFY(lab.index.shown().seq() >= seq);
+            seq = lab.index.shown().seq();
+            const auto isProposal = [](const auto& each) {
+                return each.second.message.kind == MessageKind::Proposal && !each.second.message.opensSession;
+            };
+            if (std::ranges::any_of(lab.index.flights(), isProposal)) onTheWay += 20;
+            past.goOn(20'000);
+        }
+        QVERIFY2(wallMs > 3000 && wallMs < 10'000,
+                 qPrintable(QString::number(wallMs)));  // the minute after it is folded
+        QVERIFY2(onTheWay > 600 && onTheWay < 1500, qPrintable(QString::number(onTheWay)));
+        QVERIFY(!past.isPlaying());
+        QCOMPARE(lab.index.shown().seq(), end);
+        QVERIFY(!live.pace().paused);  // the run itself goes on
+
+        live.setPace({false, true, 1, false, true});  // stops at each sentence
+        lab.view.setCursor(Cursor{written, 0});
+        past.play();
+        for (int i = 0; i < 1000 && past.isPlaying(); ++i)
+            past.goOn(20'000);
+        QVERIFY(!past.isPlaying() && !lab.index.isLive());
+        const Caption* told = lab.index.captions().at(lab.index.shown().seq());
+        QVERIFY(told);
+        QCOMPARE(lab.index.shown().seq(), lab.index.captions().momentOf(*told).record);
+    }
+
+    /// The button and the key do it, and say so.
+    void the_button_pauses_the_past_and_lets_it_go_on() {
+        Bench b;
+        connect(&b.state, &ViewState::cursorChanged, &b.index, [&b] {
+            if (b.state.cursor()) return b.index.showMoment(b.state.cursor()->moment);
+            b.index.showLive();
+        });
+        trace::Batch batch;
+        batch.upTo = VirtualTime::ofMs(5000);
+        b.index.append(batch);
+        b.time.choose({false, false, 0.5});
+        b.state.setCursor(Cursor{VirtualTime::ofMs(1000), 0});
+        QVERIFY2(b.pause->toolTip().contains(u"from this moment"_s), qPrintable(b.pause->toolTip()));
+        b.click(b.pause);
+        QCOMPARE(b.pause->text(), u"Pause"_s);
+        QTRY_VERIFY(b.index.now() > VirtualTime::ofMs(1020));
+        QVERIFY(!b.index.isLive() && b.time.pace().paused);
+        b.click(b.pause);
+        QCOMPARE(b.pause->text(), u"Continue"_s);
+        b.state.setCursor({});
+        QVERIFY(b.time.pace().paused);
+        b.state.setCursor(Cursor{VirtualTime::ofMs(4990), 0});
+        b.click(b.pause);
+        QTRY_VERIFY(b.index.isLive());
+        QVERIFY(!b.time.pace().paused);
+    }
+
+    /// A program from outside would lose its session while the user looks at the past.
+    void time_does_not_wait_for_a_look_at_the_past_while_a_program_is_connected() {
+        Bench b;
+        trace::Batch batch;
+        batch.upTo = VirtualTime::ofMs(5000);
+        b.index.append(batch);
+        b.live.setClients({{ConnectionId{1}, NodeId{1}, u"127.0.0.1:51034"_s}});
+        b.state.setCursor(Cursor{VirtualTime::ofMs(1000), 0});
+        QVERIFY(!b.time.pace().paused);
+    }
+
+    /// A run that ended while the user looked at the past stays where it ended.
+    void a_run_that_ended_meanwhile_stays_paused() {
+        Bench b;
+        trace::Batch batch;
+        batch.upTo = VirtualTime::ofMs(5000);
+        b.index.append(batch);
+        b.state.setCursor(Cursor{VirtualTime::ofMs(1000), 0});
+        b.time.showStopped();
+        b.state.setCursor({});
+        QVERIFY(b.time.pace().paused);
+    }
+
+    /// While time runs, the text changes at once, and then once a second.
+    void running_time_is_written_once_a_second() {
+        Bench b;
+        QElapsedTimer time;
+        time.start();
+        QSet<QString> texts;
+        for (int ms = 0; ms < 900; ms += 30) {
+            trace::Batch batch;
+            batch.upTo = VirtualTime::ofMs(5000 + 10 * ms);
+            b.index.append(batch);
+            texts.insert(b.shown->text());
+            QTest::qWait(10);
+        }
+        QVERIFY2(texts.size() <= 2 + time.elapsed() / 1000, qPrintable(QStringList(texts.values()).join(u' ')));
+        QTRY_COMPARE(b.shown->text(), u"13.7 s"_s);
+    }
+
+    void one_click_gives_a_waiting_program_real_time() {
+        Bench b;
+        b.live.setOutsideWaits(true);
+        QCOMPARE(b.pace->text(), u"to real time"_s);  // what a click does, not what is
+        b.click(b.pace);
+        QCOMPARE(b.time.pace(), (app::Pace{false, false, 1.0}));
+        b.live.setOutsideWaits(false);
+        QVERIFY(b.pace->menu());
+    }
+
+    void slower_and_faster_go_by_1_2_and_5_and_stop_at_the_ends() {
+        Bench b;
+        b.time.changeSpeed(1);
+        QCOMPARE(b.time.pace().speed, 2.0);
+        for (const auto& [direction, wanted] : {std::pair(1, 5.0), std::pair(-1, 2.0)}) {
+            b.live.setPace({false, false, 3.0});
+            b.time.changeSpeed(direction);
+            QCOMPARE(b.time.pace().speed, wanted);
+        }
+        for (int i = 0; i < 50; ++i)
+            b.time.changeSpeed(-1);
+        QCOMPARE(b.time.pace().speed, 0.01);
+        QCOMPARE(b.pace->text(), u"1/100x"_s);
+        for (int i = 0; i < 50; ++i)
+            b.time.changeSpeed(1);
+        QCOMPARE(b.time.pace().speed, 1000.0);
+    }
+
+    void a_goal_of_the_menu_runs_a_paused_ensemble() {
+        Bench b;
+        b.time.setPaused(true);
+        auto* menu = b.window.findChild<QMenu*>(u"transportUntilMenu"_s);
+        for (QAction* action : menu->actions())
+            if (!action->isSeparator() && action != menu->actions().last()) action->trigger();
+        QVERIFY(!b.time.pace().paused);
+        QCOMPARE(b.goals.size(), 9);
+        const auto goal = [&](int i) { return b.goals.at(i).first().value<RunGoal>(); };
+        QVERIFY(goal(0).metBy({1, {}, 0, NodeId{1}, trace::EpochEstablished{}}));
+        QVERIFY(!goal(0).metBy({1, {}, 0, NodeId{1}, trace::Committed{}}));
+        QCOMPARE(goal(5).what, RunGoal::What::Finding);
+        QCOMPARE(goal(7).moment.ms(), 10'000);
+        b.time.showStopped();
+        QVERIFY(b.time.pace().paused);
+    }
+
+    void any_goal_can_be_asked_for() {
+        Bench b;
+        QTimer::singleShot(0, [&] {
+            auto* dialog = b.window.findChild<RunUntilDialog*>();
+            QVERIFY(dialog);
+            auto* what = dialog->findChild<QComboBox*>(u"untilWhat"_s);
+            auto* zxid = dialog->findChild<QLineEdit*>(u"untilZxid"_s);
+            auto* run = dialog->findChild<QPushButton*>(u"untilRun"_s);
+            what->setCurrentIndex(2);
+            QVERIFY(!run->isEnabled());
+            QTest::keyClicks(zxid, u"2:7"_s);
+            QVERIFY(run->isEnabled());
+            what->setCurrentIndex(3);
+            auto* moment = dialog->findChild<QLineEdit*>(u"untilMoment"_s);
+            moment->clear();
+            QTest::keyClicks(moment, u"0ms"_s);  // the goal must be later than the present moment
+            QVERIFY(!run->isEnabled());
+            what->setCurrentIndex(2);
+            QTest::keyClick(zxid, Qt::Key_Return);
+        });
+        b.window.findChild<QMenu*>(u"transportUntilMenu"_s)->actions().last()->trigger();
+        QCOMPARE(b.goals.size(), 1);
+        const auto goal = b.goals.first().first().value<RunGoal>();
+        QVERIFY(goal.what == RunGoal::What::Committed);
+        QVERIFY(goal.zxid == Zxid::of(Epoch{2}, 7));
+        QVERIFY(goal.flatOut);
+    }
+
+    void a_recording_begins_and_is_saved() {
+        Bench b;
+        QSignalSpy asked(&b.time, &Transport::recordingAsked);
+        b.time.recordAction()->trigger();
+        QVERIFY(b.live.isRecording());
+        b.time.recordAction()->trigger();
+        QCOMPARE(asked.size(), 2);
+        QVERIFY(asked.first().first().toBool());
+        QVERIFY(!asked.last().first().toBool());
+    }
+
+    /// The speed stands in one place: the pace, with what is behind it in its tooltip.
+    void the_truth_is_shown() {
+        Bench b;
+        trace::Batch batch;
+        batch.upTo = VirtualTime::ofMs(12345);
+        b.index.append(batch);
+        QCOMPARE(b.shown->text(), u"12.3 s"_s);
+        b.live.setSpeed({0.05, say<Phrase::SlowForMessages>(), 12345.4, 0.05});
+        QCOMPARE(b.pace->toolTip(), u"1/20x, slow: messages in flight\n12,345 events/s"_s);
+        b.time.setPaused(true);
+        QCOMPARE(b.shown->text(), u"12.345 s"_s);
+    }
+
+    void clicks_leave_the_keyboard_where_it_was() {
+        Bench b;
+        for (const QWidget* button :
+             {static_cast<QWidget*>(b.pause), static_cast<QWidget*>(b.step), static_cast<QWidget*>(b.pace)})
+            QCOMPARE(button->focusPolicy(), Qt::TabFocus);
+    }
+};
+
+QTEST_MAIN(TstTransport)
+
+}  // namespace tst_transport
+
+#include "tst_transport.moc"

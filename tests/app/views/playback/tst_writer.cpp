@@ -1,0 +1,284 @@
+// Tests the writer over a real Lab: each click writes the next value, also at a chosen node, or reads there. A client
+// stays at its node, and withdraws a request that the node does not take.
+#include <QComboBox>
+#include <QDialog>
+#include <QMenu>
+#include <QTest>
+
+#include "app/model/clients/placed_clients.h"
+#include "app/views/faults/fault_panel.h"
+#include "tests/support/run_bench.h"
+
+namespace tst_writer {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TstWriter : public QObject {
+    Q_OBJECT
+
+private slots:
+    void values_follow_each_other() {
+        QCOMPARE(valueAfter(""), std::string("a"));
+        QCOMPARE(valueAfter("a"), std::string("b"));
+        QCOMPARE(valueAfter("z"), std::string("aa"));
+        QCOMPARE(valueAfter("az"), std::string("ba"));
+        QCOMPARE(valueAfter("some text"), std::string("a"));
+    }
+
+    void each_click_writes_the_next_value() {
+        RunBench b;
+        b.writer.writeNext();
+        b.writer.writeNext();  // before the first one is committed
+        b.pass(1000);
+        QCOMPARE(b.hello(), std::string("b"));
+        b.writer.writeNext();
+        b.pass(1000);
+        QCOMPARE(b.hello(), std::string("c"));
+    }
+
+    void two_quick_clicks_after_a_typed_text_write_two_values() {
+        RunBench b;
+        b.order("client amy at 1");
+        b.order("client amy: create /hello \"some text\"");
+        b.pass(1000);
+        b.writer.writeNext();
+        b.writer.writeNext();
+        b.pass(1000);
+        QCOMPARE(b.hello(), std::string("b"));
+    }
+
+    /// The server ends, and the client sends a write before it hears of that: no server ever has the request.
+    void a_write_to_a_server_that_has_just_ended_has_no_answer() {
+        RunBench b;
+        b.writer.writeNext();
+        b.pass(1000);
+        std::vector<bool> known;
+        connect(&b.run.clients, &ClientFacts::answered, &b.window,
+                [&](const RequestAnswer& answer) { known.push_back(answer.known); });
+        b.order("kill 1");  // the writer connects to node 1
+        b.writer.writeNext();
+        b.pass(3000);
+        QCOMPARE(known, std::vector<bool>{false});
+        b.writer.writeNext();
+        b.pass(1000);
+        QCOMPARE(known, (std::vector<bool>{false, true}));
+        QCOMPARE(b.hello(), std::string("c"));
+    }
+
+    /// A write at a node goes through a client of that node, which is started once.
+    void a_write_at_a_node_goes_there() {
+        RunBench b;
+        b.writer.writeNextAt(NodeId{2});
+        b.pass(1000);
+        b.writer.writeNextAt(NodeId{2});
+        b.pass(1000);
+        QCOMPARE(b.lines, (QStringList{u"client ben at 2 readonly patience 1s"_s, u"client ben: create /hello \"a\""_s,
+                                       u"client ben: set /hello \"b\""_s}));
+        QCOMPARE(b.hello(), std::string("b"));
+    }
+
+    /// The next write creates the znode, because the refused one has not.
+    void a_refused_write_is_withdrawn() {
+        RunBench b(5);
+        const NodeId node = b.lab.nodes(command::parseSelection("minority").value()).front();
+        b.order("cut minority<->majority");
+        b.pass(3000);
+        b.writer.writeNextAt(node);
+        b.pass(3000);
+        QVERIFY(b.lastAt(node).withdrawn == trace::GivenUp::NoQuorum);
+        b.order("heal all");
+        b.pass(5000);
+        QCOMPARE(b.hello(), std::string());
+        b.writer.writeNext();
+        b.pass(1000);
+        QCOMPARE(b.hello(), std::string("b"));
+    }
+
+    void the_dialog_offers_the_node_of_the_button() {
+        RunBench b;
+        const auto offered = [&b] {
+            b.writer.ask();
+            auto* dialog = b.window.findChild<QDialog*>(u"write"_s);
+            const QString out = dialog->findChild<QComboBox*>()->currentText();
+            delete dialog;
+            return out;
+        };
+        QCOMPARE(offered(), u"any node"_s);
+        b.writer.writeNext();
+        b.pass(1000);
+        const NodeId node = nodeOf(WindowClient::ClientName, b.run.index.live(), b.run.clients.requests);
+        QVERIFY(node);
+        QCOMPARE(offered(), u"node %1"_s.arg(node.value));
+    }
+
+    void a_proposed_write_is_not_refused() {
+        RunBench b(5);
+        const NodeId leader = b.lab.leader();
+        b.writer.putClientAt(leader);
+        b.pass(500);
+        b.order("cut minority<->majority");
+        b.writer.writeNextAt(leader);
+        b.pass(100);
+        QVERIFY(b.lastAt(leader).at.isNever());
+        b.pass(4000);
+        QVERIFY(!b.lastAt(leader).known);
+        QVERIFY(!b.lastAt(leader).withdrawn);
+    }
+
+    /// By its menu alone, a client writes, and its ephemeral znodes go with its session.
+    void a_client_has_a_menu_of_its_own() {
+        RunBench b;
+        b.writer.putClientAt(NodeId{2});
+        b.pass(500);
+        b.order("client ben: create -e /lock");
+        b.pass(500);
+        const auto choose = [&b](const QString& text) {
+            QMenu menu;
+            b.writer.fillClientMenu(menu, {"ben", {}});
+            for (QAction* action : menu.actions())
+                if (action->text() == text && action->isEnabled()) action->trigger();
+            b.pass(500);
+        };
+        const auto holdsLock = [&b] { return b.run.index.node(b.run.index.leader()).tree.find("/lock") != nullptr; };
+        choose(u"Write"_s);
+        QCOMPARE(b.hello(), std::string("a"));
+        choose(u"Read"_s);
+        QCOMPARE(b.lastAt(NodeId{2}).read->data, std::optional<std::string>("a"));
+        choose(u"Break its connection"_s);
+        QVERIFY(holdsLock());
+        choose(u"Freeze it"_s);
+        QCOMPARE(activeFaults(b.run.index).size(), 1);
+        choose(u"Thaw it"_s);
+        QVERIFY(activeFaults(b.run.index).isEmpty());
+        for (const auto& [fault, end] : {std::pair(u"Cut it off from all servers"_s, u"Connect it again"_s),
+                                         std::pair(u"Delay its messages"_s, u"End its delay"_s)}) {
+            choose(fault);
+            QCOMPARE(activeFaults(b.run.index).size(), 1);
+            choose(end);
+            QVERIFY(activeFaults(b.run.index).isEmpty());
+        }
+        choose(u"End its session"_s);
+        QVERIFY(!holdsLock());
+    }
+
+    void the_menu_offers_no_request_that_would_be_refused() {
+        RunBench b;
+        const auto offers = [&b](const std::string& client, const QString& text) {
+            QMenu menu;
+            b.writer.fillClientMenu(menu, {client, {}});
+            const QList<QAction*> actions = menu.actions();
+            const auto found = std::ranges::find(actions, text, &QAction::text);
+            return found != actions.end() && (*found)->isEnabled();
+        };
+        b.writer.putClientAt(NodeId{2});
+        b.order("recipe lock /locks clients=2");
+        b.pass(2000);
+        QVERIFY(offers("ben", u"End its session"_s));
+        QVERIFY(!offers("ada", u"End its session"_s));
+        QVERIFY(offers("ada", u"Freeze it"_s));
+        b.order("freeze client ben");
+        b.pass(100);
+        QVERIFY(!offers("ben", u"End its session"_s));
+        QVERIFY(offers("ben", u"Thaw it"_s));
+    }
+
+    /// A client that was frozen for longer than its timeout learns that, and carries out what it is asked to.
+    void a_client_that_lost_its_session_can_be_asked_at_once() {
+        RunBench b;
+        b.writer.putClientAt(NodeId{2});
+        b.pass(500);
+        b.order("freeze client ben");
+        b.pass(20'000);
+        b.order("thaw client ben");
+        b.pass(60);
+        b.order("client ben: close");
+        b.pass(3000);
+        QVERIFY(b.run.clients.requests.clients().at("ben").leaves);
+        const auto last = b.run.clients.requests.history().last("ben", b.run.index.now());
+        QVERIFY(last && !last->withdrawn && last->known && last->error == tree::ErrorCode::Ok);
+    }
+
+    /// The window goes on writing through another client when the session of its own was closed.
+    void the_client_of_the_window_can_leave() {
+        RunBench b;
+        b.writer.writeNext();
+        b.pass(1000);
+        b.submit(closeRequest(WindowClient::ClientName));
+        b.pass(1);
+        b.writer.writeNext();  // before the session is closed
+        b.pass(1000);
+        QCOMPARE(b.hello(), std::string("b"));
+        QCOMPARE(b.lines.last(), u"client window-2: set /hello \"b\""_s);
+        QVERIFY(isWindowClient("window-2") && !isWindowClient("window-cleaner") && !isWindowClient("windows"));
+    }
+
+    /// A client that lost its session while its node was frozen opens a new one elsewhere. It stands there alone.
+    void a_client_with_a_new_session_stands_in_one_place() {
+        RunBench b;
+        b.order("client ada at 1,2");
+        b.order("client ada: create /a x");
+        b.pass(500);
+        b.order("kill 2");
+        b.order("freeze 1");
+        b.pass(20'000);
+        b.order("client ada: set /a y");
+        b.order("restart 2");
+        b.pass(20'000);
+        b.order("client ada: get /a");
+        b.pass(1000);
+        const auto clients = clientsAt(b.run.index.live(), b.run.clients.requests);
+        QCOMPARE(clients.size(), std::size_t{1});
+        QCOMPARE(clients.front().name, std::string("ada"));
+        QVERIFY(clients.front().node == NodeId{2} && clients.front().last->read);
+    }
+
+    /// A node that is cut off goes on answering reads until it notices.
+    void a_read_says_how_far_the_node_is_behind() {
+        RunBench b;
+        const NodeId follower{b.lab.leader() == NodeId{2} ? NodeId{3} : NodeId{2}};  // the writer connects to node 1
+        b.writer.writeNext();
+        b.writer.putClientAt(follower);
+        b.pass(500);
+        b.order(("cut " + toString(follower) + "<->all").c_str());
+        b.writer.writeNext();
+        b.writer.writeNext();
+        b.pass(200);
+        b.writer.readAt(follower);
+        b.pass(100);
+        const auto read = b.lastAt(follower).read;
+        QVERIFY(read);
+        QCOMPARE(read->data, std::optional<std::string>("a"));
+        QCOMPARE(read->behind, 2);
+    }
+
+    /// Each further client at a node has a name of its own, and requests go through the newest.
+    void clients_stay_at_their_node() {
+        RunBench b;
+        QMenu menu;
+        b.writer.fillMenu(menu, NodeId{3});
+        for (int i = 0; i < 2; ++i) {
+            menu.actions().at(2)->trigger();
+            b.pass(500);
+        }
+        b.order("kill 3");
+        b.pass(500);
+        std::vector<std::string> names;
+        for (const PlacedClient& client : clientsAt(b.run.index.live(), b.run.clients.requests)) {
+            QVERIFY(client.node == NodeId{3});
+            names.push_back(client.name);
+        }
+        QCOMPARE(names, (std::vector<std::string>{"cleo", "cleo-2"}));
+        b.writer.readAt(NodeId{3});
+        QCOMPARE(b.lines.last(), u"client cleo-2: get /hello"_s);
+        b.pass(2000);
+        QVERIFY(b.lastAt(NodeId{3}).withdrawn == trace::GivenUp::NoServer);
+    }
+};
+
+QTEST_MAIN(TstWriter)
+
+}  // namespace tst_writer
+
+#include "tst_writer.moc"

@@ -1,0 +1,215 @@
+// Tests the cards of clients: their words, which clients have one, and their places.
+#include <QTest>
+
+#include "app/views/topology/client_cards.h"
+
+namespace tst_client_cards {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr VirtualTime Now = VirtualTime::ofMs(20'000);
+
+/// A client at node 4 that has written /hello, and got its answer at `answered`.
+PlacedClient client(const std::string& name, VirtualTime answered = Now) {
+    RequestAnswer last;
+    last.client = name;
+    last.request.verb = command::ClientVerb::Set;
+    last.request.path = "/hello";
+    last.request.data = "c";
+    last.askedAt = VirtualTime::ofMs(1000);
+    last.at = answered;
+    PlacedClient out{NodeId{4}, name, ConnectionId{2}};
+    out.last = last;
+    return out;
+}
+
+std::vector<ClientCard> cardsOf(std::vector<PlacedClient> clients, NodeId selected = {}) {
+    return takeCards(clients, {Now}, selected);
+}
+
+/// Boxes of the nodes, with the room that a label takes beside each.
+std::vector<QRectF> boxesOf(const Layout& layout) {
+    std::vector<QRectF> out;
+    for (const auto& [id, centre] : layout.centres) {
+        const qreal r = layout.nodeRadius;
+        out.emplace_back(centre - QPointF(r, r), QSizeF(2 * r, 2 * r));
+    }
+    return out;
+}
+
+}  // namespace
+
+class TstClientCards : public QObject {
+    Q_OBJECT
+
+private slots:
+    /// A client without news has a card as long as its link has a fault.
+    void a_fault_is_in_the_picture() {
+        PlacedClient quiet{NodeId{4}, "ada", ConnectionId{2}};
+        QVERIFY(cardsOf({quiet}).empty());
+        quiet.link = ClientLink::Cut;
+        QCOMPARE(cardsOf({quiet}).at(0).client, u"client ada, cut off from node 4"_s);
+        quiet.link = ClientLink::Delayed;
+        QCOMPARE(cardsOf({quiet}).at(0).client, u"client ada, delayed, at node 4"_s);
+    }
+
+    void answers_in_words_data() {
+        QTest::addColumn<int>("what");
+        QTest::addColumn<QString>("words");
+        QTest::addColumn<int>("sign");
+        const auto row = [](int what, const QString& words, AnswerSign sign) {
+            QTest::addRow("%s", qPrintable(words)) << what << words << static_cast<int>(sign);
+        };
+        row(0, u"written"_s, AnswerSign::Good);
+        row(1, u"waits for an answer"_s, AnswerSign::Waits);
+        row(2, u"no answer: unknown"_s, AnswerSign::Unknown);
+        row(3, u"refused: no quorum"_s, AnswerSign::Bad);
+        row(4, u"refused: the node does not answer"_s, AnswerSign::Bad);
+        row(5, u"read \"a\": 2 write(s) old"_s, AnswerSign::Good);
+    }
+    void answers_in_words() {
+        QFETCH(int, what);
+        QFETCH(QString, words);
+        QFETCH(int, sign);
+        PlacedClient ada = client("ada");
+        RequestAnswer& last = *ada.last;
+        if (what == 1) last.at = VirtualTime::never();
+        if (what == 2) last.known = false;
+        if (what == 3) last.withdrawn = trace::GivenUp::NoQuorum;
+        if (what == 4) last.withdrawn = trace::GivenUp::NoServer;
+        if (what == 5) last.read = ReadResult{"a", 2};
+        const ClientCard card = cardsOf({ada}).at(0);
+        QCOMPARE(card.client, u"client ada, at node 4"_s);
+        QCOMPARE(card.request, u"set /hello \"c\""_s);
+        QCOMPARE(card.answer, words);
+        QCOMPARE(static_cast<int>(card.sign), sign);
+    }
+
+    void a_card_without_news_is_folded_unless_its_node_is_selected() {
+        const PlacedClient quiet = client("ada", VirtualTime::ofMs(11'000));
+        QVERIFY(cardsOf({quiet}).empty());
+        QCOMPARE(cardsOf({quiet}, NodeId{4}).size(), std::size_t{1});
+    }
+
+    /// A class needs time to talk about a refusal. Programs outside meet errors every day.
+    void a_write_from_before_a_cut_says_so() {
+        const VirtualTime cutAt = Now - VirtualTime::ofMs(500);
+        std::vector before{client("ada", Now - VirtualTime::ofMs(1000))};
+        QCOMPARE(takeCards(before, {Now, false, {}, cutAt}, {}).at(0).answer, u"written before the cut"_s);
+        std::vector after{client("ada")};
+        QCOMPARE(takeCards(after, {Now, false, {}, cutAt}, {}).at(0).answer, u"written"_s);
+    }
+
+    void a_refusal_is_news_until_the_client_is_served_again() {
+        PlacedClient amy = client("amy", VirtualTime::ofMs(2000));
+        amy.last->withdrawn = trace::GivenUp::NoQuorum;
+        QCOMPARE(cardsOf({amy}).size(), std::size_t{1});
+        QCOMPARE(cardsOf({amy}).at(0).answer, u"refused: no quorum"_s);
+        amy.since = VirtualTime::ofMs(13'000);
+        QCOMPARE(cardsOf({amy}).size(), std::size_t{1});
+        QCOMPARE(cardsOf({amy}).at(0).answer, u"was refused: no quorum"_s);
+        amy.since = VirtualTime::ofMs(11'000);
+        QVERIFY(cardsOf({amy}).empty());
+        amy.last->withdrawn.reset();
+        amy.last->known = false;
+        QCOMPARE(cardsOf({amy}).size(), std::size_t{1});  // nothing that happens by itself makes it known
+        PlacedClient program = client("python3", VirtualTime::ofMs(2000));
+        program.outside = true;
+        program.last->error = tree::ErrorCode::NoNode;
+        QVERIFY(cardsOf({program}).empty());
+    }
+
+    void a_lost_session_is_told_until_the_client_is_served_again() {
+        PlacedClient ada = client("ada", VirtualTime::ofMs(2000));
+        QVERIFY(cardsOf({ada}).empty());
+        ada.lostAt = VirtualTime::ofMs(8000);
+        const ClientCard card = cardsOf({ada}).at(0);
+        QCOMPARE(card.answer, u"written; its session is lost"_s);
+        QCOMPARE(static_cast<int>(card.sign), static_cast<int>(AnswerSign::Bad));
+        ada.since = VirtualTime::ofMs(11'000);
+        QVERIFY(cardsOf({ada}).empty());
+    }
+
+    void several_clients_share_the_card_of_the_latest() {
+        std::vector<PlacedClient> clients{client("ada", VirtualTime::ofMs(19'000)), client("bob"),
+                                          client("old", VirtualTime::ofMs(2000))};
+        const auto cards = takeCards(clients, {Now}, {});
+        QCOMPARE(cards.size(), std::size_t{1});
+        QCOMPARE(cards[0].client, u"client bob, at node 4"_s);
+        QCOMPARE(cards[0].others, 1);
+        QCOMPARE(clients.size(), std::size_t{2});  // the others keep their symbols
+    }
+
+    void cards_cover_nothing_data() {
+        QTest::addColumn<int>("voters");
+        QTest::addColumn<bool>("split");
+        QTest::addColumn<QSize>("size");
+        for (const int voters : {3, 5, 9})
+            for (const bool split : {false, true})
+                for (const QSize size : {QSize(1364, 600), QSize(1204, 456)})
+                    QTest::addRow("%d%s %d", voters, split ? " split" : "", size.width()) << voters << split << size;
+    }
+    void cards_cover_nothing() {
+        QFETCH(int, voters);
+        QFETCH(bool, split);
+        QFETCH(QSize, size);
+        const Membership membership = Membership::ofSize(voters, 0);
+        std::vector<NodeSet> sides;
+        if (split) {
+            sides.resize(2);
+            for (const NodeId id : membership.voters.nodes())
+                sides[id.value * 2 > voters ? 0 : 1].insert(id);
+        }
+        const Layout layout = layoutOf(membership, sides, size);
+        std::vector<ClientCard> cards;
+        for (const NodeId id : {NodeId{1}, NodeId{2}}) {
+            ClientCard card;
+            card.node = id;
+            cards.push_back(card);
+        }
+        const std::vector<QRectF> taken = boxesOf(layout);
+        CardPlaces places;
+        placeCards(places, cards, layout, QRectF({}, size), taken);
+        QCOMPARE(places.size(), cards.size());
+        for (const auto& [node, place] : places) {
+            for (const QRectF& box : taken)
+                QVERIFY(!box.intersects(place));
+            if (split) QVERIFY(layout.islandOf(node).box.contains(place));
+            QVERIFY(QRectF({}, size).contains(place));
+        }
+        QVERIFY(!places.at(NodeId{1}).intersects(places.at(NodeId{2})));
+        const CardPlaces before = places;
+        cards.erase(cards.begin());
+        placeCards(places, cards, layout, QRectF({}, size), taken);
+        QCOMPARE(places.size(), std::size_t{1});
+        QCOMPARE(places.at(NodeId{2}), before.at(NodeId{2}));
+    }
+
+    /// Beside node 1 there is room for a narrow card alone, and at the right of the scene for a wide one.
+    void aNarrowCardNearbyIsBetterThanAWideOneFarAway() {
+        const QSizeF size(1200, 700);
+        const Layout layout = layoutOf(Membership::ofSize(3, 0), {}, size);
+        const QPointF node = layout.centres.at(NodeId{1});
+        const QRectF hole(node.x() - 100, node.y() - 200, 205, 115);
+        const qreal wall = 800;
+        const std::vector<QRectF> taken{{0, 0, wall, hole.top()},
+                                        {0, hole.bottom(), wall, size.height() - hole.bottom()},
+                                        {0, hole.top(), hole.left(), hole.height()},
+                                        {hole.right(), hole.top(), wall - hole.right(), hole.height()}};
+        ClientCard card;
+        card.node = NodeId{1};
+        CardPlaces places;
+        placeCards(places, {card}, layout, QRectF({}, size), taken);
+        QVERIFY(hole.contains(places.at(NodeId{1})));
+    }
+};
+
+QTEST_MAIN(TstClientCards)
+
+}  // namespace tst_client_cards
+
+#include "tst_client_cards.moc"

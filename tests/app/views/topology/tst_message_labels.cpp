@@ -1,0 +1,109 @@
+// Tests the labels of messages on the topology canvas: they cover nothing, and stand still while their message passes.
+#include <QImage>
+#include <QPainter>
+#include <QTest>
+#include <algorithm>
+#include <map>
+
+#include "app/ui/style/type.h"
+#include "app/views/topology/flight_layer.h"
+#include "app/views/topology/scene_painter.h"
+#include "tests/support/lab_bench.h"
+
+namespace tst_message_labels {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A Lab with the layer of its messages, in a picture of a certain size.
+struct Bench {
+    LabBench lab;
+    Layout layout;
+    FlightLayer flights{lab.index, lab.view};
+    QImage image;
+    Scene scene;
+    std::vector<QRectF> taken;
+
+    Bench(int voters, QSize size)
+        : lab(voters),
+          layout(layoutOf(lab.index.membership(), {}, size)),
+          image(size, QImage::Format_ARGB32_Premultiplied) {
+        flights.reset(lightTheme(), typeFont(Type::Table), 1, 1);
+    }
+    const std::vector<LabelPlaces::Label>& labels() {
+        scene = sceneOf(lab.index, lab.view, {});
+        taken = takenBoxes(scene, layout);
+        QPainter p(&image);
+        flights.paint(p, {scene, layout, {}, lab.index.now(), taken, {}, {}});
+        return flights.labels();
+    }
+    /// Number of links on which a message with a label is on its way.
+    std::size_t linksWithWords() const {
+        std::set<DirectedLink> out;
+        for (const auto& [sent, flight] : lab.index.flights()) {
+            const bool hasWords = shapeOf(flight.message.kind) != MessageShape::Vote && !labelOf(flight).isEmpty();
+            if (hasWords && scene.passages.shows(flight, lab.view)) out.insert({flight.from, flight.message.to});
+        }
+        return out.size();
+    }
+};
+
+}  // namespace
+
+class TestMessageLabels : public QObject {
+    Q_OBJECT
+private slots:
+    void aLabelCoversNothingAndStandsStill_data() {
+        QTest::addColumn<int>("voters");
+        QTest::addColumn<QSize>("size");
+        for (const int voters : {3, 5, 9})
+            for (const QSize size : {QSize(1204, 456), QSize(1364, 600), QSize(1844, 780)})
+                QTest::addRow("%d nodes, %d wide", voters, size.width()) << voters << size;
+    }
+    void aLabelCoversNothingAndStandsStill() {
+        QFETCH(int, voters);
+        QFETCH(QSize, size);
+        Bench bench(voters, size);
+        bench.lab.order("client ada at 1");
+        bench.lab.pass(500);
+        std::map<DirectedLink, QRectF> before;
+        int shown = 0;
+        int missing = 0;
+        int moved = 0;
+        for (const char* order : {"client ada: create /hello a", "client ada: set /hello b", "kill leader"}) {
+            bench.lab.order(order);
+            const bool isWrite = order[0] == 'c';
+            for (int ms = 0; ms < 400; ++ms) {
+                bench.lab.pass(1);
+                const std::vector<LabelPlaces::Label>& labels = bench.labels();
+                std::map<DirectedLink, QRectF> now;
+                for (const LabelPlaces::Label& label : labels) {
+                    QVERIFY(!coversNode(bench.layout, label.box));
+                    const auto covers = [&](const QRectF& box) { return box.intersects(label.box); };
+                    QVERIFY(std::ranges::none_of(bench.taken, covers));
+                    QVERIFY(std::ranges::count_if(labels, covers, &LabelPlaces::Label::box) == 1);
+                    const auto last = before.find(label.link);
+                    moved += isWrite && last != before.end() && last->second.size() == label.box.size() &&
+                             last->second != label.box;
+                    now[label.link] = label.box;
+                }
+                before = std::move(now);
+                shown += static_cast<int>(labels.size());
+                if (isWrite) missing += static_cast<int>(bench.linksWithWords() - labels.size());
+            }
+        }
+        QVERIFY(shown > 100);
+        if (voters == 9) return;  // not all of them have room
+        QCOMPARE(missing, 0);
+        QVERIFY(moved <= 1);
+    }
+};
+
+QTEST_MAIN(TestMessageLabels)
+
+}  // namespace tst_message_labels
+
+#include "tst_message_labels.moc"

@@ -1,0 +1,428 @@
+// Tests the picture of a Paxos ensemble: places for any number of nodes, cards of messages, and links.
+#include <QAction>
+#include <QContextMenuEvent>
+#include <QMenu>
+#include <QTest>
+
+#include "app/model/history/caption_causes.h"
+#include "app/model/run/arrival.h"
+#include "app/model/text/paxos_words.h"
+#include "app/ui/style/type.h"
+#include "app/views/topology/message_cards.h"
+#include "app/views/topology/paxos_layout.h"
+#include "app/views/topology/paxos_painter.h"
+#include "app/views/topology/scene_painter.h"
+#include "app/views/topology/topology_canvas.h"
+#include "tests/support/lab_bench.h"
+
+namespace tst_paxos_scene {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+sim::LabConfig paxos(const PaxosRules& rules = PaxosRules::apart(2, 3, 1)) {
+    sim::LabConfig out;
+    out.protocol = Protocol::Paxos;
+    out.paxos.rules = rules;
+    return out;
+}
+
+QRectF boxOf(const Layout& layout, NodeId node) {
+    const QPointF c = layout.centres.at(node);
+    const auto size = layout.boxes.find(node);
+    const QSizeF half = size == layout.boxes.end() ? QSizeF(layout.nodeRadius, layout.nodeRadius) : size->second / 2;
+    return {c - QPointF(half.width(), half.height()), 2 * half};
+}
+
+}  // namespace
+
+class TstPaxosScene : public QObject {
+    Q_OBJECT
+private slots:
+    void everyNodeHasItsPlace_data() {
+        QTest::addColumn<QSizeF>("size");
+        QTest::newRow("1280x720 with a panel") << QSizeF(844, 456);
+        QTest::newRow("1280x720") << QSizeF(1204, 456);
+        QTest::newRow("1440x900") << QSizeF(1364, 600);
+    }
+    void everyNodeHasItsPlace() {
+        QFETCH(QSizeF, size);
+        for (int count = 1; count <= 9; ++count) {
+            for (const PaxosRules& rules : {PaxosRules::apart(count, count, count), PaxosRules::together(count)}) {
+                const Layout layout = paxosLayoutOf(rules, size, 1);
+                const QRectF room(0, layout.headline.bottom(), size.width(),
+                                  layout.tallies.top() - layout.headline.bottom());
+                const std::vector<NodeId> nodes = rules.all().nodes();
+                for (const NodeId a : nodes) {
+                    QVERIFY2(room.contains(boxOf(layout, a)), qPrintable(u"%1 of %2"_s.arg(a.value).arg(count)));
+                    for (const NodeId b : nodes)
+                        QVERIFY2(a == b || !boxOf(layout, a).intersects(boxOf(layout, b)),
+                                 qPrintable(u"%1 and %2 of %3"_s.arg(a.value).arg(b.value).arg(count)));
+                }
+            }
+        }
+    }
+
+    /// Each message can be read: its card covers neither another card nor a node.
+    void cardsCoverNothing() {
+        LabBench bench(paxos());
+        bench.order("propose P1 tea");
+        bench.order("propose P2 coffee");
+        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
+        MessageCards cards(bench.index, bench.view);
+        std::size_t most = 0;
+        for (int i = 0; i < 200; ++i) {
+            bench.pass(1);
+            cards.place(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Moves);
+            most = std::max(most, cards.cards().size());
+            for (std::size_t a = 0; a < cards.cards().size(); ++a) {
+                for (std::size_t b = 0; b < a; ++b)
+                    QVERIFY(!cards.cards()[a].box.intersects(cards.cards()[b].box));
+                for (const auto& [node, centre] : layout.centres)
+                    QVERIFY(!boxOf(layout, node).contains(cards.cards()[a].box.center()));
+            }
+        }
+        QVERIFY(most >= 6);
+    }
+
+    /// The words below a proposer can be read while its messages wait, however many acceptors it writes to.
+    void cardsLeaveTheWordsOfNodesFree_data() {
+        QTest::addColumn<int>("acceptors");
+        QTest::addColumn<QSizeF>("size");
+        for (const int acceptors : {3, 5, 6})
+            for (const QSizeF size : {QSizeF(844, 456), QSizeF(1004, 600)})
+                QTest::addRow("%d in %d", acceptors, int(size.width())) << acceptors << size;
+    }
+    void cardsLeaveTheWordsOfNodesFree() {
+        QFETCH(const int, acceptors);
+        QFETCH(const QSizeF, size);
+        LabBench bench(paxos(PaxosRules::apart(2, acceptors, 1)));
+        bench.order("hold all->all");
+        bench.order("propose P1 tea");
+        bench.order("propose P2 coffee");
+        bench.pass(20);
+        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, size, 1);
+        const Scene scene = sceneOf(bench.index, bench.view, {});
+        QPixmap sheet(size.toSize());
+        QPainter painter(&sheet);
+        const std::vector<QRectF> taken = paintPaxos(painter, scene, layout, lightTheme());
+        // The nodes, and two lines below each proposer and the learner.
+        QCOMPARE(taken.size(), scene.nodes.size() + 6);
+        MessageCards cards(bench.index, bench.view);
+        cards.place(scene, layout, bench.index.now(), MessageCards::Motion::Stands, 0, taken);
+        QCOMPARE(int(cards.cards().size()) + cards.leftOut(), 2 * acceptors);
+        QVERIFY(cards.leftOut() <= (acceptors > 5 ? 2 : 0));
+        for (const MessageCards::Card& card : cards.cards()) {
+            QVERIFY(card.box.top() > layout.headline.bottom() && card.box.bottom() < layout.tallies.top());
+            for (const QRectF& box : taken)
+                QVERIFY2(!card.box.intersects(box), qPrintable(card.words));
+        }
+    }
+
+    /// A proposer and a learner talk past the acceptors. The mark of a fault on their line covers none.
+    void marksOfFaultsLeaveTheAcceptorsFree() {
+        LabBench bench(paxos());
+        bench.order("hold all->all");
+        bench.order("cut P2->L1");
+        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
+        const std::vector<QRectF> marks = linkFaultBoxes(sceneOf(bench.index, bench.view, {}), layout);
+        QVERIFY(marks.size() >= 11);
+        for (const QRectF& mark : marks)
+            for (const NodeId acceptor : bench.index.setting().paxos.acceptors.nodes())
+                QVERIFY(!mark.intersects(boxOf(layout, acceptor)));
+    }
+
+    /// A crashed acceptor can promise nothing. It shows what its disk holds, which is less where promises are
+    /// forgotten.
+    void aCrashedAcceptorShowsItsDisk() {
+        for (const ProtocolVariant variant : {ProtocolVariant::None, ProtocolVariant::Forgetful}) {
+            sim::LabConfig config = paxos();
+            config.variant = config.paxos.rules.variant = variant;
+            LabBench bench(config);
+            bench.order("hold PROMISE all->all");
+            bench.order("propose P1 tea");
+            bench.pass(100);
+            const auto promised = [&bench] { return sceneOf(bench.index, bench.view, {}).paxos->nodes[2].promised; };
+            QCOMPARE(promised(), u"1.1"_s);
+            bench.order("kill A1");
+            QCOMPARE(promised(), variant == ProtocolVariant::None ? u"1.1"_s : QString());
+            QVERIFY(!explainPaxosNode(NodeId{3}, bench.index).contains(u"It accepts"_s));
+        }
+    }
+
+    void repeatedMessagesShareACardOnTheirLine() {
+        LabBench bench(paxos());
+        bench.order("hold all->all");
+        bench.order("propose P1 tea");
+        bench.order("propose P2 coffee");
+        bench.pass(2000);
+        QVERIFY(bench.index.flights().size() > 12);
+        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
+        MessageCards cards(bench.index, bench.view);
+        cards.place(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Moves);
+        QCOMPARE(cards.cards().size(), std::size_t{6});  // PREPARE of each proposer to each acceptor
+        for (const MessageCards::Card& card : cards.cards()) {
+            QVERIFY(card.count > 1);
+            const FlightView& flight = bench.index.flights().at(card.sent);
+            const QLineF line = linkLine(layout, {flight.from, flight.message.to});
+            const double part = (card.box.center().x() - line.x1()) / line.dx();
+            QVERIFY(std::abs(line.pointAt(part).y() - card.box.center().y()) < card.box.height());
+        }
+    }
+
+    /// The arrow of a card points to the receiver. The marked message stands for those that share its card.
+    void cardsPointToTheReceiver() {
+        LabBench bench(paxos());
+        bench.order("propose P1 tea");
+        bench.pass(12);  // promises are under way
+        bench.order("hold all->all");
+        bench.order("propose P2 coffee");
+        bench.pass(2000);
+        const std::uint64_t last = bench.index.flights().rbegin()->first;
+        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
+        MessageCards cards(bench.index, bench.view);
+        cards.place(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Stands,
+                    last);
+        bool isThere = false;
+        for (const MessageCards::Card& card : cards.cards()) {
+            const FlightView& flight = bench.index.flights().at(card.sent);
+            const QPointF way = layout.centres.at(flight.message.to) - layout.centres.at(flight.from);
+            QCOMPARE(std::cos(card.heading) > 0, way.x() > 0);
+            isThere = isThere || card.sent == last;
+        }
+        QVERIFY(isThere);
+    }
+
+    /// Each card stands on the line of its link and on no other, or it names sender and receiver.
+    void aCardBelongsToOneLinkOrNamesIt_data() {
+        QTest::addColumn<int>("acceptors");
+        QTest::addColumn<QSizeF>("size");
+        QTest::addColumn<bool>("isCrowded");
+        QTest::newRow("room for all") << 3 << QSizeF(1004, 456) << false;
+        QTest::newRow("crowded") << 5 << QSizeF(720, 456) << true;
+    }
+    void aCardBelongsToOneLinkOrNamesIt() {
+        QFETCH(int, acceptors);
+        QFETCH(QSizeF, size);
+        QFETCH(bool, isCrowded);
+        LabBench bench(paxos(PaxosRules::apart(2, acceptors, 1)));
+        bench.order("propose P1 tea");
+        bench.pass(12);  // promises of P1's ballot are under way
+        bench.order("hold all->all");
+        bench.order("propose P2 coffee");
+        bench.pass(100);
+        bench.order("propose P1 tea");
+        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, size, 1);
+        const Scene scene = sceneOf(bench.index, bench.view, {});
+        MessageCards cards(bench.index, bench.view);
+        cards.place(scene, layout, bench.index.now(), MessageCards::Motion::Stands);
+        int named = 0;
+        for (const MessageCards::Card& card : cards.cards()) {
+            const FlightView& flight = bench.index.flights().at(card.sent);
+            const QString way =
+                nameOf(flight.from, bench.index.tables()) + u"→"_s + nameOf(flight.message.to, bench.index.tables());
+            QCOMPARE(card.words.startsWith(way + u' '), card.isNamed);
+            if (card.isNamed) {
+                ++named;
+                continue;
+            }
+            const QLineF own = linkLine(layout, {flight.from, flight.message.to});
+            QVERIFY(distanceToSegment(card.box.center(), own) < 1);
+            for (const LinkItem& link : scene.links) {
+                const QLineF line = pairLine(layout, link.from, link.to);
+                const bool isOwn = line == own || line == QLineF(own.p2(), own.p1());
+                QVERIFY2(isOwn || distanceToSegment(card.box.center(), line) > 8, qPrintable(card.words));
+            }
+        }
+        QVERIFY(cards.cards().size() >= 6);
+        QCOMPARE(named > 0, isCrowded);
+    }
+
+    /// "A2 has accepted it, and said so in its promise": whoever goes back to that sentence sees the promise.
+    void theMessageOfAPastSentenceHasACard() {
+        LabBench bench(paxos());
+        bench.order("propose P1 tea");
+        bench.pass(3000);
+        bench.order("propose P2 coffee");
+        bench.pass(3000);
+        const auto& captions = bench.index.captions().captions();
+        const auto isForced = [](const Caption& each) {
+            const auto* proposed = trace::as<trace::ValueProposed>(each.record);
+            return proposed && proposed->reporter;
+        };
+        const auto forced = std::ranges::find_if(captions, isForced);
+        QVERIFY(forced != captions.end());
+        bench.index.showRecord(forced->record.seq);
+        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
+        MessageCards cards(bench.index, bench.view);
+        const auto promiseOf = [&](NodeId acceptor) {
+            cards.place(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Stands);
+            return std::ranges::count_if(cards.cards(), [&](const MessageCards::Card& card) {
+                const trace::Record& r = bench.index.records().at(card.sent);
+                const auto& sent = std::get<trace::MessageSent>(r.event);
+                return r.node == acceptor && sent.kind == MessageKind::Promise && sent.ballot()->value.index != 0;
+            });
+        };
+        const NodeId reporter = trace::as<trace::ValueProposed>(forced->record)->reporter;
+        QVERIFY(
+            !bench.index.flights().contains(messagesOf(*forced, bench.index.records(), forced->record.seq).front()));
+        QCOMPARE(promiseOf(reporter), 1);
+        bench.index.showLive();
+        QCOMPARE(promiseOf(reporter), 0);
+    }
+
+    /// "A1, A2 and A3 promise ballot 1.2": a step back to a sentence shows each message that it tells of.
+    void aStepBackShowsAllMessagesOfTheSentence() {
+        LabBench bench(paxos());
+        bench.order("propose P1 tea");
+        bench.pass(3000);
+        bench.order("propose P2 coffee");
+        bench.pass(3000);
+        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
+        int sentences = 0;
+        for (const Caption& each : bench.index.captions().captions()) {
+            const bool isBegun = trace::as<trace::BallotBegun>(each.record) != nullptr;
+            if (!isBegun && !trace::as<trace::BallotPromised>(each.record)) continue;
+            ++sentences;
+            bench.index.showRecord(bench.index.captions().momentOf(each).record);
+            QCOMPARE(bench.index.captions().at(bench.index.shown().seq())->record.seq, each.record.seq);
+            const auto told = messagesOf(each, bench.index.records(), bench.index.shown().seq());
+            QCOMPARE(static_cast<int>(told.size()), isBegun ? 3 : each.nodes.size());
+            MessageCards cards(bench.index, bench.view);
+            cards.place(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Stands);
+            for (const std::uint64_t sent : told)
+                QVERIFY(std::ranges::count(cards.cards(), sent, &MessageCards::Card::sent) == 1);
+        }
+        QCOMPARE(sentences, 4);
+    }
+
+    /// At "You did this. P2 prepares ballot 1.2" no message has left that the sentence tells of.
+    void aCommandTellsOfNoMessages() {
+        LabBench bench(paxos());
+        bench.order("propose P1 tea");
+        for (int ms = 0; ms < 100 && bench.index.flights().empty(); ++ms)
+            bench.pass(1);
+        bench.order("propose P2 coffee");
+        bench.pass(3000);
+        std::uint64_t command = bench.index.records().size();
+        while (!trace::as<trace::CommandIssued>(bench.index.records().at(command)))
+            --command;
+        bench.index.showRecord(command);
+        const Caption* before = bench.index.captions().at(command);
+        QVERIFY(before && !messagesOf(*before, bench.index.records(), command).empty());
+        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
+        MessageCards cards(bench.index, bench.view);
+        cards.place(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Stands);
+        QCOMPARE(std::ranges::count_if(cards.cards(), [&](const auto& card) { return cards.standsOut(card); }), 0);
+    }
+
+    /// Whoever delivers one message finds the others where they were.
+    void aDeliveryMovesNoOtherCard() {
+        LabBench bench(paxos());
+        bench.order("hold all->all");
+        bench.order("propose P1 tea");
+        bench.order("propose P2 coffee");
+        bench.pass(100);
+        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(844, 456), 1);
+        MessageCards cards(bench.index, bench.view);
+        const auto place = [&] {
+            cards.place(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Stands);
+            return cards.cards();
+        };
+        auto before = place();
+        QCOMPARE(before.size(), std::size_t{6});
+        while (!before.empty()) {
+            const FlightView first = bench.index.flights().at(before.front().sent);
+            bench.submit(command::Drop{arrivalOf(first.from, first.message, first.sent).messages});
+            const auto after = place();
+            QCOMPARE(after.size(), before.size() - 1);
+            for (const MessageCards::Card& card : after)
+                QCOMPARE(card.box, std::ranges::find(before, card.sent, &MessageCards::Card::sent)->box);
+            before = after;
+        }
+    }
+
+    void theNewestBallotAlwaysHasATally() {
+        const auto titles = [](const std::vector<bool>& chosen, std::size_t room) {
+            std::vector<TallyItem> tallies;
+            for (const bool isChosen : chosen) {
+                tallies.emplace_back();
+                tallies.back().title = QString::number(tallies.size());
+                tallies.back().isChosen = isChosen;
+            }
+            QString out;
+            for (const TallyItem& tally : talliesIn(room, tallies))
+                out += tally.title;
+            return out;
+        };
+        QCOMPARE(titles({true, true, true, false}, 2), u"34"_s);
+        QCOMPARE(titles({true, false, false, false}, 2), u"14"_s);
+        QCOMPARE(titles({true, false}, 1), u"2"_s);
+        QCOMPARE(titles({true, false}, 4), u"12"_s);
+    }
+
+    /// A double click delivers a message, and only it.
+    void aDoubleClickDelivers() {
+        LabBench bench(paxos());
+        TopologyCanvas canvas(bench.index, bench.view, bench);
+        canvas.resize(1204, 456);
+        canvas.show();
+        bench.order("hold all->all");
+        bench.order("propose P1 tea");
+        bench.pass(100);
+        canvas.setMoment(bench.index.now());
+        canvas.grab();
+        QPoint at;
+        for (int x = 0; x < canvas.width() && at.isNull(); x += 4)
+            for (int y = 0; y < canvas.height() && at.isNull(); y += 4)
+                if (canvas.explain(QPointF(x, y)).contains(u"PREPARE"_s)) at = {x, y};
+        QVERIFY(!at.isNull());
+        QTest::mouseClick(&canvas, Qt::LeftButton, {}, at);
+        QCOMPARE(bench.lines, QStringList());
+        QVERIFY(bench.view.selectedRecord() != 0);
+        const quint64 sent = bench.view.selectedRecord();
+        QTest::mouseDClick(&canvas, Qt::LeftButton, {}, at);
+        QCOMPARE(bench.lines.size(), 1);
+        QCOMPARE(bench.refusals, QStringList());
+        bench.pass(1);
+        QVERIFY(!bench.index.flights().contains(sent));
+        // A right click offers the same, and to lose the message.
+        bench.lines.clear();
+        canvas.setMoment(bench.index.now());
+        canvas.grab();
+        const auto isThere = [&](int x, int y) { return canvas.explain(QPointF(x, y)).contains(u"PREPARE"_s); };
+        for (int i = 0; i < canvas.width() / 4 * (canvas.height() / 4) && !isThere(at.x(), at.y()); ++i)
+            at = {i % (canvas.width() / 4) * 4, i / (canvas.width() / 4) * 4};
+        QContextMenuEvent asked(QContextMenuEvent::Mouse, at, canvas.mapToGlobal(at));
+        QCoreApplication::sendEvent(&canvas, &asked);
+        const auto* menu = canvas.findChild<QMenu*>();
+        QVERIFY(menu);
+        const auto actions = menu->actions();
+        const auto lose = std::ranges::find(actions, u"Lose it"_s, &QAction::text);
+        QVERIFY(lose != actions.end());
+        const std::size_t before = bench.index.flights().size();
+        (*lose)->trigger();
+        QCOMPARE(bench.refusals, QStringList());
+        QCOMPARE(bench.index.flights().size(), before - 1);
+    }
+
+    void linksAreBetweenRoles() {
+        LabBench bench(paxos());
+        SceneFocus focus;
+        focus.hovered = {NodeId{1}, {}};
+        const Scene scene = sceneOf(bench.index, bench.view, focus);
+        QStringList links;
+        for (const LinkItem& link : scene.links)
+            links << nameOf(link.from, bench.index.tables()) + nameOf(link.to, bench.index.tables());
+        QCOMPARE(links, (QStringList{u"P1A1"_s, u"P1A2"_s, u"P1A3"_s, u"P1L1"_s}));
+    }
+};
+
+QTEST_MAIN(TstPaxosScene)
+
+}  // namespace tst_paxos_scene
+
+#include "tst_paxos_scene.moc"

@@ -1,0 +1,356 @@
+// Tests which links the topology canvas shows. A link is written as the numbers of its nodes, with "x" if it is cut in
+// both directions and ">" or "<" if it is cut in one.
+#include <QFontMetricsF>
+#include <QTest>
+
+#include "app/model/run/run.h"
+#include "app/model/store/text.h"
+#include "app/ui/style/type.h"
+#include "app/views/topology/scene_painter.h"
+#include "app/views/topology/topology_canvas.h"
+#include "tests/support/lab_bench.h"
+
+namespace tst_scene {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TestScene : public QObject {
+    Q_OBJECT
+private slots:
+    void linksAreWhereMessagesFlow_data() {
+        QTest::addColumn<QString>("orders");
+        QTest::addColumn<int>("hovered");
+        QTest::addColumn<QString>("links");
+        QTest::newRow("leader to followers") << u""_s << 0 << u"1-5 2-5 3-5 4-5"_s;
+        QTest::newRow("those of the node under the mouse, too") << u""_s << 1 << u"1-2 1-3 1-4 1-5 2-5 3-5 4-5"_s;
+        QTest::newRow("all to all in an election") << u"kill 5"_s << 0 << u"1-2 1-3 1-4 2-3 2-4 3-4"_s;
+        QTest::newRow("none between two sides") << u"cut 1,2,3<->4,5"_s << 4 << u"1-3 2-3 4-5"_s;
+        QTest::newRow("each cut of a bridge once") << u"cut 1,2<->4,5"_s << 0 << u"1-2 1x4 1x5 2x4 2x5 3-5 4-5"_s;
+        QTest::newRow("a cut in one direction") << u"cut 1->3;cut 4->2"_s << 0 << u"1-5 1>3 2-5 2<4 3-5 4-5"_s;
+        QTest::newRow("a faulty link") << u"delay 1->2 5ms"_s << 0 << u"1-2 1-5 2-5 3-5 4-5"_s;
+    }
+    void linksAreWhereMessagesFlow() {
+        QFETCH(QString, orders);
+        QFETCH(int, hovered);
+        LabBench bench(5);
+        for (const QString& order : orders.split(u';', Qt::SkipEmptyParts))
+            bench.order(qPrintable(order));
+        bench.pass(orders.startsWith(u"kill"_s) ? 40 : 10'000);
+        SceneFocus focus;
+        focus.hovered = {NodeId::ofByte(static_cast<std::uint8_t>(hovered)), {}};
+        QStringList links;
+        for (const LinkItem& link : sceneOf(bench.index, bench.view, focus).links) {
+            const QString sign = link.cutThere && link.cutBack ? u"x"_s : link.cutThere ? u">"_s : u"<"_s;
+            links << u"%1%2%3"_s.arg(link.from.value).arg(link.isCut() ? sign : u"-"_s).arg(link.to.value);
+        }
+        links.sort();
+        QTEST(links.join(u' '), "links");
+    }
+
+    /// A new leader leads from the moment when it serves, as the time band says, too.
+    void aLeaderThatDoesNotServeYetIsElected() {
+        LabBench bench(3);
+        bench.order("kill leader");
+        QStringList words;
+        for (int i = 0; i < 2000; ++i) {
+            bench.pass(1);
+            for (const NodeItem& node : sceneOf(bench.index, bench.view, {}).nodes)
+                if (bench.index.node(node.id).zab.role == trace::Role::Leading && !words.contains(node.roleText))
+                    words << node.roleText;
+        }
+        QCOMPARE(words, (QStringList{u"Elected"_s, u"Leading"_s}));
+    }
+
+    /// Nobody asked for the write that opens a session. After a refusal it would pass for the refused one.
+    void theOpeningOfASessionIsNoWrite() {
+        LabBench bench(3);
+        const auto watch = [&bench](int millis) {
+            std::set<MessageKind> seen;
+            std::size_t pies = 0;
+            for (int i = 0; i < millis; ++i) {
+                bench.pass(1);
+                const Scene scene = sceneOf(bench.index, bench.view, {});
+                pies = std::max(pies, scene.pies.size());
+                for (const auto& [sent, flight] : bench.index.flights())
+                    if (scene.passages.shows(flight, bench.view)) seen.insert(flight.message.kind);
+            }
+            return std::pair(seen, pies);
+        };
+        bench.order("client ada at 1");
+        const auto opening = watch(300);
+        QCOMPARE(bench.index.clients().size(), std::size_t{1});
+        QVERIFY(bench.index.clients().begin()->second.session);
+        QCOMPARE(opening.first.size(), std::size_t{0});
+        QCOMPARE(opening.second, std::size_t{0});
+        bench.order("client ada: create /a");
+        const auto writing = watch(300);
+        QCOMPARE(writing.first, (std::set<MessageKind>{MessageKind::Ack, MessageKind::Proposal, MessageKind::Commit,
+                                                       MessageKind::Request}));
+        QCOMPARE(writing.second, std::size_t{1});
+    }
+
+    /// A disk that forgets can take an answered write with it. Then the card does not go on saying that it is written.
+    void aLostWriteIsNotCalledWritten() {
+        sim::Lab lab{sim::LabConfig{}};
+        Run run(lab.setting());
+        const auto answerAfter = [&](const QStringList& orders, int millis) {
+            for (const QString& order : orders)
+                if (!lab.execute(command::parse(order.toStdString()).value(), trace::CommandSource::User).ok())
+                    qFatal("%s", qPrintable(order));
+            lab.runUntil(lab.now() + VirtualTime::ofMs(millis));
+            run.append(lab.takeBatch());
+            const auto cards = sceneOf(run.index, run.state, {}, run.clients.requests).cards;
+            return cards.empty() ? QString() : cards.front().answer;
+        };
+        answerAfter({}, 3000);
+        QCOMPARE(answerAfter({u"client ada at leader"_s, u"hold PROPOSAL 3->2"_s, u"client ada: create /paid"_s}, 500),
+                 u"written"_s);
+        QCOMPARE(answerAfter({u"kill all"_s, u"disk 1 wipe"_s, u"restart 1,2"_s}, 2000), u"was written, and is lost"_s);
+    }
+
+    /// However many faults a link has, each can be read, in a level link as in a steep one.
+    void labelsOfFaultsDoNotOverlap() {
+        LabBench bench(3);
+        for (const char* fault : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2", "cut 1<->2",
+                                  "hold ACK 1->2", "delay 1->2 20ms"})
+            bench.order(fault);
+        const Scene scene = sceneOf(bench.index, bench.view, {});
+        const Layout layout = layoutOf(bench.index.membership(), {}, QSizeF(1364, 600));
+        const std::vector<QRectF> boxes = linkFaultBoxes(scene, layout);
+        QCOMPARE(boxes.size(), std::size_t{8});
+        for (std::size_t i = 0; i < boxes.size(); ++i)
+            for (std::size_t j = 0; j < i; ++j)
+                QVERIFY(!boxes[i].intersects(boxes[j]));
+    }
+
+    /// Nothing is broken while a film shows one message after the other.
+    void messagesThatAFilmHoldsAreNoFault() {
+        LabBench bench(3);
+        for (const char* order : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2"})
+            bench.stage(order);
+        const auto links = [&bench] { return sceneOf(bench.index, bench.view, {}).links; };
+        QCOMPARE(links().size(), std::size_t{2});
+        for (const LinkItem& link : links()) {
+            QVERIFY(!link.isFaulty());
+            QCOMPARE(link.faults.size(), std::size_t{1});  // one quiet sign, without words
+            QVERIFY(link.faults.front().text.isEmpty());
+        }
+        bench.order("delay 1->3 5ms");
+        QVERIFY(std::ranges::any_of(links(), &LinkItem::isFaulty));
+    }
+
+    void labelsOfFaultsLeaveProposalsFree() {
+        LabBench bench(3);
+        bench.order("client ada at 3");
+        bench.pass(500);
+        for (const char* fault : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2"})
+            bench.order(fault);
+        bench.order("client ada: create /a");
+        bench.pass(100);
+        const Scene scene = sceneOf(bench.index, bench.view, {});
+        QCOMPARE(scene.pies.size(), std::size_t{1});
+        for (const QSizeF size : {QSizeF(1204, 456), QSizeF(1364, 600)}) {
+            const Layout layout = layoutOf(bench.index.membership(), {}, size);
+            for (const QRectF& label : linkFaultBoxes(scene, layout))
+                QVERIFY(!label.intersects(pieBoxes(layout, scene.pies).front()));
+        }
+    }
+
+    /// A class reads the pie chart as a map.
+    void slices_point_at_their_voters() {
+        for (const int voters : {3, 5}) {
+            const Layout layout = layoutOf(Membership::ofSize(voters, 0), {}, QSizeF(1204, 456));
+            for (int leader = 1; leader <= voters; ++leader) {
+                PieItem pie;
+                pie.leader = NodeId{static_cast<std::uint16_t>(leader)};
+                for (const auto& [node, centre] : layout.centres)
+                    pie.slices.push_back({1, false, false, node});
+                const QPointF middle = piePoint(layout, {pie}, 0);
+                qreal angle = turnToNodes(pie.slices, middle, layout);
+                const qreal width = 2 * M_PI / voters;
+                for (const SliceItem& slice : pie.slices) {
+                    const QPointF way = layout.centres.at(slice.voter) - middle;
+                    const qreal off = std::remainder(std::atan2(way.x(), -way.y()) - angle - width / 2, 2 * M_PI);
+                    QVERIFY2(std::abs(off) < (voters == 3 ? width / 2 : width),
+                             qPrintable(
+                                 u"%1 of %2, leader %3: %4"_s.arg(slice.voter.value).arg(voters).arg(leader).arg(off)));
+                    angle += width;
+                }
+            }
+        }
+    }
+
+    /// A long zxid keeps its last digits, which tell it from those beside it.
+    void the_words_of_a_proposal_fit_below_it() {
+        const auto fits = [](const QString& text, qreal width) {
+            return QFontMetricsF(typeFont(Type::Table, true)).horizontalAdvance(text) <= width;
+        };
+        const Layout layout = layoutOf(Membership::ofSize(3, 0), {}, QSizeF(1204, 456));
+        std::vector<PieItem> pies;
+        QStringList titles;
+        for (const char* zxid : {"1:4294967291", "1:4294967292", "1:4294967293"}) {
+            PieItem pie;
+            pie.leader = NodeId{3};
+            pie.zxid = latin(zxid);
+            pie.title = pie.zxid + u" committed"_s;
+            pies.push_back(pie);
+        }
+        for (std::size_t i = 0; i < pies.size(); ++i) {
+            const qreal width = pieBoxes(layout, pies)[i].width();
+            titles << pieTitle(pies[i], false, width);
+            QVERIFY2(fits(titles.last(), width), qPrintable(titles.last()));
+            QVERIFY(titles.last().startsWith(u"1:"_s) && titles.last().endsWith(pies[i].zxid.last(2)));
+        }
+        QCOMPARE(titles.removeDuplicates(), 0);
+        const qreal alone = pieBoxes(layout, {pies.front()}).front().width();
+        const QString title = pieTitle(pies.front(), true, alone);
+        QVERIFY2(fits(title, alone) && title.endsWith(u"91 committed"_s), qPrintable(title));
+        pies.front().zxid = u"2:17"_s;
+        QCOMPARE(pieTitle(pies.front(), false, alone), u"2:17"_s);
+    }
+
+    /// The end of a session is no write that somebody made: after a refusal it would pass for the refused one.
+    void the_end_of_a_session_is_told_as_such() {
+        LabBench bench(3);
+        bench.order("client ada at 1");
+        bench.pass(500);
+        bench.order("client ada: close");
+        bench.pass(500);
+        QCOMPARE(sceneOf(bench.index, bench.view, {}).pies.at(0).title, u"session ends"_s);
+    }
+
+    /// Beside "cannot commit", an older write would pass for one that was committed there.
+    void aSideThatCannotCommitShowsNoCommittedWrite() {
+        LabBench bench(3);
+        bench.order("client ada at all");
+        bench.order("client ada: create /a");
+        bench.pass(300);
+        QCOMPARE(sceneOf(bench.index, bench.view, {}).pies.size(), std::size_t{1});
+        bench.order("cut leader<->all");
+        bench.pass(20);
+        const Scene cut = sceneOf(bench.index, bench.view, {});
+        QCOMPARE(cut.islands.size(), std::size_t{2});
+        QCOMPARE(cut.pies.size(), std::size_t{0});
+    }
+
+    /// The picture shows where the button Write writes, before the first request and after it.
+    void theClientOfTheWindowHasAPencil() {
+        LabBench bench(3);
+        RequestLedger ledger;
+        for (const char* order : {"client ben at 2", "client window at 1,3", "client window: create /a"}) {
+            QVERIFY(bench.lab.execute(command::parse(order).value(), trace::CommandSource::User).ok());
+            bench.lab.runUntil(bench.lab.now() + VirtualTime::ofMs(10'000));  // by then its card has folded
+            const trace::Batch batch = bench.lab.takeBatch();
+            bench.index.append(batch);
+            ledger.observe(batch, bench.index.tables());
+            const NodeId node = nodeOf("window", bench.index.shown(), ledger);
+            QCOMPARE(bool(node), order != std::string_view("client ben at 2"));
+            for (const NodeItem& item : sceneOf(bench.index, bench.view, {}, ledger).nodes)
+                for (const ClientItem& client : item.clients)
+                    QCOMPARE(client.writes, item.id == node);
+        }
+    }
+
+    /// A client is in the picture all the time: with a card or, where there is no room for one, as a symbol.
+    void aClientIsShownWhateverItsSideCanDo_data() {
+        QTest::addColumn<int>("at");
+        QTest::newRow("with a follower") << 1;
+        QTest::newRow("with the leader") << 3;
+    }
+    void aClientIsShownWhateverItsSideCanDo() {
+        QFETCH(const int, at);
+        LabBench bench(3);
+        RequestLedger ledger;
+        TopologyCanvas canvas(bench.index, bench.view, bench);
+        canvas.setRequests(ledger);
+        canvas.resize(1204, 456);
+        canvas.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&canvas));
+        const std::string node = std::to_string(at);
+        const auto order = [&](const std::string& text) {
+            QVERIFY(bench.lab.execute(command::parse(text).value(), trace::CommandSource::User).ok());
+        };
+        const auto pass = [&](int millis) {
+            bench.lab.runUntil(bench.lab.now() + VirtualTime::ofMs(millis));
+            const trace::Batch batch = bench.lab.takeBatch();
+            bench.index.take(batch);
+            ledger.observe(batch, bench.index.tables());
+            bench.index.tell();
+            canvas.grab();
+        };
+        const auto isShown = [&canvas] {
+            for (int y = 0; y < canvas.height(); y += 6)
+                for (int x = 0; x < canvas.width(); x += 6)
+                    if (canvas.explain(QPointF(x, y)).startsWith(u"client ada, at node"_s)) return true;
+            return false;
+        };
+        order("client ada at " + node);
+        order("client ada: create /a");
+        pass(300);
+        QVERIFY(isShown());
+        order("cut " + node + "<->all");
+        for (const int wait : {1, 500, 1800, 3000, 3000}) {
+            pass(wait);
+            QVERIFY2(isShown(), qPrintable(QString::number(bench.lab.now().ms())));
+        }
+    }
+
+    /// Each node says for whom it votes. Its votes on their way say it again while time stands, each once.
+    void votesInMotionHaveNoWords() {
+        LabBench bench(5);
+        TopologyCanvas canvas(bench.index, bench.view, bench);
+        canvas.resize(1300, 700);
+        bench.order("kill leader");
+        const auto votes = [&bench] {
+            return std::ranges::count_if(bench.index.flights(), [](const auto& flight) {
+                return flight.second.message.kind == MessageKind::Notification;
+            });
+        };
+        for (int i = 0; i < 100 && votes() < 8; ++i)
+            bench.pass(1);
+        QVERIFY(votes() >= 8);
+        const auto words = [&canvas] {
+            const QImage image = canvas.grab().toImage();
+            int out = 0;
+            for (int y = 0; y < image.height(); ++y)
+                for (int x = 0; x < image.width(); ++x)
+                    out += image.pixelColor(x, y) == lightTheme().text;
+            return out;
+        };
+        const int moving = words();
+        canvas.setPaused(true);
+        const int standing = words();
+        bench.view.setShown(MessageKind::Notification, false);
+        const int without = words();
+        QCOMPARE(moving, without);
+        QVERIFY(standing > without);
+    }
+
+    /// Votes that a looking node sends over a cut arrive nowhere, and are not shown.
+    void votesIntoACutAreNotShown() {
+        LabBench bench(5);
+        for (const char* cut : {"cut 1,2,3<->4,5", "heal 3<->4,5"}) {
+            bench.order(cut);
+            int waiting = 0;
+            for (int i = 0; i < 500; ++i) {
+                bench.pass(20);
+                const Passages passages = sceneOf(bench.index, bench.view, {}).passages;
+                for (const auto& [sent, flight] : bench.index.flights()) {
+                    if (!bench.index.linkCut(flight.from, flight.message.to)) continue;
+                    if (flight.message.kind != MessageKind::Notification) continue;
+                    ++waiting;
+                    QVERIFY(!passages.shows(flight, bench.view));
+                }
+            }
+            QVERIFY2(waiting > 0, cut);
+        }
+    }
+};
+
+QTEST_MAIN(TestScene)
+
+}  // namespace tst_scene
+
+#include "tst_scene.moc"

@@ -1,0 +1,557 @@
+#include <QAction>
+#include <QApplication>
+#include <QClipboard>
+#include <QMenu>
+#include <QSignalSpy>
+#include <QTest>
+#include <QToolTip>
+#include <algorithm>
+#include <cstdlib>
+
+#include "app/views/topology/scene_painter.h"
+#include "app/views/topology/topology_canvas.h"
+#include "tests/support/batches.h"
+#include "tests/support/lab_bench.h"
+
+namespace tst_topology_canvas {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+class Recorder : public CommandSink {
+public:
+    void submit(const command::Command& c) override { texts << QString::fromStdString(command::format(c)); }
+    QStringList texts;
+};
+
+/// Whether two pictures are the same except for rounding. In a clipped region Qt rounds the coverage of edge pixels
+/// differently, which changes their colours by a few steps of 255.
+bool alike(const QImage& a, const QImage& b) {
+    const auto near = [](uchar x, uchar y) { return std::abs(x - y) <= 4; };
+    return a.size() == b.size() && std::equal(a.constBits(), a.constBits() + a.sizeInBytes(), b.constBits(), near);
+}
+
+/// Counts the paint events of a widget.
+class PaintCount : public QObject {
+public:
+    explicit PaintCount(QWidget& widget) { widget.installEventFilter(this); }
+    /// Lets all pending paint events happen, and returns the number since the last call.
+    int take() {
+        QCoreApplication::processEvents();
+        return std::exchange(m_count, 0);
+    }
+    bool eventFilter(QObject*, QEvent* event) override {
+        if (event->type() == QEvent::Paint) ++m_count;
+        return false;
+    }
+
+private:
+    int m_count = 0;
+};
+
+struct Fixture {
+    TraceIndex index{trace::Setting{Membership::ofSize(3, 0)}};
+    ViewState state;
+    Recorder sink;
+    TopologyCanvas canvas{index, state, sink};
+    Layout layout;
+    test::Batches batches;
+
+    Fixture() {
+        for (int n = 1; n <= 3; ++n)
+            batches.add({}, n, trace::NodeStarted{1});
+        flush();
+        canvas.resize(900, 600);
+        canvas.show();
+        canvas.activateWindow();
+        canvas.setFocus();
+        if (!QTest::qWaitForWindowActive(&canvas)) qFatal("the window never became active");
+        layout = layoutOf(index.membership(), {}, canvas.size());
+    }
+    std::uint64_t send(int from, int to, trace::MessageKind kind, int at, int arrives) {
+        const auto zxid = Zxid::of(Epoch{1}, 5);
+        const auto sent =
+            batches.add(VirtualTime::ofMs(at), from, batches.message(to, kind, zxid, VirtualTime::ofMs(arrives)));
+        flush();
+        return sent;
+    }
+    void drag(QPoint from, QPoint to) {
+        QTest::mousePress(&canvas, Qt::LeftButton, {}, from);
+        QTest::mouseMove(&canvas, (from + to) / 2);
+        QMouseEvent move(QEvent::MouseMove, to, canvas.mapToGlobal(to), Qt::NoButton, Qt::LeftButton, {});
+        QCoreApplication::sendEvent(&canvas, &move);
+        QTest::mouseRelease(&canvas, Qt::LeftButton, {}, to);
+    }
+    void flush() { index.append(batches.take()); }
+    QPoint centre(int n) const { return layout.centres.at(NodeId{static_cast<std::uint8_t>(n)}).toPoint(); }
+};
+
+}  // namespace
+
+class TestTopologyCanvas : public QObject {
+    Q_OBJECT
+private slots:
+    void clickSelectsAndKeyKills() {
+        Fixture f;
+        QSignalSpy changed(&f.state, &ViewState::changed);
+        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.centre(2));
+        QCOMPARE(f.state.selectedNode().value, 2);
+        QCOMPARE(changed.size(), 1);
+        QTest::keyClick(&f.canvas, Qt::Key_K, Qt::ControlModifier);
+        QTest::keyClick(&f.canvas, Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
+        QCOMPARE(f.sink.texts, QStringList({QStringLiteral("kill 2"), QStringLiteral("restart 2")}));
+    }
+
+    void linkIsCutAndHealedByMouseAndKey() {
+        Fixture f;
+        const QPoint on = linkLine(f.layout, {NodeId{1}, NodeId{3}}).pointAt(0.4).toPoint();
+        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, on);
+        QTest::keyClick(&f.canvas, Qt::Key_X, Qt::ControlModifier);
+        QTest::keyClick(&f.canvas, Qt::Key_H, Qt::ControlModifier);
+        QCOMPARE(f.sink.texts, QStringList({QStringLiteral("cut 1->3"), QStringLiteral("heal 1->3")}));
+    }
+
+    void aPressOnTheBackgroundLetsGoOfALink() {
+        Fixture f;
+        const QPoint on = linkLine(f.layout, {NodeId{1}, NodeId{3}}).pointAt(0.4).toPoint();
+        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, on);
+        QCOMPARE(f.canvas.focusedItem().second.value, 3);
+        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, {5, 5});
+        QVERIFY(!f.canvas.focusedItem().second);
+    }
+
+    void arrowsWalkNodesAndLinks() {
+        Fixture f;
+        f.canvas.setFocus();
+        QTest::keyClick(&f.canvas, Qt::Key_Right);
+        QCOMPARE(f.canvas.focusedNode().value, 2);
+        QTest::keyClick(&f.canvas, Qt::Key_Down);
+        QCOMPARE(f.canvas.focusedItem().second.value, 1);
+        QTest::keyClick(&f.canvas, Qt::Key_X, Qt::ControlModifier);
+        QCOMPARE(f.sink.texts, QStringList{QStringLiteral("cut 2->1")});
+        QTest::keyClick(&f.canvas, Qt::Key_Up);
+        QTest::keyClick(&f.canvas, Qt::Key_X, Qt::ControlModifier);
+        QCOMPARE(f.sink.texts.last(), QStringLiteral("cut 2<->all"));
+    }
+
+    /// A node selected in another view gets the focus, even if a link that starts at it has the focus.
+    /// Alt+Left goes back in time, and is no reason to show which node the keyboard acts on.
+    void aModifierAloneShowsNoFocus() {
+        Fixture f;
+        const QImage before = f.canvas.grab().toImage();
+        for (const Qt::Key key : {Qt::Key_Alt, Qt::Key_Control, Qt::Key_Shift})
+            QTest::keyClick(&f.canvas, key);
+        QVERIFY(alike(f.canvas.grab().toImage(), before));
+        QTest::keyClick(&f.canvas, Qt::Key_Right);
+        QVERIFY(!alike(f.canvas.grab().toImage(), before));
+    }
+
+    void aNodeSelectedElsewhereIsTheOneThatKeysActOn() {
+        Fixture f;
+        QTest::keyClick(&f.canvas, Qt::Key_Down);
+        QCOMPARE(f.canvas.focusedItem().second.value, 2);
+        f.state.selectNode(NodeId{1});
+        QTest::keyClick(&f.canvas, Qt::Key_X, Qt::ControlModifier);
+        QCOMPARE(f.sink.texts, QStringList{QStringLiteral("cut 1<->all")});
+    }
+
+    /// The menu of a node offers each fault, or its end while it is active.
+    void menuOffersWhatIsPossible() {
+        Fixture f;
+        const auto openMenu = [&] {
+            QContextMenuEvent event(QContextMenuEvent::Mouse, f.centre(1), f.canvas.mapToGlobal(f.centre(1)));
+            QCoreApplication::sendEvent(&f.canvas, &event);
+            return f.canvas.findChildren<QMenu*>(Qt::FindDirectChildrenOnly).last();
+        };
+        const auto find = [](const QMenu* menu, const QString& command) -> QAction* {
+            for (QAction* action : menu->actions())
+                if (action->toolTip() == command) return action;
+            return nullptr;
+        };
+        QMenu* menu = openMenu();
+        QTest::keyClick(menu, Qt::Key_Down);
+        QVERIFY2(menu->activeAction() == menu->actions().at(1), "the keyboard begins below the title");
+        QVERIFY(!find(menu, u"restart 1"_s));
+        QAction* kill = find(menu, u"kill 1"_s);
+        QVERIFY(kill && kill->isEnabled());
+        kill->trigger();
+        QCOMPARE(f.sink.texts, QStringList{u"kill 1"_s});
+        menu->close();
+        f.batches.add(VirtualTime::ofMs(5), 1, trace::NodeKilled{});
+        for (const auto& [from, to] : {std::pair{1, 2}, {2, 1}, {1, 3}, {3, 1}})
+            f.batches.add(VirtualTime::ofMs(5), 0,
+                          trace::LinkChanged{NodeId::ofByte(std::uint8_t(from)), NodeId::ofByte(std::uint8_t(to)),
+                                             trace::LinkState::Cut});
+        f.canvas.setReducedMotion(true);
+        f.flush();
+        f.layout = layoutOf(f.index.membership(), {NodeSet(0b1100), NodeSet(0b10)}, f.canvas.size());
+        menu = openMenu();
+        QVERIFY(!find(menu, u"kill 1"_s));
+        QVERIFY(find(menu, u"restart 1"_s));
+        QVERIFY(find(menu, u"heal 1<->all"_s));
+        menu->close();
+    }
+
+    void theMenuLeadsToTheLog() {
+        Fixture f;
+        QSignalSpy asked(&f.state, &ViewState::panelAsked);
+        QContextMenuEvent event(QContextMenuEvent::Mouse, f.centre(2), f.canvas.mapToGlobal(f.centre(2)));
+        QCoreApplication::sendEvent(&f.canvas, &event);
+        auto* menu = f.canvas.findChild<QMenu*>();
+        for (QAction* action : menu->actions())
+            if (action->text() == u"Show its log"_s) action->trigger();
+        QCOMPARE(asked.size(), 1);
+        QCOMPARE(asked.first().first().toString(), u"logs"_s);
+        QCOMPARE(f.state.selectedNode().value, 2);
+        menu->close();
+    }
+
+    void whatIsPaintedInPartsIsThePictureOfTheWhole_data() {
+        QTest::addColumn<double>("zoom");
+        QTest::addColumn<int>("width");
+        QTest::newRow("plain") << 0.0 << 900;
+        QTest::newRow("far") << -2.0 << 900;
+        QTest::newRow("near") << 4.5 << 900;
+        QTest::newRow("crowded") << 0.0 << 340;
+    }
+    void whatIsPaintedInPartsIsThePictureOfTheWhole() {
+        QFETCH(double, zoom);
+        QFETCH(int, width);
+        LabBench bench(5, 1);
+        const auto prepare = [&](TopologyCanvas& canvas) {
+            canvas.resize(width, 600);
+            canvas.setTheme(darkTheme());
+            canvas.zoomBy(zoom, {width / 2.0, 300});
+        };
+        const auto pictureOf = [&](TopologyCanvas& canvas) {
+            QImage out(canvas.size(), QImage::Format_ARGB32_Premultiplied);
+            canvas.render(&out);
+            return out;
+        };
+        TopologyCanvas canvas(bench.index, bench.view, bench);
+        prepare(canvas);
+        const auto asFresh = [&] {
+            TopologyCanvas fresh(bench.index, bench.view, bench);
+            prepare(fresh);
+            fresh.setMoment(bench.index.now());
+            return alike(pictureOf(canvas), pictureOf(fresh));
+        };
+        for (const char* order : {"client ada at all", "client ada: create -s /a", "kill 2", "freeze 1", "restart 2",
+                                  "thaw 1", "hold 3->4", "kill leader", "heal all", "restart all"}) {
+            bench.order(order);
+            for (int i = 0; i < 12; ++i) {
+                bench.pass(i < 8 ? 7 : 400);
+                if (i == 6) bench.view.selectNode(NodeId{});  // changes links, too, so the whole canvas is repainted
+                if (i == 10) bench.view.selectNode(NodeId{2});
+                QVERIFY2(asFresh(), qPrintable(u"picture %1 after %2"_s.arg(i).arg(QLatin1String(order))));
+            }
+        }
+        QCOMPARE(bench.refusals, QStringList());
+    }
+
+    void messageMovesWithTheMoment() {
+        Fixture f;
+        f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
+        f.canvas.setMoment(VirtualTime::ofMs(12));
+        const QImage early = f.canvas.grab().toImage();
+        f.canvas.setMoment(VirtualTime::ofMs(18));
+        QVERIFY(early != f.canvas.grab().toImage());
+    }
+
+    void messagesDoNotCoverTheProposals() {
+        Fixture f;
+        f.canvas.resize(560, 380);  // so small that the message's label could cover the proposal on its way
+        f.layout = layoutOf(f.index.membership(), {}, f.canvas.size());
+        const auto zxid = Zxid::of(Epoch{1}, 5);
+        f.batches.add({}, 3,
+                      trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{1}, {}});
+        f.batches.add(VirtualTime::ofMs(5), 3, trace::Proposed{f.batches.create(zxid, "/a"), zxid});
+        f.flush();
+        const Scene scene = sceneOf(f.index, f.state, {});
+        QCOMPARE(scene.pies.size(), 1U);
+        const QRect pies = pieBoxes(f.layout, scene.pies).front().toAlignedRect();
+        f.send(3, 1, trace::MessageKind::Proposal, 10, 30);
+        f.canvas.setMoment(VirtualTime::ofMs(10));
+        const QImage bare = f.canvas.grab(pies).toImage();
+        for (int ms = 11; ms < 30; ++ms) {
+            f.canvas.setMoment(VirtualTime::ofMs(ms));
+            QVERIFY2(f.canvas.grab(pies).toImage() == bare, qPrintable(QString::number(ms)));
+        }
+    }
+
+    void clickOnAMessageSelectsItsRecord() {
+        Fixture f;
+        const auto sent = f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
+        f.canvas.setMoment(VirtualTime::ofMs(15));
+        const QPoint at = f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.5).toPoint();
+        QVERIFY(f.canvas.explain(at).contains(QStringLiteral("PROPOSAL 1:5")));
+        QVERIFY(f.canvas.explain(at).contains(QStringLiteral("arrives in 5 ms")));
+        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, at);
+        QCOMPARE(f.state.selectedRecord(), quint64{sent});
+    }
+
+    void hiddenMessagesAreNotDrawn() {
+        Fixture f;
+        f.canvas.setMoment(VirtualTime::ofMs(10));
+        const QImage nothing = f.canvas.grab().toImage();
+        f.send(1, 2, trace::MessageKind::Ping, 10, 20);
+        f.canvas.setMoment(VirtualTime::ofMs(15));
+        const QPoint at = f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.5).toPoint();
+        QCOMPARE(f.canvas.grab().toImage(), nothing);
+        QVERIFY(!f.canvas.explain(at).contains(u"PING"_s));
+        f.state.setShown(MessageKind::Ping, true);
+        QVERIFY(f.canvas.grab().toImage() != nothing);
+        QVERIFY(f.canvas.explain(at).contains(u"PING"_s));
+    }
+
+    void reducedMotionStandsStill() {
+        Fixture f;
+        f.canvas.setReducedMotion(true);
+        f.send(1, 2, trace::MessageKind::Proposal, 10, 2000);
+        f.canvas.setMoment(VirtualTime::ofMs(20));
+        const QImage early = f.canvas.grab().toImage();
+        f.canvas.setMoment(VirtualTime::ofMs(900));
+        QCOMPARE(f.canvas.grab().toImage(), early);
+        f.canvas.setReducedMotion(false);
+        QVERIFY(f.canvas.grab().toImage() != early);
+    }
+
+    void anArcVanishesWithItsTimer() {
+        Fixture f;
+        f.batches.add({}, 1,
+                      trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{1}, Epoch{1}, {}});
+        f.flush();
+        f.state.selectNode(NodeId{1});
+        const QImage none = f.canvas.grab().toImage();
+        f.batches.add(VirtualTime::ofMs(10), 1, trace::TimerSet{TimerKind::LeaderTick, VirtualTime::ofMs(100)});
+        f.flush();
+        QVERIFY(f.canvas.grab().toImage() != none);
+        PaintCount count(f.canvas);
+        count.take();
+        f.canvas.setMoment(VirtualTime::ofMs(101));
+        QCOMPARE(count.take(), 1);
+        QCOMPARE(f.canvas.grab().toImage(), none);
+        f.canvas.setMoment(VirtualTime::ofMs(120));
+        QCOMPARE(count.take(), 1);  // of grab()
+    }
+
+    /// With reduced motion, a batch repaints the canvas only if it changes more than the remaining time of the timers
+    /// of the selected node.
+    void reducedMotionPaintsOnlyNews() {
+        Fixture f;
+        f.canvas.setReducedMotion(true);
+        f.batches.add({}, 1,
+                      trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{1}, Epoch{1}, {}});
+        f.flush();
+        f.state.selectNode(NodeId{1});
+        PaintCount count(f.canvas);
+        const auto paintedAfter = [&](int ms, int node, const trace::Event& event) {
+            f.batches.add(VirtualTime::ofMs(ms), node, event);
+            f.flush();
+            return count.take();
+        };
+        const trace::TimerSet timer{TimerKind::LeaderTick, VirtualTime::ofMs(5000)};
+        count.take();
+        for (int ms = 10; ms < 240; ms += 10)
+            QCOMPARE(paintedAfter(ms, 1, timer), 0);
+        QCOMPARE(paintedAfter(260, 1, timer), 1);
+        QCOMPARE(paintedAfter(270, 1, timer), 0);
+        QCOMPARE(paintedAfter(280, 1, f.batches.message(2, trace::MessageKind::Proposal, {}, VirtualTime::ofMs(290))),
+                 1);
+        QCOMPARE(paintedAfter(300, 3, trace::NodeKilled{}), 1);
+    }
+
+    /// While only heartbeats are under way, nothing is painted; during a cut, its age is painted once a second.
+    void anIdleEnsembleIsNotPainted() {
+        LabBench bench(5, 1);
+        TopologyCanvas canvas(bench.index, bench.view, bench);
+        canvas.resize(900, 600);
+        canvas.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&canvas));
+        PaintCount count(canvas);
+        const auto paintsIn = [&](int frames) {
+            int paints = 0;
+            for (int i = 0; i < frames; ++i) {
+                bench.pass(16);
+                canvas.setMoment(bench.index.now() + VirtualTime::ofMs(8));
+                paints += count.take();
+            }
+            return paints;
+        };
+        bench.pass(1000);
+        count.take();
+        QCOMPARE(paintsIn(300), 0);
+        bench.order("cut 5<->all");
+        const Layout split = layoutOf(bench.index.membership(), {NodeSet(0b1011110), NodeSet(0b100000)}, canvas.size());
+        QTRY_COMPARE(canvas.pointOf(NodeId{5}), split.centres.at(NodeId{5}));
+        bench.pass(20'000);
+        count.take();
+        const int paints = paintsIn(300);
+        QVERIFY2(paints >= 4 && paints <= 6, qPrintable(QString::number(paints)));
+        bench.order("heal all");
+        QVERIFY(paintsIn(300) > 0);
+    }
+
+    /// Nodes glide to the sides of a partition, and with reduced motion they jump there.
+    void aPartitionMovesNodesOnce() {
+        LabBench bench(5);
+        TopologyCanvas canvas(bench.index, bench.view, bench);
+        canvas.resize(900, 600);
+        canvas.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&canvas));
+        canvas.grab();
+        const QPointF whole = canvas.pointOf(NodeId{5});
+        const Layout split = layoutOf(bench.index.membership(), {NodeSet(0b1110), NodeSet(0b110000)}, canvas.size());
+        const QPointF there = split.centres.at(NodeId{5});
+        bench.order("cut 1,2,3<->4,5");
+        QCOMPARE(canvas.pointOf(NodeId{5}), whole);
+        QTRY_COMPARE(canvas.pointOf(NodeId{5}), there);
+        canvas.setReducedMotion(true);
+        bench.order("heal all");
+        QCOMPARE(canvas.pointOf(NodeId{5}), whole);
+    }
+
+    void arrowsShowOnlyWhileTimeStands() {
+        Fixture f;
+        f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
+        f.canvas.setMoment(VirtualTime::ofMs(15));
+        const QImage running = f.canvas.grab().toImage();
+        f.canvas.setPaused(true);
+        QVERIFY(f.canvas.grab().toImage() != running);
+        f.canvas.setPaused(false);
+        QCOMPARE(f.canvas.grab().toImage(), running);
+    }
+
+    void thePictureIsCopiedAsTextAndAsAnImage() {
+        Fixture f;
+        f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
+        f.send(1, 3, trace::MessageKind::Ping, 10, 20);
+        f.batches.add(VirtualTime::ofMs(12), 2,
+                      trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
+        f.batches.add(VirtualTime::ofMs(12), 0, trace::LinkChanged{NodeId{3}, NodeId{1}, trace::LinkState::Cut});
+        f.flush();
+        const auto trigger = [&](const QString& name) { f.canvas.findChild<QAction*>(name)->trigger(); };
+        trigger(u"copyAsText"_s);
+        const QString text = QApplication::clipboard()->text();
+        QVERIFY2(text.startsWith(u"At 0.012 s:\n"_s), qPrintable(text));
+        QVERIFY(text.contains(u"Node 2 looks for a leader."_s));
+        QVERIFY(text.contains(u"Link 3 → 1 is cut"_s));
+        QVERIFY(!text.contains(u"Link 1 → 3"_s));
+        QVERIFY(text.contains(u"1 → 2: PROPOSAL 1:5"_s));
+        QVERIFY2(!text.contains(u"PING"_s), "heartbeats are noise");
+        trigger(u"copyPicture"_s);
+        const QImage image = QApplication::clipboard()->image();
+        QCOMPARE(image.size(), f.canvas.size());
+        QVERIFY(image.pixelColor(f.centre(1)) != image.pixelColor(3, 3));
+    }
+
+    /// The spotlight leaves the selected node or message as bright as it was, and darkens everything else.
+    void spotlightIsOnWhatIsChosen() {
+        Fixture f;
+        const auto sent = f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
+        f.canvas.setMoment(VirtualTime::ofMs(15));
+        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.centre(2));
+        const auto lightness = [&](QPointF at) {
+            return f.canvas.grab().toImage().pixelColor(at.toPoint()).lightness();
+        };
+        const QPointF beside(0, 40);
+        const QPointF two = f.centre(2) + beside;
+        const QPointF three = f.centre(3) + beside;
+        const QPointF corner(3, 3);
+        const int litTwo = lightness(two);
+        const int litThree = lightness(three);
+        const int litCorner = lightness(corner);
+        f.canvas.setSpotlight(true);
+        QCOMPARE(lightness(two), litTwo);
+        const int darkThree = lightness(three);
+        QVERIFY(darkThree < litThree);
+        QVERIFY(lightness(corner) < litCorner);
+        f.state.selectNode(NodeId{3});  // as another panel does
+        QVERIFY(lightness(three) > darkThree);
+        QVERIFY(lightness(two) < litTwo);
+        f.state.selectNode(NodeId{2});
+        f.state.selectRecord(sent);
+        const QPointF message = f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.5) + QPointF(0, 18);
+        QVERIFY(lightness(two) < litTwo);
+        const int litMessage = lightness(message);
+        f.canvas.setSpotlight(false);
+        QCOMPARE(lightness(message), litMessage);
+        QCOMPARE(lightness(corner), litCorner);
+    }
+
+    void wheelZoomsAroundTheMouse() {
+        Fixture f;
+        const QPoint at = f.centre(2);
+        QWheelEvent wheel(at, f.canvas.mapToGlobal(at), {}, {0, 120}, Qt::NoButton, Qt::NoModifier, Qt::NoScrollPhase,
+                          false);
+        QCoreApplication::sendEvent(&f.canvas, &wheel);
+        QVERIFY(f.canvas.camera().scale > 1);
+        QVERIFY((f.canvas.pointOf(NodeId{2}) - at).manhattanLength() < 2);
+        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.canvas.pointOf(NodeId{3}).toPoint());
+        QCOMPARE(f.canvas.focusedNode().value, 3);
+        QTest::keyClick(&f.canvas, Qt::Key_0);
+        QCOMPARE(f.canvas.camera(), Camera{});
+        QTest::keyClick(&f.canvas, Qt::Key_Minus);
+        QVERIFY(f.canvas.camera().scale < 1);
+    }
+
+    void backgroundPansByMouseAndKey() {
+        Fixture f;
+        f.drag({20, 20}, {80, 50});
+        QCOMPARE(f.canvas.camera().shift, QPointF(60, 30));
+        QTest::keyClick(&f.canvas, Qt::Key_Right, Qt::ShiftModifier);
+        QVERIFY(f.canvas.camera().shift.x() < 60);
+    }
+
+    /// The notes beside nodes describe their processes. They are shown only in the present, and only at nodes that run.
+    void notesAreOfThePresent() {
+        Fixture f;
+        f.batches.add(VirtualTime::ofMs(5), 3, trace::NodeKilled{});
+        f.flush();
+        const QString before = f.canvas.explain(f.centre(1));
+        f.canvas.setNotes({{NodeId{1}, u"12.0 % CPU"_s}, {NodeId{3}, u"1.0 % CPU"_s}});
+        QCOMPARE(f.canvas.explain(f.centre(1)), before + u"\n12.0 % CPU"_s);
+        QVERIFY(!f.canvas.explain(f.centre(3)).contains(u"CPU"_s));
+        f.canvas.grab();
+        f.index.showMoment(VirtualTime::ofMs(1));
+        QVERIFY(!f.canvas.explain(f.centre(1)).contains(u"CPU"_s));
+        f.index.showLive();
+        f.canvas.setNotes({});
+        QCOMPARE(f.canvas.explain(f.centre(1)), before);
+    }
+
+    void theTipOfTheReturnKeyFollowsThePresent() {
+        Fixture f;
+        QTest::keyClick(&f.canvas, Qt::Key_Return);
+        QVERIFY(QToolTip::isVisible());
+        QVERIFY(!QToolTip::text().contains(u"is down"_s));
+        f.batches.add(VirtualTime::ofMs(5), 1, trace::NodeKilled{});
+        f.flush();
+        QTRY_VERIFY(QToolTip::text().startsWith(u"Node 1 is down"_s));
+    }
+
+    void faultsAreSaidWhereTheyAre() {
+        Fixture f;
+        f.batches.add(VirtualTime::ofMs(5), 0,
+                      trace::LinkDelayed{NodeId{1}, NodeId{2}, VirtualTime::ofMs(200), command::Spread::None});
+        f.batches.add(VirtualTime::ofMs(5), 0, trace::LinkClogged{NodeId{1}, NodeId{2}, VirtualTime::ofMs(1505)});
+        f.batches.add(VirtualTime::ofMs(5), 2, trace::DiskChanged{trace::DiskState::Full, 0});
+        f.batches.add(VirtualTime::ofMs(5), 2, trace::NodeSlowed{VirtualTime::ofMs(20)});
+        f.flush();
+        const QString link = f.canvas.explain(f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.7));
+        QVERIFY2(link.contains(QStringLiteral("1→2 +200 ms")), qPrintable(link));
+        QVERIFY2(link.contains(QStringLiteral("clogged, 1.5 s left")), qPrintable(link));
+        const QString node = f.canvas.explain(f.centre(2));
+        QVERIFY2(node.contains(QStringLiteral("disk full")), qPrintable(node));
+        QVERIFY2(node.contains(QStringLiteral("slow: 20 ms an event")), qPrintable(node));
+    }
+};
+
+QTEST_MAIN(TestTopologyCanvas)
+
+}  // namespace tst_topology_canvas
+
+#include "tst_topology_canvas.moc"

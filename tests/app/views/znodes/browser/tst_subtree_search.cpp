@@ -1,0 +1,106 @@
+// Tests the search below a znode: its matches, their limit, and that it can be stopped.
+#include <QAbstractItemModelTester>
+#include <QElapsedTimer>
+#include <QTest>
+
+#include "app/views/znodes/browser/subtree_search.h"
+#include "tests/support/small_ensemble.h"
+
+namespace tst_subtree_search {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QStringList paths(const SubtreeSearch& search) {
+    QStringList out;
+    for (int row = 0; row < search.rowCount(); ++row)
+        out.append(search.index(row, 0).data().toString());
+    return out;
+}
+
+}  // namespace
+
+class TstSubtreeSearch : public QObject {
+    Q_OBJECT
+
+private slots:
+    void names_and_on_request_data() {
+        test::SmallEnsemble e;
+        e.create("/a");
+        e.create("/a/Needle");
+        e.create("/a/other", "has a NEEDLE inside");
+        e.create("/needle");
+        SubtreeSearch search;
+        const QAbstractItemModelTester tester(&search, QAbstractItemModelTester::FailureReportingMode::QtTest);
+        search.start(e.tree(), u"needle"_s, false);
+        QTRY_VERIFY(!search.running());
+        QCOMPARE(paths(search), (QStringList{u"/needle"_s, u"/a/Needle"_s}));
+        search.start(e.tree(), u"a needle"_s, false);
+        QTRY_VERIFY(!search.running());
+        QCOMPARE(paths(search), QStringList{u"/a/Needle"_s});
+        search.start(e.tree(), u"needle"_s, true);
+        QTRY_VERIFY(!search.running());
+        QCOMPARE(paths(search), (QStringList{u"/needle"_s, u"/a/Needle"_s, u"/a/other"_s}));
+        search.clear();
+        QCOMPARE(search.rowCount(), 0);
+    }
+
+    void a_word_with_a_slash_is_a_piece_of_the_path() {
+        test::SmallEnsemble e;
+        for (const char* path : {"/svc", "/svc/pay", "/svc/pay/eu", "/pay"})
+            e.create(path);
+        SubtreeSearch search;
+        for (const QString& text : {u"vc/pa"_s, u"/svc/"_s}) {
+            search.start(e.tree(), text, false);
+            QTRY_VERIFY(!search.running());
+            QCOMPARE(paths(search), QStringList{u"/svc/pay"_s});
+        }
+    }
+
+    void packed_data_are_searched_as_text() {
+        test::SmallEnsemble e;
+        const QByteArray packed = QByteArray::fromHex("1f8b0800000000000203ab564a54b28a368cad05005a469cbb09000000");
+        e.create("/packed", packed.toStdString());
+        SubtreeSearch search;
+        search.start(e.tree(), u"\"a\""_s, true);
+        QTRY_VERIFY(!search.running());
+        QCOMPARE(paths(search), QStringList{u"/packed"_s});
+    }
+
+    void a_search_can_be_stopped_and_keeps_what_it_found() {
+        test::SmallEnsemble e;
+        for (int i = 0; i < 300; ++i) {
+            const std::string folder = "/f" + std::to_string(1000 + i);
+            e.create(folder);
+            for (int j = 0; j < 60; ++j)
+                e.create(folder + "/match" + std::to_string(j));
+        }
+        SubtreeSearch search;
+        search.start(e.tree(), u"match"_s, true);
+        QTRY_VERIFY(search.rowCount() > 0);
+        search.cancel();
+        const int found = search.rowCount();
+        QVERIFY(!search.running());
+        QCoreApplication::processEvents();
+        QCOMPARE(search.rowCount(), found);
+    }
+
+    void too_many_matches_end_it() {
+        test::SmallEnsemble e;
+        for (int i = 0; i < SubtreeSearch::MostMatches + 5; ++i)
+            e.create("/n" + std::to_string(100000 + i));
+        SubtreeSearch search;
+        search.start(e.tree(), u"n"_s, false);
+        QTRY_VERIFY(!search.running());
+        QCOMPARE(search.rowCount(), SubtreeSearch::MostMatches);
+    }
+};
+
+QTEST_MAIN(TstSubtreeSearch)
+
+}  // namespace tst_subtree_search
+
+#include "tst_subtree_search.moc"

@@ -1,0 +1,439 @@
+// Tests ZnodeTreeModel: its rows are the children in the tree, and an update inserts and removes only the rows that
+// changed.
+#include <QAbstractItemModelTester>
+#include <QPersistentModelIndex>
+#include <QSignalSpy>
+#include <QTest>
+#include <QThreadPool>
+
+#include "app/views/znodes/browser/znode_tree_model.h"
+#include "engine/base/rng.h"
+
+namespace tst_znode_tree_model {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Changes a tree by transactions with consecutive zxids.
+class Grower {
+public:
+    void create(const std::string& path, const std::string& data = {}) {
+        apply(tree::CreateTxn{path, tree::Data(data), tree::openAcl(), tree::ZnodeKind::Persistent, ++m_children});
+    }
+    void remove(const std::string& path) { apply(tree::DeleteTxn{path}); }
+    void set(const std::string& path, const std::string& data, int version) {
+        apply(tree::SetDataTxn{path, tree::Data(data), version});
+    }
+    const tree::Tree& tree() const { return m_tree; }
+
+private:
+    void apply(tree::TxnBody body) {
+        tree::Txn txn;
+        txn.zxid = Zxid::of(Epoch{1}, ++m_counter);
+        txn.body = std::move(body);
+        m_tree.apply(txn);
+    }
+    tree::Tree m_tree;
+    std::uint32_t m_counter = 0;
+    std::int32_t m_children = 0;
+};
+
+/// Checks the rules for item models during a test. It fetches no rows itself, because that would expand the whole tree.
+struct Tester {
+    explicit Tester(ZnodeTreeModel& model) : tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest) {
+        tester.setUseFetchMore(false);
+    }
+    QAbstractItemModelTester tester;
+};
+
+/// A few changes, or now and then hundreds, in a tree of three levels.
+void changeAtRandom(Grower& grower, Rng& rng) {
+    const auto below = [&rng](const std::string& path, unsigned names) {
+        return path + "/" + std::to_string(rng.below(names));
+    };
+    const auto changes = rng.chance(1, 10) ? 300 : rng.below(6);
+    for (std::uint64_t i = 0; i < changes; ++i) {
+        std::string path = below("", 3);
+        if (rng.chance(7, 8)) {
+            path = below(path, 4);
+            if (rng.chance(3, 4)) path = below(path, 40);
+        }
+        const auto* there = grower.tree().find(path);
+        if (there && there->childCount == 0 && rng.chance(1, 2)) {
+            grower.remove(path);
+        } else if (there) {
+            grower.set(path, std::to_string(rng.below(1000)), there->version + 1);
+        } else if (grower.tree().find(tree::parentPath(path))) {
+            grower.create(path);
+        }
+    }
+}
+
+QStringList names(const ZnodeTreeModel& model, const QModelIndex& parent) {
+    QStringList out;
+    for (int row = 0; row < model.rowCount(parent); ++row) {
+        out.append(model.index(row, ZnodeTreeModel::Name, parent).data().toString());
+    }
+    return out;
+}
+
+}  // namespace
+
+class TstZnodeTreeModel : public QObject {
+    Q_OBJECT
+
+    /// Compares the rows below `parent` with those of `wanted`, and expands in `wanted` what is expanded in `model`.
+    static void sameRows(const ZnodeTreeModel& model, const QModelIndex& parent, ZnodeTreeModel& wanted,
+                         const QModelIndex& wantedParent) {
+        QCOMPARE(names(model, parent), names(wanted, wantedParent));
+        for (int row = 0; row < model.rowCount(parent); ++row) {
+            const QModelIndex here = model.index(row, 0, parent);
+            const QModelIndex there = wanted.index(row, 0, wantedParent);
+            QCOMPARE(model.hasChildren(here), wanted.hasChildren(there));
+            QCOMPARE(here.siblingAtColumn(ZnodeTreeModel::Content).data(),
+                     there.siblingAtColumn(ZnodeTreeModel::Content).data());
+            if (model.canFetchMore(here)) continue;
+            wanted.fetchMore(there);
+            sameRows(model, here, wanted, there);
+        }
+    }
+
+    static void openSome(ZnodeTreeModel& model, const QModelIndex& parent, Rng& rng) {
+        for (int row = 0; row < model.rowCount(parent); ++row) {
+            const QModelIndex here = model.index(row, 0, parent);
+            if (rng.chance(1, 20)) model.fetchMore(here);
+            openSome(model, here, rng);
+        }
+    }
+
+private slots:
+    void a_new_tree_has_the_root_and_opens_on_demand() {
+        ZnodeTreeModel model;
+        const Tester tester(model);
+        Grower grower;
+        grower.create("/b");
+        grower.create("/a");
+        model.setTree(grower.tree());
+        QCOMPARE(names(model, {}), QStringList{u"/"_s});
+        const QModelIndex root = model.index(0, 0);
+        QVERIFY(model.hasChildren(root));
+        QCOMPARE(model.rowCount(root), 0);
+        model.fetchMore(root);
+        QCOMPARE(names(model, root), (QStringList{u"a"_s, u"b"_s, u"zookeeper"_s}));
+        QVERIFY(!model.hasChildren(model.index(0, 0, root)));
+        QVERIFY(model.hasChildren(model.index(2, 0, root)));
+    }
+
+    void an_update_inserts_and_removes_only_what_changed() {
+        ZnodeTreeModel model;
+        const Tester tester(model);
+        Grower grower;
+        for (const char* path : {"/a", "/c", "/e", "/c/x"})
+            grower.create(path);
+        model.setTree(grower.tree());
+        const QPersistentModelIndex inner(model.indexOf("/c/x"));
+        const QPersistentModelIndex kept(model.indexOf("/e"));
+        QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
+        QSignalSpy removed(&model, &QAbstractItemModel::rowsRemoved);
+        QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
+        grower.create("/b");
+        grower.create("/d1");
+        grower.create("/d2");
+        grower.remove("/a");
+        model.setTree(grower.tree());
+        QCOMPARE(names(model, model.index(0, 0)),
+                 (QStringList{u"b"_s, u"c"_s, u"d1"_s, u"d2"_s, u"e"_s, u"zookeeper"_s}));
+        QCOMPARE(inserted.size(), 2);  // b; d1 and d2
+        QCOMPARE(removed.size(), 1);
+        QCOMPARE(reset.size(), 0);
+        QVERIFY(inner.isValid());
+        QCOMPARE(model.pathOf(inner), std::string("/c/x"));
+        QCOMPARE(kept.row(), 4);
+    }
+
+    void a_leaf_that_gets_its_first_child_shows_it() {
+        ZnodeTreeModel model;
+        const Tester tester(model);
+        Grower grower;
+        grower.create("/a");
+        model.setTree(grower.tree());
+        const QPersistentModelIndex a(model.indexOf("/a"));
+        QVERIFY(!model.hasChildren(a));
+        grower.create("/a/one");
+        model.setTree(grower.tree());
+        QVERIFY(model.hasChildren(a));
+        QCOMPARE(names(model, a), QStringList{u"one"_s});
+    }
+
+    void a_closed_row_that_loses_its_children_loses_its_arrow() {
+        ZnodeTreeModel model;
+        const Tester tester(model);
+        Grower grower;
+        grower.create("/a");
+        grower.create("/a/one");
+        model.setTree(grower.tree());
+        const QPersistentModelIndex a(model.indexOf("/a"));
+        QVERIFY(model.hasChildren(a));
+        grower.remove("/a/one");
+        QSignalSpy layout(&model, &QAbstractItemModel::layoutChanged);
+        model.setTree(grower.tree());
+        QVERIFY(!model.hasChildren(a));
+        QCOMPARE(layout.size(), 1);
+    }
+
+    void changed_data_is_announced_for_that_row_alone() {
+        ZnodeTreeModel model;
+        Grower grower;
+        grower.create("/a", "old");
+        grower.create("/b", "same");
+        model.setTree(grower.tree());
+        const QModelIndex a = model.indexOf("/a");
+        QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
+        grower.set("/a", "new", 1);
+        model.setTree(grower.tree());
+        QCOMPARE(changed.size(), 1);
+        QCOMPARE(changed.first().first().toModelIndex(), a);
+        QCOMPARE(a.siblingAtColumn(ZnodeTreeModel::Content).data().toString(), u"new"_s);
+    }
+
+    void the_same_tree_again_says_nothing() {
+        ZnodeTreeModel model;
+        Grower grower;
+        grower.create("/a");
+        model.setTree(grower.tree());
+        QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
+        model.setTree(grower.tree());
+        QCOMPARE(changed.size(), 0);
+    }
+
+    void rows_after_any_changes_are_those_of_a_new_model_data() {
+        QTest::addColumn<bool>("compares");
+        QTest::newRow("one tree") << false;
+        QTest::newRow("two trees") << true;
+    }
+    void rows_after_any_changes_are_those_of_a_new_model() {
+        QFETCH(bool, compares);
+        ZnodeTreeModel model;
+        const Tester tester(model);
+        Grower here;
+        Grower there;
+        Rng rng(11);
+        for (int round = 0; round < 100; ++round) {
+            changeAtRandom(here, rng);
+            if (compares) changeAtRandom(there, rng);
+            const auto other = compares ? std::optional(there.tree()) : std::nullopt;
+            model.setTrees(here.tree(), other);
+            openSome(model, {}, rng);
+            ZnodeTreeModel fresh;
+            fresh.setTrees(here.tree(), other);
+            sameRows(model, {}, fresh, {});
+            if (QTest::currentTestFailed()) return;
+        }
+    }
+
+    void a_queue_loses_one_run_of_rows_and_gains_one() {
+        Grower grower;
+        const auto path = [](int number) { return "/item-" + std::to_string(10'000 + number); };
+        for (int i = 0; i < 1000; ++i)
+            grower.create(path(i));
+        ZnodeTreeModel model;
+        const Tester tester(model);
+        model.setTree(grower.tree());
+        model.fetchMore(model.index(0, 0));
+        for (int i = 0; i < 50; ++i) {
+            grower.remove(path(i));
+            grower.create(path(1000 + i));
+        }
+        const QSignalSpy removed(&model, &QAbstractItemModel::rowsRemoved);
+        const QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
+        model.setTree(grower.tree());
+        QCOMPARE(removed.size(), 1);
+        QCOMPARE(inserted.size(), 1);
+        QCOMPARE(model.indexOf(path(1049)).row(), 999);
+    }
+
+    void another_history_with_many_differences_replaces_the_rows_once() {
+        ZnodeTreeModel model;
+        const Tester tester(model);
+        Grower even;
+        Grower odd;
+        for (int i = 0; i < 2000; ++i) {
+            (i % 2 ? odd : even).create("/n" + std::to_string(10000 + i));
+        }
+        model.setTree(even.tree());
+        model.fetchMore(model.index(0, 0));
+        QSignalSpy removed(&model, &QAbstractItemModel::rowsRemoved);
+        model.setTree(odd.tree());
+        QCOMPARE(model.rowCount(model.index(0, 0)), 1001);
+        QVERIFY2(removed.size() < 300, qPrintable(QString::number(removed.size())));
+    }
+
+    void two_trees_side_by_side_mark_what_differs() {
+        ZnodeTreeModel model;
+        const Tester tester(model);
+        Grower here;
+        here.create("/both", "x");
+        Grower there = here;
+        here.create("/here");
+        there.create("/there");
+        there.create("/there/below");
+        there.set("/both", "y", 1);
+        model.setReplicas(u"1"_s, u"2"_s);
+        model.setTrees(here.tree(), there.tree());
+        const QModelIndex root = model.index(0, 0);
+        model.fetchMore(root);
+        QCOMPARE(names(model, root), (QStringList{u"both"_s, u"here"_s, u"there"_s, u"zookeeper"_s}));
+        const auto mark = [&](const std::string& path) {
+            return model.indexOf(path).siblingAtColumn(ZnodeTreeModel::Marked).data().toString();
+        };
+        QVERIFY(mark("/both").contains(u"data"_s));
+        QVERIFY(mark("/here").contains(u"only on 1"_s));
+        QVERIFY(mark("/there").contains(u"only on 2"_s));
+        QVERIFY(mark("/").contains(u'4'));
+        QCOMPARE(model.indexOf("/both").siblingAtColumn(ZnodeTreeModel::Content).data().toString(), u"x | y"_s);
+        QVERIFY(model.indexOf("/there/below").isValid());
+        model.setTree(here.tree());
+        QVERIFY(!model.indexOf("/there").isValid());
+        QCOMPARE(mark("/both"), QString());
+    }
+
+    void two_large_trees_are_listed_in_parts_and_compared_aside() {
+        constexpr int Count = TreeComparison::MostAtOnce;
+        const auto path = [](int number) { return "/" + std::to_string(100'000 + number); };
+        Grower here;
+        for (int i = 0; i < Count; i += 2)
+            here.create(path(i), "x");
+        Grower there = here;
+        for (int i = 1; i < Count; i += 2)
+            (i % 4 == 1 ? here : there).create(path(i));
+        there.set(path(0), "y", 1);
+        ZnodeTreeModel model;
+        model.setReplicas(u"1"_s, u"2"_s);
+        model.setTrees(here.tree(), there.tree());
+        model.fetchMore(model.index(0, 0));
+        QCOMPARE(model.rowCount(model.index(0, 0)), int{ZnodeTreeModel::Part});
+        QVERIFY(!model.comparison().isKnown());
+
+        there.remove(path(0));  // while the first pair is being compared
+        model.setTrees(here.tree(), there.tree());
+        const QPersistentModelIndex data = model.indexOf(path(0)).siblingAtColumn(ZnodeTreeModel::Content);
+        connect(&model, &ZnodeTreeModel::compared, &model, [data] { QCOMPARE(data.data().toString(), u"x"_s); });
+        QTRY_COMPARE_WITH_TIMEOUT(model.comparison().diff().kindOf(path(0)), DifferenceKind::OnlyHere, 60'000);
+        QCOMPARE(model.comparison().diff().below("/"), Count / 2 + 1);
+        QTRY_VERIFY(!model.isListing());
+        QCOMPARE(model.rowCount(model.index(0, 0)), Count + 1);
+
+        model.setReplicas(u"2"_s, u"1"_s);
+        QVERIFY2(!model.comparison().isKnown(), "the marks of another pair of replicas would be wrong");
+        model.setTrees(there.tree(), here.tree());
+        model.setTrees(here.tree(), here.tree());
+        QThreadPool::globalInstance()->waitForDone();
+        QCoreApplication::processEvents();
+        QVERIFY2(model.comparison().diff().all().empty(), "a late result replaced a newer one");
+    }
+
+    /// The thread that compares holds the last copies of the trees here, and is still freeing them when its result is
+    /// taken.
+    void each_comparison_ends_once() {
+        TreeComparison comparison;
+        const QSignalSpy changed(&comparison, &TreeComparison::changed);
+        for (int round = 1; round <= 3; ++round) {
+            std::optional<Grower> large(std::in_place);
+            for (int i = 0; i < 100'000; ++i)
+                large->create("/" + std::to_string(i));
+            comparison.compare(large->tree(), tree::Tree());
+            large.reset();
+            comparison.clear();
+            while (QThreadPool::globalInstance()->activeThreadCount() > 0)
+                QCoreApplication::processEvents();
+            QCoreApplication::processEvents();
+        }
+        QCOMPARE(changed.size(), 0);
+    }
+
+    void a_filter_shows_some_children_of_one_folder() {
+        ZnodeTreeModel model;
+        const Tester tester(model);
+        Grower grower;
+        for (const char* path : {"/apple", "/apple/pie", "/banana", "/Apricot"})
+            grower.create(path);
+        model.setTree(grower.tree());
+        model.fetchMore(model.index(0, 0));
+        model.setFilter("/", u"ap"_s);
+        QCOMPARE(names(model, model.index(0, 0)), (QStringList{u"Apricot"_s, u"apple"_s}));
+        QCOMPARE(model.filteredCount(), 2);
+        QVERIFY(model.indexOf("/apple/pie").isValid());
+        QVERIFY(!model.indexOf("/banana").isValid());
+        grower.create("/grape");
+        grower.create("/kiwi");
+        model.setTree(grower.tree());
+        QCOMPARE(model.filteredCount(), 3);
+        model.setFilter({}, {});
+        QCOMPARE(model.rowCount(model.index(0, 0)), 6);
+    }
+
+    void a_large_folder_is_listed_in_parts_while_it_changes() {
+        constexpr int Part = ZnodeTreeModel::Part;
+        ZnodeTreeModel model;
+        Grower grower;
+        const auto path = [](int number) { return "/" + std::to_string(100'000 + number); };
+        for (int i = 0; i < Part * 5 / 2; ++i)
+            grower.create(path(i));
+        const auto children = [&grower](const QString& filter) {
+            QStringList out;
+            for (const std::string& name : grower.tree().children("/"))
+                out << QString::fromStdString(name);
+            return out.filter(filter);
+        };
+        model.setTree(grower.tree());
+        const QPersistentModelIndex top = model.index(0, 0);
+        model.fetchMore(top);
+        QCOMPARE(model.rowCount(top), Part);
+        const QPersistentModelIndex chosen = model.indexOf(path(2 * Part + 777));
+        for (int i = 0; i < 2 * Part; i += 11)
+            grower.remove(path(i));
+        model.setTree(grower.tree());
+        std::size_t round = 0;
+        for (const QString& filter : {QString(), u"7"_s, QString()}) {
+            model.setFilter("/", filter);
+            grower.create("/0" + filter.toStdString() + std::string(++round, '-'));
+            model.setTree(grower.tree());
+            QTRY_VERIFY_WITH_TIMEOUT(!model.isListing(), 60'000);
+            QCOMPARE(names(model, top), children(filter));
+            QCOMPARE(model.pathOf(chosen), path(2 * Part + 777));
+        }
+    }
+
+    void clearing_leaves_no_row() {
+        ZnodeTreeModel model;
+        const Tester tester(model);
+        Grower grower;
+        model.setTree(grower.tree());
+        model.clear();
+        QCOMPARE(model.rowCount(), 0);
+        QVERIFY(!model.indexOf("/").isValid());
+    }
+
+    void a_hundred_thousand_children_open_and_update_without_a_stall() {
+        ZnodeTreeModel model;
+        Grower grower;
+        for (int i = 0; i < 100'000; ++i)
+            grower.create("/n" + std::to_string(1'000'000 + i));
+        model.setTree(grower.tree());
+        model.fetchMore(model.index(0, 0));
+        QTRY_COMPARE_WITH_TIMEOUT(model.rowCount(model.index(0, 0)), 100'001, 60'000);
+        grower.create("/n1050000a");
+        grower.remove("/n1000007");
+        model.setTree(grower.tree());
+        QCOMPARE(model.rowCount(model.index(0, 0)), 100'001);
+    }
+};
+
+QTEST_MAIN(TstZnodeTreeModel)
+
+}  // namespace tst_znode_tree_model
+
+#include "tst_znode_tree_model.moc"

@@ -1,0 +1,170 @@
+// Tests the formats in which znode data are shown: showing and reading back changes no byte, an error names its place,
+// and the pretty view keeps every token.
+#include <QJsonDocument>
+#include <QTest>
+
+#include "app/views/znodes/editor/data_format.h"
+
+namespace tst_data_format {
+
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TstDataFormat : public QObject {
+    Q_OBJECT
+
+private slots:
+    void formattingDoesNotMultiplyDeeplyNestedData() {
+        const QString json = u"["_s.repeated(1000) + u"1,"_s.repeated(5000) + u"1"_s + u"]"_s.repeated(1000);
+        QVERIFY(canBeFormatted(json.toStdString()));
+        const DataView view{DataFormat::Json, true};
+        const QString shown = shownText(json.toStdString(), view);
+        QVERIFY(shown.size() < 40 * json.size());
+        QVERIFY(bytesOfText(shown, view, json.toStdString()) == json.toStdString());
+        const QString xml = u"<a>"_s.repeated(2000) + u"</a>"_s.repeated(2000);
+        QVERIFY(formattedXml(xml) == xml);
+    }
+
+    void limitsTheSumOfXmlEntityExpansions() {
+        const auto document = [](int references) {
+            return u"<!DOCTYPE a [<!ENTITY e \"%1\">]><a>%2</a>"_s.arg(QString(4000, u'x'),
+                                                                       u"&e;"_s.repeated(references));
+        };
+        QVERIFY(!problemIn(document(10), DataFormat::Xml));
+        QVERIFY(problemIn(document(1000), DataFormat::Xml));
+        QVERIFY(formattedXml(document(1000)) == document(1000));
+        QVERIFY(!problemIn(u"<a>%1</a>"_s.arg(u"&amp;&#65;"_s.repeated(200'000)), DataFormat::Xml));
+    }
+
+    void text_with_dos_line_ends_has_a_preview() {
+        QCOMPARE(previewOf(qs::tree::Data("one\r\ntwo\r\n")), u"one two"_s);
+        for (const char* begin : {"", "1", "12"}) {  // the part that is looked at may end between CR and LF
+            std::string text = begin;
+            while (text.size() < 10'000)
+                text += "a\r\n";
+            QVERIFY(previewOf(qs::tree::Data(text)).contains(u"a a a"_s));
+        }
+        QCOMPARE(previewOf(qs::tree::Data(std::string(5000, '\0'))), u"5000 byte(s)"_s);
+    }
+
+    void the_format_follows_the_bytes_data() {
+        QTest::addColumn<QByteArray>("bytes");
+        QTest::addColumn<int>("format");
+        QTest::newRow("empty") << QByteArray() << int(DataFormat::Text);
+        QTest::newRow("words") << QByteArray("hello") << int(DataFormat::Text);
+        QTest::newRow("json") << QByteArray(" {\"a\": 1}") << int(DataFormat::Json);
+        QTest::newRow("broken json") << QByteArray("{\"a\": }") << int(DataFormat::Text);
+        QTest::newRow("xml") << QByteArray("<a><b/></a>") << int(DataFormat::Xml);
+        QTest::newRow("broken xml") << QByteArray("<a><b></a>") << int(DataFormat::Text);
+        QTest::newRow("binary") << QByteArray("\0\1", 2) << int(DataFormat::Hex);
+        QTest::newRow("dos line ends") << QByteArray("a\r\nb\r\n") << int(DataFormat::Text);
+        QTest::newRow("mixed line ends") << QByteArray("a\r\nb\n") << int(DataFormat::Text);
+        QTest::newRow("a lone carriage return") << QByteArray("a\rb\r\n") << int(DataFormat::Hex);
+    }
+    void the_format_follows_the_bytes() {
+        QFETCH(QByteArray, bytes);
+        QFETCH(int, format);
+        QCOMPARE(int(formatFor(bytes.toStdString())), format);
+    }
+
+    void every_format_gives_the_bytes_back() {
+        for (const std::string& bytes :
+             {std::string("a\r\nb\r\n"), std::string("one\ntwo\r\nthree\n"), std::string("{\"x\":[1, 2]}"),
+              std::string(" {\"x\" :[ ],\t\"y\":\"a\\\"b, c\"}\r\n"), std::string("[]"), std::string("{\n \"a\": 1}"),
+              std::string("\0\xff", 2), std::string("<a/>"), std::string("\xe9\xaa\x8c")}) {
+            const DataView view{formatFor(bytes), canBeFormatted(bytes)};
+            const auto back = bytesOfText(shownText(bytes, view), view, bytes);
+            QVERIFY(back);
+            QVERIFY2(*back == bytes, back->c_str());
+        }
+    }
+
+    void untouched_lines_keep_their_ends() {
+        const std::string mixed = "one\ntwo\r\nthree\nfour";
+        const auto changed = [&](const QString& text) { return *bytesOfText(text, {}, mixed); };
+        QCOMPARE(changed(u"one\ntwo\nnew\nthree\nfour"_s), std::string("one\ntwo\r\nnew\r\nthree\nfour"));
+        QCOMPARE(changed(u"two\nthree\n"_s), std::string("two\r\nthree\n"));
+        QCOMPARE(changed(u"ONE\ntwo\nTHREE\nfour"_s), std::string("ONE\ntwo\r\nTHREE\nfour"));
+        QCOMPARE(changed({}), std::string());
+    }
+
+    void formatted_json_is_saved_with_its_own_white_space_data() {
+        QTest::addColumn<QString>("before");
+        QTest::addColumn<QString>("from");
+        QTest::addColumn<QString>("to");
+        QTest::addColumn<QString>("after");
+        QTest::newRow("compact") << u"{\"b\":1,\"a\":[1,2]}"_s << u"\"b\": 1"_s << u"\"b\": 1,\n  \"c\": {\"d\": 0}"_s
+                                 << u"{\"b\":1,\"c\":{\"d\":0},\"a\":[1,2]}"_s;
+        QTest::newRow("with spaces") << u"{\"b\": 1, \"a\":2}\n"_s << u"1"_s << u"1,\n\"c\":3"_s
+                                     << u"{\"b\": 1, \"c\": 3, \"a\":2}\n"_s;
+        QTest::newRow("white space alone") << u"{\"b\": 1}"_s << u"1"_s << u"  1"_s << u"{\"b\": 1}"_s;
+        QTest::newRow("in a string") << u"[\"a b\"]"_s << u"a b"_s << u"a  b"_s << u"[\"a  b\"]"_s;
+        QTest::newRow("broken") << u"[1]"_s << u"1"_s << u"1 2"_s << u"[1 2]"_s;
+        QTest::newRow("broken before a value") << u"[1]"_s << u"1"_s << u"2 1"_s << u"[2 1]"_s;
+        QTest::newRow("at two places") << u"[1, 2, 3 ,4 ]"_s << u"\n  2,\n  3"_s << u"5,2,6"_s << u"[1, 5, 2, 6 ,4 ]"_s;
+        QTest::newRow("emptied") << u"[1]\n"_s << u"[\n  1\n]"_s << QString() << QString();
+    }
+    void formatted_json_is_saved_with_its_own_white_space() {
+        QFETCH(QString, before);
+        QFETCH(QString, from);
+        QFETCH(QString, to);
+        QFETCH(QString, after);
+        constexpr DataView Formatted{DataFormat::Json, true};
+        QString text = shownText(before.toStdString(), Formatted);
+        text.replace(from, to);
+        QCOMPARE(QString::fromStdString(*bytesOfText(text, Formatted, before.toStdString())), after);
+    }
+
+    void a_mistake_has_a_place() {
+        const auto json = problemIn(u"{\n  \"a\": 1,\n  \"b\" 2\n}"_s, DataFormat::Json);
+        QVERIFY(json);
+        QCOMPARE(json->line, 3);
+        QVERIFY(!json->words.isEmpty());
+        const auto xml = problemIn(u"<a>\n  <b>\n</a>"_s, DataFormat::Xml);
+        QVERIFY(xml);
+        QCOMPARE(xml->line, 3);
+        const auto hex = problemIn(u"00 ff\n0g"_s, DataFormat::Hex);
+        QVERIFY(hex);
+        QCOMPARE(hex->line, 2);
+        QCOMPARE(hex->column, 2);
+        QVERIFY(problemIn(u"00 f"_s, DataFormat::Hex));
+        QVERIFY(!problemIn(u"{"_s, DataFormat::Text));
+        QVERIFY(!problemIn(u"{}"_s, DataFormat::Json));
+    }
+
+    void json_is_what_qt_reads_as_json() {
+        for (const char* text :
+             {"[]",         " {} ",     "[-0.5e+3,0,true,false,null,\"\\u00e9\\n\\\"\",{\"a\":{\"b\":[]}}]",
+              "",           "1",        "[",
+              "[1,]",       "[,1]",     "[1 2]",
+              "[01]",       "[-]",      "[1e]",
+              "[tru]",      "[\"a",     "[\"\\u12\"]",
+              "{\"a\"}",    "{\"a\":}", "{1:2}",
+              "{\"a\":1,}", "[}",       "[]]",
+              "[] x",       "[\"\\"})
+            QVERIFY2(QJsonDocument::fromJson(text).isNull() ==
+                         problemIn(QString::fromUtf8(text), DataFormat::Json).has_value(),
+                     text);
+        QVERIFY(problemIn(QString(100'000, u'['), DataFormat::Json));
+    }
+
+    void characters_that_an_editor_changes_are_no_text() {
+        for (const char* bytes : {"a\u00a0", "\u2028", "\u2029", "\ufdd0", "\ufff8", "\ufeffa", "\xe9", "\xed\xa0\x80"})
+            QVERIFY2(!isEditableText(bytes), bytes);
+        QVERIFY(isEditableText("\u00a1\u2026\uff0c😀"));
+    }
+
+    void formatted_text_keeps_every_token() {
+        const QString text = u"{\"z\":1.50,\"a\":[ ],\"s\":\"x, {y}\\\"\",\"n\":{\"big\":12345678901234567890}}"_s;
+        QCOMPARE(shownText(text.toStdString(), {DataFormat::Json, true}),
+                 u"{\n  \"z\": 1.50,\n  \"a\": [],\n  \"s\": \"x, {y}\\\"\",\n  \"n\": {\n    \"big\": "
+                 u"12345678901234567890\n  }\n}"_s);
+        QCOMPARE(formattedXml(u"<a x=\"1\"><b>t</b></a>"_s), u"<a x=\"1\">\n  <b>t</b>\n</a>"_s);
+    }
+};
+
+QTEST_MAIN(TstDataFormat)
+
+}  // namespace tst_data_format
+
+#include "tst_data_format.moc"

@@ -1,0 +1,65 @@
+// Tests the ways to read data that cannot be edited: each with an example, and with data that it does not fit.
+#include <QTest>
+
+#include "app/views/znodes/editor/data_reading.h"
+
+namespace tst_data_reading {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TstDataReading : public QObject {
+    Q_OBJECT
+
+    static std::string bytes(const char* hex) { return QByteArray::fromHex(hex).toStdString(); }
+
+private slots:
+    void a_packed_text_is_unpacked_and_formatted() {
+        const std::string packed = bytes("1f8b0800000000000203ab564a54b28a368cad05005a469cbb09000000");
+        QCOMPARE(readingOf(packed, Reading::Unpacked).value(), u"{\n  \"a\": [\n    1\n  ]\n}"_s);
+        QVERIFY(!readingOf(packed.substr(0, packed.size() - 1), Reading::Unpacked));
+        QVERIFY(!readingOf("text", Reading::Unpacked));
+        std::string huge = packed;  // says that it unpacks to 16 MB
+        huge.replace(huge.size() - 4, 4, std::string("\0\0\0\x01", 4));
+        QVERIFY(!readingOf(huge, Reading::Unpacked));
+    }
+
+    void base64_is_decoded() {
+        QCOMPARE(readingOf("aGVsbG8gd29ybGQ=\n", Reading::Decoded).value(), u"hello world"_s);
+        QCOMPARE(readingOf("AP8=", Reading::Decoded).value(), u"00000  00 ff                    ··"_s);
+        QVERIFY(!readingOf("not base64!", Reading::Decoded));
+        QVERIFY(!readingOf("", Reading::Decoded));
+    }
+
+    void numbers_are_read_in_both_orders() {
+        QCOMPARE(readingOf(bytes("0000002a"), Reading::Numbers).value(),
+                 u"32 bits, big endian: 42\n32 bits, little endian: 704643072"_s);
+        const QString time = readingOf(bytes("0000019b4e3ddaa4"), Reading::Numbers).value();
+        QVERIFY2(time.contains(u"64 bits, big endian: 1766"_s) && time.contains(u"ms since 1970: 2025-12-"_s),
+                 qPrintable(time));
+        QVERIFY(readingOf(bytes("ffffffff"), Reading::Numbers)->contains(u"without a sign: 4294967295"_s));
+        QVERIFY(readingOf("1766611234567\n", Reading::Numbers)->contains(u"2025-12-24 21:20:34.567 UTC"_s));
+        QVERIFY(!readingOf("12345 apples", Reading::Numbers));
+    }
+
+    void other_encodings_and_line_ends_are_plain_text() {
+        QVERIFY(readingOf("caf\xe9", Reading::Plain));
+        QCOMPARE(readingOf("one\rtwo\r\nthree", Reading::Plain).value(), u"one↵\ntwo\nthree"_s);
+        QVERIFY(!readingOf("café", Reading::Plain));               // the editor takes it
+        QVERIFY(!readingOf(bytes("cafe00babe"), Reading::Plain));  // no text at all
+    }
+
+    void single_bytes_have_an_end() {
+        QCOMPARE(readingOf("hello\nworld", Reading::Characters).value(),
+                 u"00000  68 65 6c 6c 6f 0a 77 6f  hello·wo\n00008  72 6c 64                 rld"_s);
+        const QString all = readingOf(std::string(100'000, 'x'), Reading::Characters).value();
+        QVERIFY(all.endsWith(u"… 34464 more bytes"_s) || all.endsWith(u"… 34464 more byte(s)"_s));
+    }
+};
+
+QTEST_MAIN(TstDataReading)
+
+}  // namespace tst_data_reading
+
+#include "tst_data_reading.moc"

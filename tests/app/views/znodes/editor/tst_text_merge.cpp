@@ -1,0 +1,134 @@
+// Tests the three-way merge by lines, and the places at which texts differ.
+#include <QTest>
+
+#include "app/views/znodes/editor/text_merge.h"
+#include "engine/base/rng.h"
+
+namespace tst_text_merge {
+
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TstTextMerge : public QObject {
+    Q_OBJECT
+
+private slots:
+    void merges_data() {
+        QTest::addColumn<QString>("base");
+        QTest::addColumn<QString>("mine");
+        QTest::addColumn<QString>("theirs");
+        QTest::addColumn<QString>("merged");
+        QTest::addColumn<int>("conflicts");
+        QTest::newRow("nothing changed") << u"a\nb"_s << u"a\nb"_s << u"a\nb"_s << u"a\nb"_s << 0;
+        QTest::newRow("only mine") << u"a\nb"_s << u"a\nB"_s << u"a\nb"_s << u"a\nB"_s << 0;
+        QTest::newRow("only theirs") << u"a\nb"_s << u"a\nb"_s << u"A\nb"_s << u"A\nb"_s << 0;
+        QTest::newRow("different places") << u"a\nb\nc"_s << u"A\nb\nc"_s << u"a\nb\nC\nd"_s << u"A\nb\nC\nd"_s << 0;
+        QTest::newRow("both alike") << u"a\nb"_s << u"a\nX"_s << u"a\nX"_s << u"a\nX"_s << 0;
+        QTest::newRow("both otherwise") << u"a\nb\nc"_s << u"a\nM\nc"_s << u"a\nT\nc"_s << u"a\nM\nc"_s << 1;
+        QTest::newRow("one line") << u"a"_s << u"m"_s << u"t"_s << u"m"_s << 1;
+        QTest::newRow("theirs deleted, mine added elsewhere")
+            << u"a\nb\nc"_s << u"0\na\nb\nc"_s << u"a\nc"_s << u"0\na\nc"_s << 0;
+        QTest::newRow("neighbours") << u"a\nb\nc"_s << u"a\nM\nc"_s << u"T\nb\nC"_s << u"T\nM\nC"_s << 0;
+        QTest::newRow("added behind a change") << u"a\nb"_s << u"a\nM\nb"_s << u"A\nB"_s << u"A\nM\nB"_s << 0;
+        QTest::newRow("deleted beside a change") << u"a\nb\nc"_s << u"a\nc"_s << u"a\nb\nC"_s << u"a\nC"_s << 0;
+        QTest::newRow("a conflict beside a change")
+            << u"a\nb\nc"_s << u"a\nM\nc"_s << u"a\nT\nC"_s << u"a\nM\nC"_s << 1;
+        QTest::newRow("two lines of one conflict") << u"a\nb"_s << u"M\nN"_s << u"T\nU"_s << u"M\nN"_s << 1;
+        QTest::newRow("both add at one place") << u"a\nb"_s << u"a\nM\nb"_s << u"a\nT\nb"_s << u"a\nM\nb"_s << 1;
+        QTest::newRow("both add the same") << u"a\nb"_s << u"a\nX\nb"_s << u"a\nX\nb"_s << u"a\nX\nb"_s << 0;
+        QTest::newRow("one adds it with a change") << u"a\nb"_s << u"A\nX\nb"_s << u"a\nX\nb"_s << u"A\nX\nb"_s << 1;
+        QTest::newRow("changed and deleted") << u"a\nb\nc"_s << u"a\nM\nc"_s << u"a\nc"_s << u"a\nM\nc"_s << 1;
+        QTest::newRow("empty base") << QString() << u"m"_s << QString() << u"m"_s << 0;
+    }
+    void merges() {
+        QFETCH(QString, base);
+        QFETCH(QString, mine);
+        QFETCH(QString, theirs);
+        QFETCH(QString, merged);
+        QFETCH(int, conflicts);
+        const MergeResult result = mergeLines(base, mine, theirs);
+        QCOMPARE(result.text, merged);
+        QCOMPARE(result.conflicts, conflicts);
+    }
+
+    void the_first_conflict_is_counted_in_the_merged_text() {
+        QCOMPARE(mergeLines(u"a\nb\nc"_s, u"a\nb\nM"_s, u"0\na\nb\nT"_s).firstConflict, 4);
+    }
+
+    void a_comma_before_a_new_last_key_is_no_conflict() {
+        const auto json = [](const QString& end) {
+            return u"{\n  \"a\": [\n    1,\n    2\n  ],\n  \"log\": %1\n}\n"_s.arg(end);
+        };
+        const MergeResult merged = mergeJsonLines(json(u"1"_s), json(u"2"_s), json(u"1,\n  \"region\": {}"_s));
+        QCOMPARE(merged.text, json(u"2,\n  \"region\": {}"_s));
+        QCOMPARE(merged.conflicts, 0);
+    }
+
+    void changes_far_apart_in_a_long_text_are_told_apart() {
+        QString base;
+        for (int i = 0; i < 50'000; ++i)
+            base += u"<%1>\n"_s.arg(i);
+        const auto changed = [](QString text, int line) { return text.replace(u"<%1>"_s.arg(line), u"new"_s); };
+        const QString mine = changed(changed(base, 1), 49'000);
+        const MergeResult result = mergeLines(base, mine, changed(base, 20'000));
+        QCOMPARE(result.conflicts, 0);
+        QVERIFY(result.text == changed(mine, 20'000));
+    }
+
+    void a_long_paste_leaves_the_other_lines_matched() {
+        const QString pasted = u"pasted\n"_s.repeated(5000);
+        const MergeResult result = mergeLines(u"a\nb\nc\nd\ne"_s, pasted + u"a\nb\nc\nd\nE"_s, u"a\nb\nC\nd\ne"_s);
+        QCOMPARE(result.conflicts, 0);
+        QVERIFY(result.text == pasted + u"a\nb\nC\nd\nE"_s);
+    }
+
+    void as_many_lines_are_matched_as_by_the_table_of_all_pairs() {
+        qs::Rng rng(1);
+        const QString letters = u"abc"_s;
+        const auto anyLines = [&] {
+            TextLines out(static_cast<qsizetype>(rng.below(12)));
+            for (QStringView& line : out)
+                line = QStringView(letters).sliced(static_cast<qsizetype>(rng.below(3)), 1);
+            return out;
+        };
+        for (int round = 0; round < 5000; ++round) {
+            const TextLines a = anyLines();
+            const TextLines b = anyLines();
+            int longest[13][13] = {};
+            for (int i = 0; i < a.size(); ++i)
+                for (int j = 0; j < b.size(); ++j)
+                    longest[i + 1][j + 1] =
+                        a[i] == b[j] ? longest[i][j] + 1 : std::max(longest[i][j + 1], longest[i + 1][j]);
+            int matched = 0;
+            int last = -1;
+            for (int line = -1; const int origin : originsOf(a, b)) {
+                ++line;
+                if (origin < 0) continue;
+                QVERIFY(origin > std::exchange(last, origin) && a[line] == b[origin]);
+                ++matched;
+            }
+            QCOMPARE(matched, longest[a.size()][b.size()]);
+        }
+    }
+
+    void differences_lie_between_the_common_lines() {
+        const auto between = [](const QString& base, const QString& text) {
+            std::vector<std::pair<LineRun, LineRun>> out;
+            const TextLines lines = linesOf(base);
+            for (const TextDifference& place :
+                 differencesOf({originsOf(lines, lines), originsOf(linesOf(text), lines)}))
+                out.emplace_back(place[0], place[1]);
+            return out;
+        };
+        using Places = std::vector<std::pair<LineRun, LineRun>>;
+        QCOMPARE(between(u"a\nb\nc"_s, u"a\nX\nc\nd"_s), (Places{{{1, 2}, {1, 2}}, {{3, 3}, {3, 4}}}));
+        QCOMPARE(between(u"a\nb"_s, u"b"_s), (Places{{{0, 1}, {0, 0}}}));
+        QCOMPARE(between(u"a"_s, u"a"_s), Places());
+    }
+};
+
+QTEST_MAIN(TstTextMerge)
+
+}  // namespace tst_text_merge
+
+#include "tst_text_merge.moc"

@@ -1,0 +1,805 @@
+// Tests the workspace Compare: its buttons lead to the figures that the same comparison has without a window.
+#include <QAbstractButton>
+#include <QAction>
+#include <QApplication>
+#include <QDesktopServices>
+#include <QHelpEvent>
+#include <QLabel>
+#include <QMenu>
+#include <QSignalSpy>
+#include <QTest>
+#include <QToolButton>
+#include <QToolTip>
+#include <QUrl>
+
+#include "app/model/store/text.h"
+#include "app/ui/frame/sentence_bar.h"
+#include "app/ui/style/theme.h"
+#include "app/workspaces/compare/cap_words.h"
+#include "app/workspaces/compare/compare.h"
+#include "app/workspaces/compare/compare_band.h"
+#include "app/workspaces/compare/compare_page.h"
+#include "app/workspaces/compare/compare_words.h"
+#include "app/workspaces/compare/distance_plots.h"
+#include "app/workspaces/compare/followed_run.h"
+#include "app/workspaces/compare/preset.h"
+
+namespace tst_compare {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int PatienceMs = 60'000;  ///< other load may slow the machine down
+
+struct Bench {
+    LiveFacts live;
+    std::shared_ptr<KeptComparison> kept = std::make_shared<KeptComparison>();
+    std::optional<scenario::Scenario> explored;
+    std::unique_ptr<QWidget> widget{makePage()};
+    ComparePage& page = static_cast<ComparePage&>(*widget);
+
+    QWidget* makePage() {
+        return compareWorkspace(live, kept, [this](const scenario::Scenario& run) { explored = run; }).make();
+    }
+    Bench() {
+        page.comparison().setSpeed(20);
+        page.resize(1280, 650);
+        page.show();
+    }
+    void press(const char* name) {
+        auto* button = page.findChild<QAbstractButton*>(QLatin1String(name));
+        QVERIFY2(button->isEnabled(), name);
+        button->click();
+    }
+    bool passes(VirtualTime moment) {
+        return QTest::qWaitFor([&] { return page.shown() && page.shown()->now >= moment; }, PatienceMs);
+    }
+    /// Lets the clients ask until that moment.
+    void runTo(int ms) {
+        QVERIFY(passes(page.comparison().plan().load.from));
+        press("compareStart");
+        QVERIFY(passes(VirtualTime::ofMs(ms)));
+    }
+    /// Waits until the comparison thread has applied every earlier request. The first new moment may have been in
+    /// progress already, so this waits for a second one.
+    void catchUp() {
+        for (int i = 0; i < 2; ++i) {
+            const ComparedMomentPtr before = page.comparison().newest();
+            page.comparison().show(std::nullopt);
+            QVERIFY(QTest::qWaitFor([&] { return page.comparison().newest() != before; }, PatienceMs));
+        }
+    }
+    /// Stops time, and waits until the page shows the moment at which it stands.
+    void pause() {
+        press("comparePause");
+        catchUp();
+        const VirtualTime end = page.comparison().present()->now;
+        QVERIFY(QTest::qWaitFor([&] { return page.shown()->now == end; }, PatienceMs));
+    }
+    bool showsCut(bool is) {
+        return QTest::qWaitFor([&] { return page.shown() && (page.shown()->cut() != nullptr) == is; }, PatienceMs);
+    }
+};
+
+QString figuresOf(const compare::Availability& available, compare::Consistency consistency,
+                  const compare::OldReads& old, std::size_t atRisk, const compare::Lost& lost,
+                  const compare::Latency& writes, const compare::Latency& reads) {
+    return u"%1 of %2, %3, %4 old by %5, %6 at risk, %7 lost, %8 writes in %9, "_s.arg(available.together.answered)
+               .arg(available.together.due)
+               .arg(QLatin1String(toString(consistency).data()))
+               .arg(old.count)
+               .arg(old.oldest.us)
+               .arg(atRisk)
+               .arg(lost.count())
+               .arg(writes.count)
+               .arg(writes.median.us) +
+           u"%1 reads in %2"_s.arg(reads.count).arg(reads.most99.us);
+}
+
+}  // namespace
+
+class TstCompare : public QObject {
+    Q_OBJECT
+
+signals:
+    void opened(const QUrl& url);
+
+private slots:
+    void a_click_on_start_and_one_on_cut_give_the_figures_of_the_run_without_a_window() {
+        Bench b;
+        QVERIFY(b.passes(b.page.comparison().plan().load.from));
+        b.press("compareStart");
+        QVERIFY(b.passes(VirtualTime::ofMs(6000)));
+        b.press("compareCut");
+        QVERIFY(b.showsCut(true));
+        const QList<QLabel*> labels = b.page.findChildren<QLabel*>();
+        QVERIFY(std::ranges::any_of(labels, [](const QLabel* label) {
+            return label->isVisible() && label->text() == u"Cuts happen. You choose only what to give up in one."_s;
+        }));
+        const VirtualTime since = b.page.shown()->cut()->since;
+        QVERIFY(b.passes(since + VirtualTime::ofMs(6000)));
+        const ComparedMomentPtr last = b.page.shown();
+        compare::Plan plan = b.page.comparison().plan();
+        plan.script.push_back({since, "cut 1,2<->3,4,5"});
+        compare::Comparison alone(plan);
+        alone.runUntil(last->now);
+        for (std::size_t i = 0; i < last->systems.size(); ++i) {
+            const compare::System& system = alone.systems()[i];
+            const compare::History& history = system.history();
+            const ComparedMeters& shown = last->systems[i].meters;
+            QVERIFY(system.refusals().empty());
+            QCOMPARE(figuresOf(shown.whole, shown.consistency, shown.oldReads, shown.atRisk, shown.lost,
+                               shown.allWrites, shown.allReads),
+                     figuresOf(compare::availabilityOf(history, plan.load.deadline, {}, last->now),
+                               compare::consistencyOf(history, system.lineage()), compare::oldReadsIn(history),
+                               system.atRisk(), compare::lostIn(history, system.lineage(), system.cuts()),
+                               compare::latencyOf(history, true), compare::latencyOf(history, false)));
+        }
+        const ComparedSystem& zab = last->systems.at(0);
+        const ComparedSystem& store = last->systems.at(1);
+        QCOMPARE(meterLinesOf(zab, *last).front().value, u"60 %"_s);
+        QCOMPARE(meterLinesOf(store, *last).front().value, u"100 %"_s);
+        QCOMPARE(zab.meters.atRisk, std::size_t{0});
+        QVERIFY(store.meters.atRisk > 0);
+        QCOMPARE(answerWords(zab.answers.back(), 5), u"3 of 5 nodes answer"_s);
+        QCOMPARE(answerWords(store.answers.back(), 5), u"all nodes answer"_s);
+        QVERIFY(!zab.values.at(0)->isEmpty() && zab.values.at(1)->isEmpty());
+        QVERIFY(!store.values.at(0)->isEmpty() && !store.values.at(1)->isEmpty());
+    }
+
+    /// Each entry of the menu makes the cut that it names, in both systems, also after another cut.
+    void every_cut_has_the_sides_that_it_names() {
+        Bench b;
+        QVERIFY(b.passes(b.page.comparison().plan().load.from));
+        b.press("compareStart");
+        QVERIFY(b.passes(VirtualTime::ofMs(4000)));
+        const QList<QAction*> entries = b.page.findChild<QMenu*>(u"compareFaults"_s)->actions();
+        for (QAction* entry : entries.first(4)) {
+            const std::size_t before = b.page.shown()->cuts.size();
+            entry->trigger();
+            QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->cuts.size() > before; }, PatienceMs));
+            const QString sizes = sizesOf(*b.page.shown()->cut());
+            QVERIFY2(entry->text().startsWith(sizes + u','), qPrintable(entry->text() + u" makes "_s + sizes));
+            for (const ComparedSystem& system : b.page.shown()->systems)
+                QCOMPARE(system.scene.islands.size(), b.page.shown()->cut()->sides.size());
+            QVERIFY(b.passes(b.page.shown()->now + VirtualTime::ofMs(4000)));
+        }
+        b.press("compareHeal");
+        QVERIFY(b.showsCut(false));
+        QVERIFY(!b.page.findChild<QAbstractButton*>(u"compareHeal"_s)->isEnabled());
+        b.press("compareStart");
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->cuts.empty(); }, PatienceMs));
+    }
+
+    /// The nodes move apart in steps, and both systems tell what each step costs.
+    void distance_is_a_fault_that_cuts_nothing() {
+        Bench b;
+        b.runTo(4000);
+        b.page.findChild<QMenu*>(u"compareFaults"_s)->actions().last()->trigger();
+        QVERIFY(b.passes(VirtualTime::ofMs(30'000)));
+        const ComparedMomentPtr moment = b.page.shown();
+        QVERIFY(!moment->lastCut());
+        QCOMPARE(moment->distances.size(), std::size_t{5});
+        QCOMPARE(faultWords(*moment), u"320 ms to a quorum and back"_s);
+        QVERIFY(moment->systems[0].meters.writes.median >= VirtualTime::ofMs(300));
+        QVERIFY(moment->systems[1].meters.writes.median < VirtualTime::ofMs(20));
+        QVERIFY(moment->systems[0].served.size() > 15);
+        b.press("compareHeal");
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->faults.isEmpty(); }, PatienceMs));
+    }
+
+    /// They would hide the names and the numbers of the axes.
+    void names_of_marks_stay_inside_the_plot() {
+        const QRectF room(44, 26, 300, 200);
+        for (const qreal x : {room.left(), room.center().x(), room.right()}) {
+            for (const qreal y : {room.top(), room.top() + 10, room.center().y(), room.bottom()}) {
+                const QRectF label = DistancePlots::labelOf({x, y}, room);
+                QVERIFY(room.contains(label));
+                QVERIFY(!label.contains(QPointF(x, y)));
+            }
+        }
+    }
+
+    /// A proof of two to four lines. A click on one of them shows its moment, and time waits there.
+    void a_verdict_has_a_proof_that_leads_into_the_past() {
+        Bench b;
+        b.runTo(5000);
+        b.press("compareCut");
+        QVERIFY(b.passes(VirtualTime::ofMs(12'000)));
+        auto* why = b.page.findChild<QAction*>(u"compareWhy"_s);
+        QVERIFY(why->isEnabled());
+        why->trigger();
+        auto* reasons = b.page.findChild<QMenu*>(u"compareReasons"_s);
+        QVERIFY(reasons && reasons->actions().size() >= 3);
+        const QString event = reasons->actions().at(1)->text();
+        reasons->actions().at(1)->trigger();
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->isPast(); }, PatienceMs));
+        QCOMPARE(b.page.findChild<SentenceBar*>()->sentence().what, asSentence(event));
+        b.press("compareExplore");
+        const auto& last = std::get<scenario::Delay>(b.explored->steps.back().action);
+        QVERIFY(last.absolute && last.time == b.page.shown()->now);
+        const VirtualTime newest = b.page.shown()->newest;
+        QVERIFY(b.page.shown()->now < newest);
+        QVERIFY(!b.page.findChild<QAbstractButton*>(u"compareCut"_s)->isEnabled());
+        auto* present = b.page.findChild<QAction*>(u"comparePresent"_s);
+        QVERIFY(present->isEnabled());
+        present->trigger();
+        QVERIFY(b.passes(newest + VirtualTime::ofMs(1000)));  // time goes on, as before
+
+        b.pause();
+        const VirtualTime end = b.page.shown()->now;
+        why->trigger();
+        b.page.findChildren<QMenu*>(u"compareReasons"_s).last()->actions().at(1)->trigger();
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->isPast(); }, PatienceMs));
+        present->trigger();
+        QVERIFY(QTest::qWaitFor([&] { return !b.page.shown()->isPast(); }, PatienceMs));
+        QTest::qWait(200);
+        QVERIFY(b.page.shown()->now == end);  // the user had stopped it
+    }
+
+    /// The side of a leader that was cut off shows a write that nobody confirmed. Why? ends with such an answer, and
+    /// not with one of the side that goes on.
+    void a_proof_ends_with_the_answer_that_is_wrong() {
+        KeptComparison kept;
+        compare::Plan plan = kept.run().thread.plan();
+        plan.systems[0].lab.readOnly = true;
+        FollowedRun run(plan);
+        run.runFor(VirtualTime::ofMs(4000));
+        run.execute({{{}, "cut 4,5<->1,2,3"}});
+        for (int i = 0; i < 40; ++i) {
+            run.runFor(VirtualTime::ofMs(250));
+            run.moment();
+        }
+        const ComparedMomentPtr moment = run.moment();
+        const ComparedSystem& zab = moment->systems[0];
+        QVERIFY(zab.meters.oldReads.count > 0);
+        const compare::Operation& last = zab.breach.back();
+        QVERIFY2(!last.isWrite && last.node.value >= 4, qPrintable(operationWords(last)));
+        QVERIFY2(breachWords(zab).endsWith(u"had been replaced before"_s), qPrintable(breachWords(zab)));
+    }
+
+    void a_link_that_is_cut_makes_no_leader_where_nobody_leads() {
+        KeptComparison kept;
+        compare::Plan plan = kept.run().thread.plan();
+        const auto wordsOn = [&plan](std::size_t system) {
+            FollowedRun run(plan);
+            run.execute({{{}, "cut 1<->5"}});
+            run.runFor(VirtualTime::ofMs(1000));
+            return run.moment()->systems[system].scene.reach->whoLeads;
+        };
+        QCOMPARE(wordsOn(0), u"Each node still reaches a quorum, and could lead."_s);
+        QCOMPARE(wordsOn(1), u"Each node answers without asking another one."_s);
+        plan.systems[1].lab.eventual.rules = {2, 2};
+        QCOMPARE(wordsOn(1), u"Each node still reaches enough others to answer."_s);
+    }
+
+    /// The clients do not tell whether one order explains the reads, so the window leaves that open.
+    void what_is_not_decided_is_not_denied() {
+        ComparedMoment moment;
+        ComparedSystem system;
+        system.meters.consistency = compare::Consistency::Undecided;
+        system.meters.whole.together.due = 1;
+        QVERIFY(meterLinesOf(system, moment).at(1).details.endsWith(u"perhaps sequential"_s));
+    }
+
+    /// As for another language: the page is made anew, and the run goes on.
+    void a_new_page_shows_the_same_run() {
+        Bench b;
+        b.runTo(5000);
+        b.press("compareCut");
+        QVERIFY(b.showsCut(true));
+        const VirtualTime since = b.page.shown()->cut()->since;
+        const std::unique_ptr<QWidget> next(b.makePage());
+        b.widget->hide();
+        next->show();
+        const auto& page = static_cast<ComparePage&>(*next);
+        QVERIFY(QTest::qWaitFor([&] { return page.shown() && page.shown()->now > since; }, PatienceMs));
+        QVERIFY(page.shown()->cut()->since == since);
+        QCOMPARE(page.findChild<QAbstractButton*>(u"compareStart"_s)->text(), u"Start again"_s);
+    }
+
+    /// Whatever breaks, also a single link: no sentence speaks of the time before it, and a node that still answers
+    /// reads is not called silent.
+    void a_sentence_speaks_of_the_time_that_it_names() {
+        for (const char* fault : {"cut 1,2<->3,4,5", "cut 1<->5", "cut 1,2<->3,4,5; cut 3,4<->5"}) {
+            KeptComparison kept;
+            FollowedRun run(kept.run().thread.plan());
+            run.runFor(VirtualTime::ofMs(4000));
+            QCOMPARE(sentenceOf(*run.moment(), true).what,
+                     u"In the last two seconds, both systems answered everywhere."_s);
+            for (const QString& command : QString::fromLatin1(fault).split(u"; "_s))
+                run.execute({{{}, command.toStdString()}});
+            for (int ms = 0; ms < 1000; ms += 100) {
+                QCOMPARE(sentenceOf(*run.moment(), true).what, u"The next answers are not due yet."_s);
+                run.runFor(VirtualTime::ofMs(100));
+            }
+            run.runFor(VirtualTime::ofMs(600));
+            const QString soon = sentenceOf(*run.moment(), true).what;
+            QVERIFY2(soon.startsWith(u"Since then, ZAB took no write"_s), qPrintable(soon));
+            QVERIFY2(soon.endsWith(u"the AP store answered everywhere."_s), qPrintable(soon));
+            run.runFor(VirtualTime::ofMs(6000));
+            const QString later = sentenceOf(*run.moment(), true).what;
+            QVERIFY2(later.startsWith(u"In the last two seconds, "_s), qPrintable(later));
+        }
+    }
+
+    /// After a cut into three, too, one lost write is named beside the number of all.
+    void what_a_cut_has_cost_is_named() {
+        KeptComparison kept;
+        FollowedRun run(kept.run().thread.plan());
+        run.runFor(VirtualTime::ofMs(2000));
+        run.execute({{{}, "cut 1,2<->3,4,5"}, {{}, "cut 3,4<->5"}});
+        run.runFor(VirtualTime::ofMs(8000));
+        run.execute({{{}, "heal all"}});
+        run.runFor(VirtualTime::ofMs(3000));
+        const ComparedMomentPtr moment = run.moment();
+        const QString details = meterLinesOf(moment->systems[1], *moment)[3].details;
+        const QString value = details.section(u" of node "_s, 0, 0);
+        QVERIFY2(details.startsWith(u"key 0 = "_s) && details.contains(u"gave way to"_s), qPrintable(details));
+        QVERIFY2(std::ranges::any_of(moment->systems[1].lost,
+                                     [&](const compare::LostWrite& lost) {
+                                         return lost.toOtherSide && lost.write.key == ShownRegister &&
+                                                value.endsWith(u' ' + QString::fromStdString(lost.write.value));
+                                     }),
+                 qPrintable(value));
+        const Sentence sentence = sentenceOf(*moment, true);
+        QVERIFY2(sentence.why.startsWith(u"For example, "_s + value), qPrintable(sentence.why));
+        QVERIFY2(sentence.what.contains(u"the AP store has lost %1 confirmed write"_s.arg(
+                     moment->systems[1].meters.lost.withoutCrossed())),
+                 qPrintable(sentence.what));
+    }
+
+    /// A node that is alone confirms no write and keeps it all the same, so that it can win when the cut heals.
+    void a_write_that_was_never_confirmed_can_win() {
+        KeptComparison kept;
+        compare::Plan plan = kept.run().thread.plan();
+        plan.systems[1].lab.eventual.rules = {2, 2};
+        plan.load.until = plan.load.from + VirtualTime::ofMs(7000);  // so that no client still waits when the cut heals
+        FollowedRun run(plan);
+        run.runFor(VirtualTime::ofMs(2000));
+        run.execute({{{}, "cut 5<->1,2,3,4"}});
+        run.runFor(VirtualTime::ofMs(8000));
+        run.execute({{{}, "heal all"}});
+        run.runFor(VirtualTime::ofMs(3000));
+        const std::vector<compare::LostWrite> lost = run.moment()->systems[1].lost;
+        const auto toNodeAlone = std::ranges::find_if(lost, &compare::LostWrite::toOtherSide);
+        QVERIFY(toNodeAlone != lost.end());
+        QVERIFY(toNodeAlone->toUnconfirmed);
+        QVERIFY2(lostWords(*toNodeAlone).endsWith(u", which was not"_s), qPrintable(lostWords(*toNodeAlone)));
+    }
+
+    /// At the moment to which a line of Why? leads, the figures and the picture already know of the read.
+    void a_moment_of_the_past_shows_what_happened_then() {
+        KeptComparison kept;
+        FollowedRun run(kept.run().thread.plan());
+        run.runFor(VirtualTime::ofMs(2000));
+        run.execute({{{}, "cut 1,2<->3,4,5"}});
+        for (int i = 0; i < 40; ++i) {
+            run.runFor(VirtualTime::ofMs(250));
+            run.moment();
+        }
+        const ComparedMomentPtr present = run.moment();
+        for (std::size_t i = 0; i < present->systems.size(); ++i) {
+            QVERIFY(!present->systems[i].breach.empty());
+            const compare::Operation& proof = present->systems[i].breach.back();
+            const ComparedMomentPtr past = run.moment(PastMoment{proof.ended, proof.key});
+            const ComparedSystem& then = past->systems[i];
+            QVERIFY(past->isPast() && past->now == proof.ended);
+            QVERIFY(then.meters.consistency != compare::Consistency::Linearizable);
+            QVERIFY(std::ranges::any_of(then.values, [&proof](const std::optional<QStringList>& values) {
+                return values && values->contains(QString::fromStdString(proof.value));
+            }));
+        }
+    }
+
+    /// After two cuts, more writes are lost than Why? lists. The one that the sentence names is among them.
+    void why_lists_the_example_of_the_sentence() {
+        Bench b;
+        b.runTo(4000);
+        const QList<QAction*> faults = b.page.findChild<QMenu*>(u"compareFaults"_s)->actions();
+        for (const int cut : {0, 3}) {
+            faults.at(cut)->trigger();
+            QVERIFY(b.showsCut(true));
+            QVERIFY(b.passes(b.page.shown()->now + VirtualTime::ofMs(9000)));
+            b.press("compareHeal");
+            QVERIFY(b.showsCut(false));
+            QVERIFY(b.passes(b.page.shown()->now + VirtualTime::ofMs(3000)));
+        }
+        b.press("comparePause");
+        const compare::LostWrite* example = exampleIn(b.page.shown()->systems[1], *b.page.shown());
+        QVERIFY(example && b.page.shown()->systems[1].lost.size() > 5);
+        b.page.findChild<QAction*>(u"compareWhy"_s)->trigger();
+        QStringList lines;
+        for (const QAction* action : b.page.findChild<QMenu*>(u"compareReasons"_s)->actions())
+            lines << action->text();
+        QVERIFY2(lines.contains(lostWords(*example)), qPrintable(lines.join(u'\n')));
+    }
+
+    /// Between two breaks nothing is broken, and Heal still takes back the next one.
+    void a_link_that_flaps_can_be_healed_between_two_breaks() {
+        Bench b;
+        b.runTo(4000);
+        b.page.comparison().setSpeed(4);  // so that the window sees each break
+        b.page.findChild<QMenu*>(u"compareFaults"_s)->actions().at(5)->trigger();
+        QVERIFY(QTest::qWaitFor([&] { return !b.page.shown()->faults.isEmpty(); }, PatienceMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->faults.isEmpty(); }, PatienceMs));
+        QCOMPARE(sentenceOf(*b.page.shown(), true).title, u"No fault for the moment."_s);
+        QVERIFY(!b.page.shown()->story.empty() && !b.page.shown()->story.back().until.isNever());
+        b.press("compareHeal");
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->nextCommand().isNever(); }, PatienceMs));
+        QCOMPARE(sentenceOf(*b.page.shown(), true).title, u"No fault."_s);
+    }
+
+    /// Without a cut, writes give way to others that crossed them. That is told apart from a loss, and nothing is red.
+    void writes_that_crossed_others_are_no_losses() {
+        KeptComparison kept;
+        FollowedRun run(kept.run().thread.plan());
+        run.execute(ordersOf(Preset::TwoFar, *run.moment()));
+        run.runFor(VirtualTime::ofMs(20'000));
+        const ComparedMomentPtr moment = run.moment();
+        const std::size_t crossed = moment->systems[1].meters.lost.toOwnSide;
+        QVERIFY(crossed > 1);
+        const MeterLine line = meterLinesOf(moment->systems[1], *moment)[3];
+        QVERIFY(line.value == u"0"_s && !line.isBad);
+        QCOMPARE(line.details, u"overwritten by concurrent writes: %1"_s.arg(crossed));
+        const Sentence sentence = sentenceOf(*moment, true);
+        QVERIFY2(!sentence.why.contains(u"lost"_s), qPrintable(sentence.why));
+        QVERIFY2(sentence.title.contains(u"nodes 1 and 2"_s), qPrintable(sentence.title));
+        QVERIFY2(sentence.what.contains(u"at nodes 1 and 2; a write to the AP store"_s), qPrintable(sentence.what));
+    }
+
+    void writes_overwritten_by_earlier_ones_are_lost() {
+        KeptComparison kept;
+        FollowedRun run(kept.run().thread.plan());
+        run.execute({{{}, "skew 1 5s"}, {{}, "delay all<->all 500ms"}});
+        run.runFor(VirtualTime::ofMs(10'000));
+        const ComparedMomentPtr moment = run.moment();
+        const ComparedSystem& store = moment->systems[1];
+        QVERIFY(!store.lost.empty());
+        const MeterLine line = meterLinesOf(store, *moment)[3];
+        QVERIFY(line.isBad);
+        QCOMPARE(line.value, QString::number(store.lost.size()));
+        QVERIFY2(verdictOf(store).contains(u"has lost %1 confirmed write(s)."_s.arg(store.lost.size())),
+                 qPrintable(verdictOf(store)));
+        QVERIFY(lostWords(store.lost.front()).contains(u"overwritten by the earlier write"_s));
+    }
+
+    void stopped_nodes_are_not_said_to_answer() {
+        for (const std::string fault : {"kill", "freeze"}) {
+            KeptComparison kept;
+            FollowedRun run(kept.run().thread.plan());
+            run.execute({{{}, fault + " 1,2"}});
+            run.runFor(VirtualTime::ofMs(4000));
+            const ComparedMomentPtr some = run.moment();
+            for (const ComparedSystem& system : some->systems) {
+                QCOMPARE(meterLinesOf(system, *some).front().details, u"every running node answers"_s);
+                QVERIFY2(verdictOf(system).contains(u"answered at every running node"_s),
+                         qPrintable(verdictOf(system)));
+            }
+            QVERIFY(!sentenceOf(*some, true).what.contains(u"everywhere"_s));
+            run.execute({{{}, fault + " 3,4,5"}});
+            run.runFor(VirtualTime::ofMs(4000));
+            const ComparedMomentPtr all = run.moment();
+            QCOMPARE(meterLinesOf(all->systems[1], *all).front().details, u"no node is running"_s);
+            QVERIFY(sentenceOf(*all, true).what.contains(u"had no running node"_s));
+        }
+    }
+
+    void stopped_nodes_are_distinguished_from_the_partition() {
+        for (const std::string fault : {"kill", "freeze"}) {
+            KeptComparison kept;
+            FollowedRun run(kept.run().thread.plan());
+            run.execute({{{}, fault + " 1,5"}});
+            run.runFor(VirtualTime::ofMs(3000));
+            run.execute({{{}, "cut 1,2<->3,4,5"}});
+            for (int ms = 0; ms < 8000; ms += 100) {
+                run.runFor(VirtualTime::ofMs(100));
+                const ComparedMomentPtr moment = run.moment();
+                for (const std::optional<QStringList>& side : moment->systems[1].values)
+                    QVERIFY(!side || !side->isEmpty());
+            }
+            const ComparedMomentPtr moment = run.moment();
+            QVERIFY2(
+                conclusionOf(*moment).startsWith(u"CAP, cut 3 | 2 combined with the failure of nodes 1 and 5: ZAB"_s),
+                qPrintable(conclusionOf(*moment)));
+            QCOMPARE(answerWords(moment->systems[0].answers.back(), 5), u"no node answers"_s);
+            QCOMPARE(answerWords(moment->systems[1].answers.back(), 5), u"every running node answers"_s);
+            CompareBand band;
+            band.resize(1000, 90);
+            band.showMoment(moment);
+            const QImage image = band.grab().toImage();
+            const Theme theme = themeOf(band.palette());
+            const int x = image.width() * 2 / 5;  // late in the partition
+            QCOMPARE(image.pixelColor(x, image.height() * 36 / 90).rgb(), theme.badSoft.rgb());
+            QCOMPARE(image.pixelColor(x, image.height() * 66 / 90).rgb(), theme.goodSoft.rgb());
+        }
+    }
+
+    void a_side_without_running_nodes_does_not_refuse() {
+        KeptComparison kept;
+        FollowedRun run(kept.run().thread.plan());
+        run.execute({{{}, "kill 1,2"}, {{}, "cut 1,2<->3,4,5"}});
+        run.runFor(VirtualTime::ofMs(4000));
+        const ComparedMomentPtr moment = run.moment();
+        for (const ComparedSystem& system : moment->systems) {
+            QCOMPARE(system.scene.islands.at(0).title, u"3 of 5: can write"_s);
+            QCOMPARE(system.scene.islands.at(1).title, u"No node is running"_s);
+            QVERIFY(!system.values.at(1));
+        }
+    }
+
+    void earlier_losses_are_not_attributed_to_the_last_partition() {
+        KeptComparison kept;
+        compare::Plan plan = kept.run().thread.plan();
+        plan.load.until = plan.load.from + VirtualTime::ofMs(15'000);  // no writes during the third partition
+        FollowedRun run(plan);
+        const auto cutAndHeal = [&run] {
+            run.execute({{{}, "cut 1,2<->3,4,5"}, {VirtualTime::ofMs(5000), "heal all"}});
+            run.runFor(VirtualTime::ofMs(8000));
+            return sentenceOf(*run.moment(), true).what;
+        };
+        QVERIFY(cutAndHeal().endsWith(u"to the other side."_s));
+        const QString second = cutAndHeal();
+        const std::size_t lost = run.moment()->systems[1].meters.cuts.back().lost;
+        QVERIFY2(second.endsWith(u"in total, %1 due to the last partition."_s.arg(lost)), qPrintable(second));
+        const QString third = cutAndHeal();
+        QVERIFY2(third.endsWith(u"in total, none due to the last partition."_s), qPrintable(third));
+    }
+
+    void the_age_of_a_stale_read_is_not_rounded_to_zero() {
+        const auto details = [](std::int64_t us) {
+            ComparedSystem system;
+            system.meters.whole.together.due = 1;
+            system.meters.oldReads = {1, VirtualTime{us}};
+            return meterLinesOf(system, ComparedMoment()).at(2).details.section(u" by "_s, 1);
+        };
+        QCOMPARE(details(300), u"less than 1 ms"_s);
+        QCOMPARE(details(12'000), u"12 ms"_s);
+        QCOMPARE(details(1'400'000), u"1.4 s"_s);
+    }
+
+    void a_sparse_workload_claims_nothing_that_it_did_not_measure() {
+        KeptComparison kept;
+        compare::Plan plan = kept.run().thread.plan();
+        plan.load.rate = 1;
+        plan.load.reads = 0;
+        FollowedRun run(plan);
+        run.execute({{{}, "kill 1"}});
+        run.runFor(VirtualTime::ofMs(6000));
+        const ComparedMomentPtr moment = run.moment();
+        const ComparedSystem& store = moment->systems[1];
+        QVERIFY(meterLinesOf(store, *moment).back().details.endsWith(u"no read was answered"_s));
+        QCOMPARE(answerWords(store.answers.back(), 5), u"every running node answers"_s);
+        QCOMPARE(briefAnswerWords(store.answers.back(), 5), u"4 of 5"_s);
+        QCOMPARE(store.answers.size(), std::size_t{1});
+    }
+
+    void the_conclusion_follows_the_run_data() {
+        QTest::addColumn<int>("preset");
+        QTest::addColumn<bool>("isOtherPair");  // ZAB with sync, and the store with siblings
+        QTest::addColumn<QString>("words");
+        const auto row = [](const char* name, Preset preset, bool isOtherPair, const char* words) {
+            QTest::newRow(name) << static_cast<int>(preset) << isOtherPair << QString::fromLatin1(words);
+        };
+        row("3 | 2", Preset::LeaderWithThree, false,
+            "CAP, cut 3 | 2: ZAB gave up availability at nodes 1 and 2, and fresh reads; the AP store gave up "
+            "consistency.");
+        row("2 | 2 | 1", Preset::NoMajority, false,
+            "CAP, cut 2 | 2 | 1: ZAB gave up availability at all nodes; the AP store gave up consistency.");
+        row("sync and siblings", Preset::LeaderWithThree, true,
+            "CAP, cut 3 | 2: ZAB with sync gave up availability at nodes 1 and 2; the store with siblings gave up "
+            "consistency.");
+    }
+    /// The conclusion waits for answers, and stands after the healing. The past has the conclusion of its time.
+    void the_conclusion_follows_the_run() {
+        QFETCH(int, preset);
+        QFETCH(bool, isOtherPair);
+        QFETCH(QString, words);
+        KeptComparison kept;
+        compare::Plan plan = kept.run().thread.plan();
+        plan.systems[0].syncsReads = plan.systems[1].lab.eventual.rules.keepsSiblings = isOtherPair;
+        FollowedRun run(plan);
+        run.runFor(VirtualTime::ofMs(4000));
+        const QString before = conclusionOf(*run.moment());
+        QVERIFY(before.endsWith(u"no cut has divided the nodes."_s));
+        run.execute(ordersOf(static_cast<Preset>(preset), *run.moment()));
+        run.runFor(VirtualTime::ofMs(500));
+        QVERIFY(conclusionOf(*run.moment()).contains(u"too few answers"_s));
+        run.runFor(VirtualTime::ofMs(8000));
+        QCOMPARE(conclusionOf(*run.moment()), words);
+        run.execute({{{}, "heal all"}});
+        for (int ms = 0; ms < 3000; ms += 100) {
+            QCOMPARE(conclusionOf(*run.moment()), words);
+            run.runFor(VirtualTime::ofMs(100));
+        }
+        QCOMPARE(conclusionOf(*run.moment(PastMoment{VirtualTime::ofMs(5000)})), before);
+    }
+
+    void a_side_that_refuses_shows_no_value() {
+        KeptComparison kept;
+        FollowedRun run(kept.run().thread.plan());
+        run.runFor(VirtualTime::ofMs(4000));
+        run.execute(ordersOf(Preset::NoMajority, *run.moment()));
+        int refusing = 0;
+        for (int ms = 0; ms < 8000; ms += 100) {
+            run.runFor(VirtualTime::ofMs(100));
+            const ComparedMomentPtr moment = run.moment();
+            const ComparedSystem& zab = moment->systems[0];
+            for (std::size_t side = 0; side < zab.scene.islands.size(); ++side) {
+                if (zab.scene.islands[side].state != IslandState::Refuses) continue;
+                ++refusing;
+                QVERIFY(zab.values[side] && zab.values[side]->isEmpty());
+            }
+        }
+        QVERIFY(refusing > 100);
+        const ComparedMomentPtr last = run.moment();
+        QCOMPARE(meterLinesOf(last->systems[0], *last).front().details, u"no node answers"_s);
+    }
+
+    void a_saved_report_can_be_opened() {
+        CompareRow row({});
+        row.show();
+        auto* open = row.findChild<QAbstractButton*>(u"compareOpenReport"_s);
+        QVERIFY(!open->isVisible());
+        row.setSavedReport(u"/some/report.html"_s);
+        QVERIFY(open->isVisible());
+        QDesktopServices::setUrlHandler(u"file"_s, this, "opened");
+        QSignalSpy asked(this, &TstCompare::opened);
+        open->click();
+        QDesktopServices::unsetUrlHandler(u"file"_s);
+        QCOMPARE(asked.value(0).value(0).toUrl().toLocalFile(), u"/some/report.html"_s);
+    }
+
+    void siblings_are_shown_in_full() {
+        KeptComparison kept;
+        compare::Plan plan = kept.run().thread.plan();
+        plan.systems[1].lab.eventual.rules.keepsSiblings = true;
+        FollowedRun run(plan);
+        run.execute({{{}, "cut 1,2<->3,4,5"}});
+        run.runFor(VirtualTime::ofMs(8000));
+        run.execute({{{}, "heal all"}});
+        run.runFor(VirtualTime::ofMs(3000));
+        const ComparedMomentPtr moment = run.moment();
+        const std::vector<std::string>& siblings = moment->systems[1].meters.siblings;
+        QVERIFY(siblings.size() > 1);
+        const QString details = meterLinesOf(moment->systems[1], *moment)[3].details;
+        QVERIFY2(details.endsWith(QString::fromStdString(siblings[0] + " | " + siblings[1])), qPrintable(details));
+    }
+
+    /// What a side has read before the cut says nothing about the sides: they would look as if they differed.
+    void a_side_shows_what_it_read_since_the_cut() {
+        KeptComparison kept;
+        compare::Plan plan = kept.run().thread.plan();
+        plan.systems[0].syncsReads = true;
+        plan.systems[1].lab.eventual.rules = {2, 2};
+        FollowedRun run(plan);
+        run.runFor(VirtualTime::ofMs(3000));
+        QVERIFY(!run.moment()->systems[0].values[0]->isEmpty());
+        run.execute({{{}, "cut 1,2<->3,4,5"}, {{}, "cut 3,4<->5"}});
+        for (int ms = 0; ms < 4000; ms += 100) {
+            run.runFor(VirtualTime::ofMs(100));
+            const ComparedMomentPtr moment = run.moment();
+            for (const std::optional<QStringList>& side : moment->systems[0].values)
+                QVERIFY(!side || side->isEmpty());
+        }
+        const ComparedMomentPtr moment = run.moment();
+        QVERIFY(moment->systems[0].values[0] && !moment->systems[1].values[0]->isEmpty());
+        QCOMPARE(moment->systems[1].scene.nodes.front().roleText, u"Answers with others"_s);
+    }
+
+    /// A tool tip stays open for as long as the mouse rests, and the numbers in it go on.
+    void an_open_tip_keeps_up() {
+        Bench b;
+        b.runTo(5000);
+        auto* sentence = b.page.findChild<SentenceBar*>();
+        const QPoint at = sentence->rect().center();
+        QCursor::setPos(sentence->mapToGlobal(at));
+        QHelpEvent rests(QEvent::ToolTip, at, sentence->mapToGlobal(at));
+        QApplication::sendEvent(sentence, &rests);
+        QVERIFY(QToolTip::isVisible());
+        QVERIFY(!QToolTip::text().contains(u"Cut 3 | 2"_s));
+        b.press("compareCut");
+        QVERIFY(QTest::qWaitFor([] { return QToolTip::text().contains(u"Cut 3 | 2"_s); }, PatienceMs));
+        QToolTip::hideText();
+    }
+
+    /// The menu below the name of a system has the others. The new one goes through the same run, so that nothing is
+    /// lost of the other one, and Start begins without the faults.
+    void another_system_takes_the_place_of_one() {
+        Bench b;
+        b.runTo(5000);
+        b.press("compareCut");
+        QVERIFY(b.showsCut(true));
+        QVERIFY(b.passes(b.page.shown()->now + VirtualTime::ofMs(4000)));
+        b.pause();
+        const ComparedMomentPtr before = b.page.shown();
+        auto* name = b.page.findChild<QToolButton*>(u"comparedSystem"_s);
+        QMenu* menu = name->menu();
+        emit menu->aboutToShow();
+        const QList<QAction*> entries = menu->actions();
+        QVERIFY(entries.first()->isChecked() && !entries.at(3)->isEnabled());  // the other pane has the AP store
+        entries.at(1)->trigger();
+        QCOMPARE(name->text(), u"ZAB"_s);  // as long as the picture is its own
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->systems[0].plan.syncsReads; }, PatienceMs));
+        QCOMPARE(name->text(), u"ZAB with sync"_s);
+        const ComparedMoment& after = *b.page.shown();
+        QVERIFY(after.now == before->now && after.cut() && after.cut()->since == before->cut()->since);
+        QVERIFY(after.systems[0].meters.reads.median > before->systems[0].meters.reads.median);
+        QVERIFY(meterLinesOf(after.systems[1], after) == meterLinesOf(before->systems[1], *before));
+        b.press("compareStart");
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->cuts.empty(); }, PatienceMs));
+    }
+
+    void a_system_goes_on_in_explore() {
+        Bench b;
+        b.runTo(5000);
+        b.press("comparePause");
+        b.press("compareExplore");
+        QVERIFY(b.explored);
+        QVERIFY(b.explored->config.protocol == Protocol::Zab);
+        QVERIFY(b.explored->file.empty() && !b.explored->name.text.empty());
+    }
+
+    void time_stands_while_the_page_is_hidden() {
+        Bench b;
+        QVERIFY(b.passes(b.page.comparison().plan().load.from));
+        b.press("compareStart");
+        QVERIFY(b.passes(VirtualTime::ofMs(4000)));
+        b.press("comparePause");
+        b.press("comparePause");
+        b.page.hide();
+        b.catchUp();
+        const ComparedMomentPtr hidden = b.page.comparison().newest();
+        QTest::qWait(400);
+        QVERIFY(b.page.comparison().present()->now == hidden->now);
+        b.page.show();
+        QVERIFY(b.passes(hidden->now + VirtualTime::ofMs(1000)));
+    }
+
+    void words_without_room_are_found() {
+        MeterTable meters(nullptr);
+        meters.setLines({{u"Lost writes"_s, u"0, 4 at risk"_s, u"Heal, and see which are gone"_s, {}}});
+        meters.resize(600, MeterTable::RowHeight);
+        QCOMPARE(meters.shortened(), QStringList());
+        meters.resize(300, MeterTable::RowHeight);
+        QCOMPARE(meters.shortened(), QStringList{u"Heal, and see which are gone"_s});
+        meters.setLines({{u"Lost writes"_s, u"a value that no column has room for"_s, {}, {}}});
+        QCOMPARE(meters.shortened(), QStringList{u"a value that no column has room for"_s});
+    }
+
+    void spans_name_the_servers_that_do_not_answer() {
+        compare::History history;
+        const auto ask = [&history](int ms, int node, bool isWrite, bool isDone) {
+            compare::Operation op;
+            op.node = NodeId{static_cast<std::uint16_t>(node)};
+            op.isWrite = isWrite;
+            op.asked = VirtualTime::ofMs(ms);
+            if (isDone) {
+                op.outcome = compare::Outcome::Ok;
+                op.ended = op.asked + VirtualTime::ofMs(10);
+            }
+            history.push_back(op);
+        };
+        for (const int ms : {0, 500, 1000, 1500, 2000}) {
+            for (const int node : {1, 2}) {
+                ask(ms, node, false, node == 1 || ms < 1500);
+                ask(ms, node, true, node == 1 || ms < 1000);
+            }
+        }
+        const VirtualTime second = VirtualTime::ofMs(1000);
+        QStringList words;
+        for (const AnswerSpan& span : answersOf(history, {}, second, VirtualTime::ofMs(2600)))
+            words << u"%1 to %2: %3"_s.arg(span.from.ms()).arg(span.until.ms()).arg(answerWords(span, 2));
+        QCOMPARE(words, (QStringList{u"0 to 1000: all nodes answer"_s, u"1000 to 1500: reads only at node 2"_s,
+                                     u"1500 to 2000: 1 of 2 nodes answer"_s}));
+    }
+};
+
+QTEST_MAIN(TstCompare)
+
+}  // namespace tst_compare
+
+#include "tst_compare.moc"

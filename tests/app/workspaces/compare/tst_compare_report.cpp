@@ -1,0 +1,148 @@
+// Tests the report of a comparison: what it says, and that the lines in it repeat the run.
+#include <QFile>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include "app/workspaces/compare/compare_report.h"
+#include "app/workspaces/compare/followed_run.h"
+#include "app/workspaces/compare/preset.h"
+
+namespace tst_compare_report {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString Supplied = QStringLiteral(QS_SOURCE_DIR "/resources/comparisons/%1.comparison");
+
+QByteArray contentOf(const QString& name) {
+    QFile file(name);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+/// The text between the last two such tags.
+QString lastIn(const QString& html, const QString& tag) {
+    const qsizetype from = html.indexOf(u'>', html.lastIndexOf(u"<%1"_s.arg(tag))) + 1;
+    return html.mid(from, html.indexOf(u"</%1>"_s.arg(tag), from) - from);
+}
+
+}  // namespace
+
+class TstCompareReport : public QObject {
+    Q_OBJECT
+
+private slots:
+    void it_names_what_was_given_up() {
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"report.html"_s);
+        QCOMPARE(playAndReport(Supplied.arg(u"one_cut_two_answers"_s), file), QString());
+        const QString html = QString::fromUtf8(contentOf(file));
+        for (const QString& words :
+             {u"One cut, two answers"_s, u"What does each system give up when the network splits?"_s,
+              u"ZAB left requests at nodes 1 and 2 without an answer"_s, u"The AP store answered everywhere"_s,
+              u"ZAB has lost no confirmed write"_s, u"at 8s cut 1,2&lt;-&gt;3,4,5"_s})
+            QVERIFY2(html.contains(words), qPrintable(words));
+        QVERIFY(!html.contains(u"%3"_s));
+        QVERIFY(!html.contains(u"http"_s));  // nothing in the page is somewhere else
+    }
+
+    void a_run_that_is_still_cut_names_what_is_at_risk() {
+        FollowedRun run(*compare::parsePlan(contentOf(Supplied.arg(u"one_cut_two_answers"_s)).toStdString(), "f"));
+        run.runFor(VirtualTime::ofMs(12'000));
+        const ComparedMomentPtr moment = run.moment();
+        const QString html = reportOf(*moment);
+        const QString risk = u"The AP store has %1 confirmed write(s) at risk."_s.arg(moment->systems[1].meters.atRisk);
+        QVERIFY2(html.contains(risk), qPrintable(risk));
+        QVERIFY(!html.contains(u"The AP store has lost no confirmed write"_s));
+        QVERIFY(html.contains(u"It stops while a fault lasts: Cut 3 | 2."_s));
+    }
+
+    void each_cut_has_a_conclusion_and_a_row() {
+        FollowedRun run(*compare::parsePlan(contentOf(Supplied.arg(u"by_hand"_s)).toStdString(), "f"));
+        std::vector<std::size_t> atRisk;
+        for (const Preset preset : {Preset::LeaderWithThree, Preset::NoMajority}) {
+            run.runFor(VirtualTime::ofMs(6000));
+            run.execute(ordersOf(preset, *run.moment()));
+            run.runFor(VirtualTime::ofMs(10'100));
+            atRisk.push_back(run.moment()->systems[1].meters.atRisk);
+            run.execute({{{}, "heal all"}});
+        }
+        run.runFor(VirtualTime::ofMs(4000));
+        const QString html = reportOf(*run.moment());
+        const QStringList sections = html.split(u"<h2>"_s);
+        QCOMPARE(sections.at(1).count(u"ZAB gave up availability"_s), 2);
+        QVERIFY(sections.at(2).contains(u"The protocol of ZooKeeper"_s) &&
+                sections.at(2).contains(u"not linearizable"_s));
+        const QStringList rows = sections.at(3).split(u"<tr>"_s).mid(2);
+        QCOMPARE(rows.size(), 2);
+        QVERIFY2(rows[0].contains(u"Cut 3 | 2"_s) && rows[0].contains(u"confirmed at nodes 1 and 2<"_s),
+                 qPrintable(rows[0]));
+        QVERIFY2(rows[1].contains(u"Cut 2 | 2 | 1"_s) && rows[1].contains(u"nodes 1, 2, 3, 4 and 5"_s),
+                 qPrintable(rows[1]));
+        for (const int i : {0, 1}) {
+            const QString store = rows[i].section(u"<td>"_s, -1);
+            const QString lost = u"lost writes: %1<"_s.arg(atRisk[static_cast<std::size_t>(i)]);
+            QVERIFY2(store.contains(u"100 % answered"_s) && store.contains(lost), qPrintable(store + lost));
+        }
+        QVERIFY(sections.at(4).contains(u"Yellow: "_s));
+        QVERIFY(html.contains(u"ZAB (CP for writes only) is not linearizable"_s));
+    }
+
+    void its_lines_repeat_the_run() {
+        FollowedRun run(*compare::parsePlan(contentOf(Supplied.arg(u"no_fault_still_a_price"_s)).toStdString(), "f"));
+        run.runFor(VirtualTime::ofMs(11'995));  // between two requests
+        const QString html = reportOf(*run.moment());
+        QString lines = lastIn(html, u"pre"_s);
+        lines.replace(u"&lt;"_s, u"<"_s).replace(u"&gt;"_s, u">"_s).replace(u"&quot;"_s, u"\""_s);
+        constexpr int PaperLetters = 125;  // a longer line is wrapped in a PDF, and then no longer a line of the format
+        for (const QString& line : lines.split(u'\n'))
+            QVERIFY2(line.size() <= PaperLetters, qPrintable(line));
+        const auto plan = compare::parsePlan(lines.toStdString(), "report");
+        QVERIFY2(plan.ok(), qPrintable(lines));
+        FollowedRun again(*plan);
+        again.runFor(plan->end);
+        QCOMPARE(reportOf(*again.moment()), html);
+    }
+
+    void theNameIsInsertedAsPlainText() {
+        const auto plan = compare::parsePlan(
+            "scenario \"{body} %3 </title><script>\\x1b\"\nsystem zab\nsystem eventual\nat 4s\n", "f");
+        FollowedRun run(*plan);
+        const QString html = reportOf(*run.moment());
+        QCOMPARE(lastIn(html, u"title"_s), u"{body} %3 &lt;/title&gt;&lt;script&gt;\\x1b"_s);
+        QCOMPARE(html.count(u"<h1>"_s), 1);
+        QVERIFY(!html.contains(u"<script"_s) && !html.contains(u'\x1b'));
+    }
+
+    void aLongRunCanBeStopped() {
+        const auto plan = compare::parsePlan("system zab\nsystem eventual\nload until=4s\nat 86400000s\n", "f");
+        int slices = 0;
+        FollowedRun run(*plan, [&slices](std::uint64_t) { return ++slices == 5; });
+        run.reach(plan->end);
+        QVERIFY(run.isStopped());
+        QVERIFY(run.moment()->newest == VirtualTime::ofMs(5000));
+    }
+
+    void it_can_be_a_pdf() {
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"report.pdf"_s);
+        QCOMPARE(playAndReport(Supplied.arg(u"no_fault_still_a_price"_s), file), QString());
+        QVERIFY(contentOf(file).startsWith("%PDF"));
+    }
+
+    void what_goes_wrong_is_said() {
+        const QTemporaryDir folder;
+        QVERIFY(playAndReport(folder.filePath(u"none"_s), folder.filePath(u"r.html"_s)).contains(u"none"_s));
+        QCOMPARE(playAndReport(u"/dev/null"_s, folder.filePath(u"r.html"_s)), u"/dev/null: not a regular file"_s);
+        const QString good = Supplied.arg(u"one_cut_two_answers"_s);
+        QVERIFY(!playAndReport(good, folder.filePath(u"no/folder/r.html"_s)).isEmpty());
+    }
+};
+
+QTEST_MAIN(TstCompareReport)
+
+}  // namespace tst_compare_report
+
+#include "tst_compare_report.moc"

@@ -1,0 +1,420 @@
+// Tests the workspace Debug over a Lab: what it lists, what its buttons do, and that a selection holds everywhere.
+#include <QAbstractButton>
+#include <QAbstractItemModelTester>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QLabel>
+#include <QLineEdit>
+#include <QRegularExpression>
+#include <QTableView>
+#include <QTest>
+#include <QTreeView>
+#include <map>
+
+#include "app/model/store/text.h"
+#include "app/ui/style/type.h"
+#include "app/ui/widgets/page_button.h"
+#include "app/views/clients/session_model.h"
+#include "app/workspaces/debug/debug_page.h"
+#include "app/workspaces/debug/ensemble_sketch.h"
+#include "app/workspaces/debug/request_model.h"
+#include "tests/support/run_lab.h"
+#include "tests/support/sliced_work.h"
+
+namespace tst_debug {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct Bench : RunLab {
+    QStringList chosen;  ///< znodes that the page has gone to
+    QStringList locks;   ///< locks whose pictures the page has asked for
+    DebugPage page{context,
+                   {u"127.0.0.1"_s, [] { return new QWidget; }, [this](const std::string& p) { chosen << spelt(p); },
+                    [this](const std::string& p) { locks << spelt(p); }}};
+    QTableView* requests = page.findChild<QTableView*>(u"requestTable"_s);
+    QTreeView* sessions = page.findChild<QTreeView*>(u"sessionTree"_s);
+
+    Bench() {
+        page.resize(1280, 500);
+        page.show();
+    }
+    void after(int millis) {
+        pass(millis);
+        emit live.refreshAsked();
+    }
+    /// The last request as text: client, request, answer.
+    QString last() const { return rowAt(requests->model()->rowCount() - 1); }
+    QString rowAt(int row) const {
+        QStringList out;
+        for (const int column : {RequestModel::Client, RequestModel::Request, RequestModel::Answer})
+            out << requests->model()->index(row, column).data().toString();
+        return out.join(u" | "_s);
+    }
+    QString took() const {
+        return requests->model()->index(requests->model()->rowCount() - 1, RequestModel::Took).data().toString();
+    }
+    QString session(const std::string& client, int column) const {
+        const auto* model = static_cast<const SessionModel*>(sessions->model());
+        return model->indexOf(client).siblingAtColumn(column).data().toString();
+    }
+    PageButton& button(const char* name) const { return *page.findChild<PageButton*>(QLatin1String(name)); }
+    void press(const char* name) {
+        QVERIFY2(button(name).isEnabled(), qPrintable(button(name).toolTip()));
+        button(name).click();
+        after(10);
+    }
+    QString tested() const { return page.findChild<QLabel*>(u"testedClient"_s)->text(); }
+};
+
+}  // namespace
+
+class TstDebug : public QObject {
+    Q_OBJECT
+
+private slots:
+    void requests_stand_with_their_answers() {
+        Bench b;
+        const QAbstractItemModelTester tester(b.requests->model(),
+                                              QAbstractItemModelTester::FailureReportingMode::QtTest);
+        QVERIFY(b.page.findChild<QLabel*>(u"noRequests"_s)->isVisible());
+        b.order("client billing at 1");
+        b.after(1000);
+        QCOMPARE(b.last(), u"billing | connect node 1 | new session"_s);
+        const auto ask = [&b](const std::string& what) {
+            b.order("client billing: " + what);
+            b.after(1000);
+            return b.last();
+        };
+        QCOMPARE(ask("create /a x"), u"billing | create /a | created"_s);
+        QCOMPARE(ask("create -e -s /a/l- x"), u"billing | create /a/l- | l-0000000000"_s);
+        QCOMPARE(ask("set /a y"), u"billing | set /a | version 1"_s);
+        QCOMPARE(ask("get -w /a"), u"billing | get /a | version 1"_s);
+        QCOMPARE(ask("ls /a"), u"billing | ls /a | 1 name(s)"_s);
+        QCOMPARE(ask("delete /b"), u"billing | delete /b | no such znode"_s);
+        QCOMPARE(ask("multi create /m; delete /b"), u"billing | multi | no such znode"_s);
+        b.order("client window at 1");
+        b.order("client window: set /a z");
+        b.after(1000);
+        const auto* model = static_cast<const RequestModel*>(b.requests->model());
+        QStringList who;
+        for (int row = model->rowCount() - 3; row < model->rowCount(); ++row)
+            who << model->index(row, RequestModel::Client).data().toString() + u' ' +
+                       model->index(row, RequestModel::Request).data().toString();
+        QVERIFY2(who.contains(u"you set /a"_s) && who.contains(u"billing event /a"_s), qPrintable(who.join(u'\n')));
+        QCOMPARE(b.session("billing", SessionModel::Owns), u"/a/l-0000000000"_s);
+        QCOMPARE(b.session("billing", SessionModel::At), u"node 1"_s);
+        QCOMPARE(b.session("window", SessionModel::What), u"you"_s);
+    }
+
+    void a_request_without_an_answer_says_how_long_it_waits() {
+        Bench b;
+        b.order("client billing at 1");
+        b.order("client billing: create /a");
+        b.after(1000);
+        b.order("cut all<->all");
+        b.order("client billing: set /a y");
+        b.after(300);
+        QCOMPARE(b.last(), u"billing | set /a | no answer yet"_s);
+        QVERIFY2(b.took().endsWith(u" ms"), qPrintable(b.took()));
+        const VirtualTime then = b.run.index.now();
+        b.after(60'000);
+        const auto* model = b.requests->model();
+        QStringList answers;
+        for (int row = 0; row < model->rowCount(); ++row)
+            answers << model->index(row, RequestModel::Answer).data().toString();
+        QVERIFY2(answers.contains(u"connection lost: unknown"_s), qPrintable(answers.join(u'\n')));
+        b.run.index.showMoment(then);  // in the past it waits again, and nothing later is there
+        QCOMPARE(b.last(), u"billing | set /a | no answer yet"_s);
+        b.run.index.showMoment(VirtualTime::ofMs(1));
+        QCOMPARE(model->rowCount(), 0);
+        b.run.index.showLive();
+        QCOMPARE(model->rowCount(), answers.size());
+    }
+
+    void a_delayed_answer_is_on_its_way() {
+        Bench b;
+        b.order("client billing at 1");
+        b.order("client billing: create /a");
+        b.after(1000);
+        b.run.state.selectClient("billing");
+        b.press("faultDelay");
+        QCOMPARE(b.lines.last(), u"delay client billing 500ms"_s);
+        QCOMPARE(b.button("faultDelay").words(), u"End its delay"_s);
+        b.order("client billing: set /a y");
+        b.after(700);
+        QCOMPARE(b.last(), u"billing | set /a | on its way, delayed"_s);
+        b.after(500);
+        QCOMPARE(b.last(), u"billing | set /a | version 1"_s);
+        QVERIFY2(b.took().startsWith(u"1.0 s"), qPrintable(b.took()));
+        b.press("faultDelay");
+        QCOMPARE(b.lines.last(), u"delay client billing ok"_s);
+        QVERIFY(!b.button("faultHeal").isEnabled());
+    }
+
+    /// Nothing may hit another client than the one that was chosen, even if that one has gone.
+    void the_chosen_client_stays_the_same_everywhere() {
+        Bench b;
+        b.order("client billing at 1");
+        b.order("client worker at 2");
+        b.order("client billing: create -e /a");
+        b.after(1000);
+        QVERIFY(!b.button("faultExpire").isEnabled());
+        const auto* model = b.requests->model();
+        b.requests->selectRow(model->rowCount() - 1);
+        QCOMPARE(b.run.state.selectedClient(), std::string("billing"));
+        QCOMPARE(b.sessions->currentIndex().data().toString(), u"billing"_s);
+        QCOMPARE(b.tested(), u"Test billing"_s);
+        const QModelIndex owned = b.sessions->currentIndex().siblingAtColumn(SessionModel::Owns);
+        emit b.sessions->clicked(owned);
+        QCOMPARE(b.chosen, QStringList{u"/a"_s});
+        b.press("faultExpire");
+        QCOMPARE(b.lines.last(), u"expire client billing"_s);
+        b.order("kill client billing");
+        b.after(20'000);
+        QCOMPARE(b.run.state.selectedClient(), std::string("billing"));
+        QVERIFY(!b.sessions->currentIndex().isValid());
+        QVERIFY(!b.button("faultBreak").isEnabled());
+        b.run.index.showMoment(VirtualTime::ofMs(3100));
+        QCOMPARE(b.run.state.selectedClient(), std::string("billing"));
+    }
+
+    void a_client_that_is_cut_off_goes_to_another_node() {
+        Bench b;
+        b.order("client billing at 1,2,3");
+        b.order("client billing: create /a");
+        b.after(1000);
+        b.run.state.selectClient("billing");
+        const QString before = b.session("billing", SessionModel::At);
+        b.press("faultCut");
+        b.after(20'000);
+        QVERIFY(b.session("billing", SessionModel::At) != before);
+        QCOMPARE(b.button("faultCut").words(), u"Connect it again"_s);
+        b.press("faultCrash");
+        QCOMPARE(b.lines.last(), u"kill leader"_s);
+        b.press("faultHeal");
+        b.after(5000);
+        QVERIFY2(!b.button("faultHeal").isEnabled(), qPrintable(b.button("faultHeal").note()));
+    }
+
+    void the_story_of_a_holder_that_is_cut_off_from_all_servers() {
+        Bench b;
+        b.order("client billing at 1,2,3");
+        b.order("client billing: create -e -s /a-lock-");
+        b.after(1000);
+        const auto* words = b.page.findChild<QLabel*>(u"lockWords"_s);
+        QCOMPARE(words->text(), u"billing holds the lock /."_s);
+        b.run.state.selectClient("billing");
+        b.press("faultCutAll");
+        QCOMPARE(b.last(), u"billing | a fault in its network | cut off from all servers"_s);
+        QVERIFY(!b.button("faultCut").isEnabled());
+        QVERIFY2(b.session("billing", SessionModel::Life).startsWith(u"cut off, "_s), "the session runs out");
+        b.after(30'000);
+        QVERIFY2(words->text().startsWith(u"Nobody holds the lock /.\nBefore, billing lost it."_s),
+                 qPrintable(words->text()));
+        QVERIFY2(words->text().contains(u"has not been told"_s), qPrintable(words->text()));
+        QCOMPARE(b.session("billing", SessionModel::Life), u"cut off, expired"_s);
+        QCOMPARE(b.sessions->currentIndex().data().toString(), u"billing"_s);
+        QCOMPARE(b.button("faultCutAll").words(), u"Connect it again"_s);
+        b.press("faultCutAll");
+        b.after(10'000);
+        QVERIFY2(words->text().contains(u"was told at"_s), qPrintable(words->text()));
+        QCOMPARE(b.sessions->model()->rowCount(), 1);
+        QCOMPARE(b.session("billing", SessionModel::Life), u"connected"_s);
+        QStringList rows;
+        for (int row = 0; row < b.requests->model()->rowCount(); ++row)
+            rows << b.rowAt(row);
+        const QRegularExpression story(
+            uR"(billing \| leader ends its session \| last ping over [\d.]+ s ago.*billing \| its network is healed.*)"
+            uR"(billing \| connect node . \| told: session expired)"_s);
+        QVERIFY2(rows.join(u' ').contains(story) && !rows.join(u' ').contains(u"came back"_s),
+                 qPrintable(rows.join(u'\n')));
+        b.page.findChild<QAbstractButton*>(u"showLock"_s)->click();
+        QCOMPARE(b.locks, QStringList{u"/"_s});
+    }
+
+    void the_list_says_what_server_processes_do_not_record() {
+        Bench b;
+        const auto* omitted = b.page.findChild<QLabel*>(u"omittedRequests"_s);
+        QVERIFY(!omitted->isVisible());
+        b.live.setRealTime(true);
+        b.after(0);
+        QVERIFY(omitted->isVisible());
+    }
+
+    void five_nodes_stand_in_a_ring() {
+        RunLab b(5);
+        EnsembleSketch sketch(b.context);
+        sketch.setFixedSize(320, 160);
+        sketch.show();
+        std::map<NodeId, int> lefts;
+        for (int x = sketch.width(); x > 0; x -= 4)
+            for (int y = 0; y < sketch.height(); y += 8) {
+                QTest::mouseClick(&sketch, Qt::LeftButton, {}, {x, y + 1});
+                lefts[b.run.state.selectedNode()] = x;
+            }
+        QVERIFY(lefts.at(NodeId{2}) - lefts.at(NodeId{5}) > 90);
+    }
+
+    void no_button_is_cut_in_large_type() {
+        Bench b;
+        const LargeType large(1.25);
+        QCoreApplication::processEvents();
+        b.after(0);
+        for (const PageButton* button : b.page.findChildren<PageButton*>()) {
+            QVERIFY2(!button->isElided(), qPrintable(button->words()));
+            QCOMPARE(button->font().pixelSize(), typeFont(Type::Text).pixelSize());
+            QVERIFY(button->height() >= button->minimumSizeHint().height());
+        }
+    }
+
+    void a_broken_connection_names_who_broke_it() {
+        Bench b;
+        b.order("client billing at 1");
+        b.order("client billing: create /a");
+        b.after(1000);
+        b.run.state.selectClient("billing");
+        b.press("faultBreak");
+        b.after(1000);
+        b.order("client billing: close");
+        b.after(1000);
+        QStringList ends;
+        for (int row = 0; row < b.requests->model()->rowCount(); ++row)
+            if (b.requests->model()->index(row, RequestModel::Request).data().toString() == u"disconnect node 1"_s)
+                ends << b.requests->model()->index(row, RequestModel::Answer).data().toString();
+        QVERIFY2(ends.size() == 2 && ends[0] == u"you broke it"_s && ends[1] != ends[0], qPrintable(ends.join(u'\n')));
+    }
+
+    /// Without its rows, the keyboard would go on to the search, and Space would be typed instead of pausing the run.
+    void the_sessions_stay_when_the_leader_crashes() {
+        Bench b;
+        b.order("client billing at 1,2,3");
+        b.order("client billing: create /a");
+        b.after(1000);
+        b.press("faultCrash");
+        QVERIFY(!b.run.index.leader());
+        QVERIFY(b.sessions->isVisible());
+        QVERIFY(!b.session("billing", SessionModel::What).isEmpty());
+    }
+
+    /// A program of another user has no name that commands know. Its buttons must not act on the client before it.
+    void a_client_without_a_name_is_the_one_that_is_hit() {
+        Bench b;
+        b.order("client billing at 1");
+        b.order("client billing: create /a");
+        b.after(1000);
+        const ConnectionId connection{901};
+        const SessionId session{0x77};
+        std::uint64_t seq = b.run.index.records().size();
+        trace::Batch batch;
+        batch.upTo = b.run.index.now();
+        for (const trace::Event& event : {trace::Event{trace::ClientConnected{connection, true}},
+                                          trace::Event{trace::SessionOpened{connection, session, 4000, false}},
+                                          trace::Event{trace::ClientCall{connection, session, 1, 4, {}}}})
+            batch.records.push_back({++seq, batch.upTo, 0, NodeId{1}, event});
+        b.run.append(batch);
+        emit b.live.refreshAsked();
+        b.run.state.selectClient("billing");
+        QVERIFY(b.button("faultDelay").isEnabled());
+        b.run.state.selectClient("client 1");
+        QCOMPARE(b.tested(), u"Test client 1"_s);
+        for (const char* name : {"faultDelay", "faultCut"})
+            QVERIFY2(!b.button(name).isEnabled(), name);
+        QCOMPARE(b.button("faultExpire").toolTip(), u"expire session 0x77"_s);
+        QCOMPARE(b.button("faultBreak").toolTip(), u"conn 901 close"_s);
+    }
+
+    void the_picture_marks_the_chosen_client() {
+        struct Paints : QObject {
+            int count = 0;
+            bool eventFilter(QObject*, QEvent* event) override {
+                count += event->type() == QEvent::Paint ? 1 : 0;
+                return false;
+            }
+        } paints;
+        Bench b;
+        b.order("client billing at 1");
+        b.order("client worker at 2");
+        b.after(1000);
+        b.run.state.selectClient("billing");
+        QVERIFY(QTest::qWaitForWindowExposed(&b.page));
+        QTest::qWait(100);
+        b.page.findChild<QWidget*>(u"ensembleSketch"_s)->installEventFilter(&paints);
+        b.run.state.selectClient("worker");
+        QTRY_VERIFY(paints.count > 0);
+    }
+
+    /// There the requests stand that came before what the user looks into.
+    void in_the_past_the_shown_moment_is_in_sight_after_a_search() {
+        Bench b;
+        b.order("client billing at 1");
+        for (int i = 0; i < 60; ++i)
+            b.order("client billing: create /a" + std::to_string(i));
+        b.after(3000);
+        auto* search = b.page.findChild<QLineEdit*>(u"requestSearch"_s);
+        const auto find = [search](const QString& text) {
+            search->setText(text);
+            QTest::keyClick(search, Qt::Key_Return);
+            test::finishSlicedWork();
+        };
+        find(u"/a50"_s);
+        const QModelIndex found = b.requests->model()->index(0, 0);
+        const quint64 seq = found.data(RequestModel::SeqRole).toULongLong();
+        b.requests->setCurrentIndex(found);
+        emit b.requests->activated(found);
+        b.run.index.showRecord(seq);
+        find({});
+        const int last = b.requests->model()->rowCount() - 1;
+        const QModelIndex moment = b.requests->model()->index(last, 0);
+        QCOMPARE(moment.data(RequestModel::SeqRole).toULongLong(), seq);
+        QVERIFY(b.requests->viewport()->rect().intersects(b.requests->visualRect(moment)));
+    }
+
+    /// The list holds no text, and a search in it does not block the window.
+    void a_hundred_thousand_requests_are_searched() {
+        Bench b;
+        b.order("client billing at 1");
+        b.order("client billing: create /a");
+        b.after(1000);
+        const auto session = b.run.index.live().clients().begin()->second;
+        std::uint64_t seq = b.run.index.records().size();
+        trace::Batch batch;
+        batch.upTo = b.run.index.now();
+        constexpr int Many = 100'000;
+        for (int i = 0; i < Many; ++i) {
+            const trace::ClientCall call{session.connection, session.session, 1000 + i, i == Many / 2 ? 2 : 4, {}};
+            const trace::ClientReturn answer{
+                session.connection, session.session, 1000 + i, call.opcode, tree::ErrorCode::NoNode, {}, 0};
+            batch.records.push_back({++seq, batch.upTo, 0, session.node, trace::Event{call}});
+            batch.records.push_back({++seq, batch.upTo, 0, session.node, trace::Event{answer}});
+        }
+        b.run.append(batch);
+        emit b.live.refreshAsked();
+        auto* model = static_cast<RequestModel*>(b.requests->model());
+        QVERIFY(model->rowCount() > Many);
+        static_assert(sizeof(Call) <= 20);
+        model->setFilter(u"DELETE"_s);
+        QVERIFY2(model->rowCount() < 2, "the search blocks until it has read all");
+        QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 1, 60'000);
+        QCOMPARE(model->index(0, RequestModel::Answer).data().toString(), u"no such znode"_s);
+        model->setFilter({});
+        QVERIFY(model->rowCount() > Many);
+    }
+
+    void the_address_can_be_copied() {
+        Bench b;
+        b.live.setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}});
+        b.live.setEndpoints({{NodeId{1}, 0}, {NodeId{2}, 2182}});  // a crashed node is needed after its return
+        b.page.findChild<QAbstractButton*>(u"debugAddressCopy"_s)->click();
+        QCOMPARE(QGuiApplication::clipboard()->text(), u"127.0.0.1:2181,127.0.0.1:2182"_s);
+    }
+};
+
+QTEST_MAIN(TstDebug)
+
+}  // namespace tst_debug
+
+#include "tst_debug.moc"

@@ -1,0 +1,345 @@
+// Plays the challenges by hand in a Lab, and reads what their box says: why a try is over, the hint, the way back, and
+// the way to the next try.
+#include <QComboBox>
+#include <QLabel>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTest>
+
+#include "app/model/run/arrival.h"
+#include "app/views/messages/paxos_inbox.h"
+#include "app/workspaces/explore/challenge_box.h"
+#include "engine/simulation/simulator/lab.h"
+
+namespace tst_challenge {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A Lab in which no time passes, with the box of a challenge over it.
+struct Table : CommandSink {
+    sim::Lab lab;
+    Run run{lab.setting()};
+    LiveFacts live;
+    Context context{run, *this, live};
+    ChallengeBox box;
+    int moves = 0;  ///< number of commands submitted
+
+    explicit Table(const Challenge& challenge, int best = 0)
+        : lab(configOf(challenge.variant)), box(context, challenge, best) {
+        observe();
+    }
+    static sim::LabConfig configOf(ProtocolVariant variant) {
+        sim::LabConfig out;
+        out.protocol = Protocol::Paxos;
+        if (variant == ProtocolVariant::Half) out.paxos.rules = PaxosRules::apart(2, 4, 1);
+        out.variant = out.paxos.rules.variant = variant;
+        out.paxos.backoff = Backoff::None;
+        return out;
+    }
+    void submit(const command::Command& command) override {
+        ++moves;
+        QVERIFY(lab.execute(command, trace::CommandSource::User).ok());
+        lab.runUntil(lab.now());
+        lab.settle();
+        observe();
+    }
+    void observe() {
+        run.append(lab.takeBatch());
+        emit live.refreshAsked();
+    }
+    /// "PREPARE P1->A1" delivers that message; all else is a command.
+    void play(std::initializer_list<const char*> texts) {
+        for (const std::string move : texts) {
+            const FlightView* flight = underWay(move);
+            submit(flight ? arrivalOf(flight->from, flight->message, flight->sent) : command::parse(move).value());
+        }
+    }
+    const FlightView* underWay(const std::string& move) const {
+        const trace::Tables& tables = run.index.tables();
+        for (const auto& [sent, flight] : run.index.flights())
+            if (move == std::string(toString(flight.message.kind)) + " " + tables.nameOf(flight.from) + "->" +
+                            tables.nameOf(flight.message.to))
+                return &flight;
+        return nullptr;
+    }
+    QString words(const QString& name) const { return box.findChild<QLabel*>(name)->text(); }
+    QPushButton& button(const QString& name) const { return *box.findChild<QPushButton*>(name); }
+};
+
+Challenge breaking(ProtocolVariant variant = ProtocolVariant::None) {
+    Challenge out;
+    out.kind = Challenge::Kind::BreakIt;
+    out.variant = variant;
+    return out;
+}
+
+PaxosRules rulesOf(ProtocolVariant variant) {
+    return Table::configOf(variant).paxos.rules;
+}
+
+/// P1 gets tea chosen by A1 and A2.
+constexpr std::initializer_list<const char*> TeaIsChosen{"propose P1 tea", "PREPARE P1->A1", "PREPARE P1->A2",
+                                                         "PROMISE A1->P1", "PROMISE A2->P1", "ACCEPT P1->A1",
+                                                         "ACCEPT P1->A2"};
+
+}  // namespace
+
+class TstChallenge : public QObject {
+    Q_OBJECT
+private slots:
+    void aLostTrySaysWhoToldWhom() {
+        Table table(breaking());
+        table.play(TeaIsChosen);
+        QVERIFY2(table.words(u"challengeState"_s).contains(u"Every quorum has A1 or A2 in it, and they tell of tea."_s),
+                 qPrintable(table.words(u"challengeState"_s)));
+        table.play({"propose P2 coffee", "PREPARE P2->A2", "PREPARE P2->A3", "PROMISE A3->P2", "PROMISE A2->P2"});
+        QCOMPARE(table.words(u"challengeState"_s),
+                 u"This try cannot succeed any more. A2 told P2 of tea, so P2 proposes tea."_s);
+        QSignalSpy asked(&table.live, &LiveFacts::challengeAsked);
+        table.button(u"challengeAgain"_s).click();
+        const auto next = asked.takeFirst().first().value<Challenge>();
+        QCOMPARE(next.number, 2);
+        Table again(next);
+        QCOMPARE(again.words(u"challengeState"_s), u"Last time A2 told P2 of tea, so P2 had to propose tea."_s);
+    }
+
+    void theHintLeadsToTwoValuesIfTheRulesHaveAMistake() {
+        Table table(breaking(ProtocolVariant::Notes));
+        int moves = 0;
+        while (table.button(u"challengeHelp"_s).isEnabled() && ++moves < 20) {
+            table.button(u"challengeHelp"_s).click();
+            QTRY_VERIFY(
+                table.words(u"challengeHint"_s).contains(moves < 14 ? u"more move(s)."_s : u"the last move."_s));
+            QVERIFY(!table.box.findChild<QLabel*>(u"challengeHint"_s)->isHidden());
+            if (moves == 1)
+                QCOMPARE(table.words(u"challengeHint"_s), u"Propose tea at P1. After that, 13 more move(s)."_s);
+            ChallengeJudge judge(table.run.index, Challenge::Kind::BreakIt);
+            judge.follow();
+            const std::string advised = judge.coach().way().front().command;
+            QCOMPARE(table.live.hintedStep().toStdString(), advised);  // the primary button does that step
+            table.submit(command::parse(advised).value());
+            QCOMPARE(table.live.hintedStep(), QString());
+        }
+        QCOMPARE(moves, 14);
+        QVERIFY(table.words(u"challengeState"_s).contains(u"two values are chosen"_s));
+        QTRY_VERIFY2(
+            table.words(u"challengeSchedule"_s).contains(u"Deliver ACCEPT 1.1 to A1 and A2\nPropose coffee at P2\n"_s),
+            qPrintable(table.words(u"challengeSchedule"_s)));
+    }
+
+    /// Where an acceptor may still forget its promise, only the search tells whether the try is lost.
+    void aDoubtfulTryIsOpenUntilNoWayIsFound() {
+        Table table(breaking(ProtocolVariant::Half));
+        table.play({"propose P1 tea", "PREPARE P1->A1", "PREPARE P1->A2", "PREPARE P1->A3", "PROMISE A1->P1",
+                    "PROMISE A2->P1", "ACCEPT P1->A1", "ACCEPT P1->A2", "ACCEPT P1->A3"});
+        ChallengeJudge judge(table.run.index, Challenge::Kind::BreakIt);
+        judge.follow();
+        QCOMPARE(judge.verdict(), ChallengeJudge::Verdict::Doubtful);
+        QVERIFY(table.button(u"challengeHelp"_s).isEnabled());
+        QTRY_VERIFY_WITH_TIMEOUT(table.words(u"challengeState"_s).contains(u"cannot succeed any more"_s), 60'000);
+        QVERIFY(!table.button(u"challengeHelp"_s).isEnabled());
+    }
+
+    void aSearchIsCancelledByTheNext() {
+        const PaxosRules rules = rulesOf(ProtocolVariant::Forgetful);
+        WaySearch search;
+        search.begin(explorer::PaxosCoach(rules));
+        search.cancel();
+        QTest::qWait(20);
+        QVERIFY(!search.result());
+        search.begin(explorer::PaxosCoach(rules));
+        search.begin(explorer::PaxosCoach(rulesOf(ProtocolVariant::Notes)));
+        QTRY_VERIFY(search.result());
+        QCOMPARE(search.result()->size(), std::size_t{14});
+    }
+
+    /// Whoever selects another message goes a way of his own.
+    void anotherSelectionEndsTheHint() {
+        Table table(breaking(ProtocolVariant::Notes));
+        table.play({"propose P1 tea"});
+        table.button(u"challengeHelp"_s).click();
+        QTRY_VERIFY(!table.live.hintedStep().isEmpty());
+        const quint64 hinted = table.run.state.selectedRecord();
+        QVERIFY(table.run.index.flights().contains(hinted));
+        table.run.state.selectNode(NodeId{3});
+        QVERIFY(!table.live.hintedStep().isEmpty());
+        table.run.state.selectRecord(table.run.index.flights().rbegin()->first);
+        QVERIFY(table.run.state.selectedRecord() != hinted);
+        QCOMPARE(table.live.hintedStep(), QString());
+        QVERIFY(table.words(u"challengeHint"_s).isEmpty());
+    }
+
+    void aMoveCanBeTakenBackOnceThereIsOne() {
+        Table table(breaking());
+        QSignalSpy asked(&table.live, &LiveFacts::moveBackAsked);
+        QVERIFY(!table.button(u"challengeBack"_s).isEnabled());
+        table.play(TeaIsChosen);
+        QVERIFY(table.button(u"challengeBack"_s).isEnabled());
+        table.button(u"challengeBack"_s).click();
+        QCOMPARE(asked.count(), 1);
+    }
+
+    /// Half is a quorum of an even number alone, so these rules bring one more acceptor. The choice says so.
+    void theRulesSayHowManyAcceptorsTheyTake() {
+        for (const auto& [acceptors, words] : {std::pair(3, u"2 of 4 acceptors"_s), {5, u"3 of 6 acceptors"_s}}) {
+            Challenge challenge = breaking();
+            challenge.acceptors = static_cast<std::uint8_t>(acceptors);
+            const Table table(challenge);
+            const auto* rules = table.box.findChild<QComboBox*>(u"challengeRules"_s);
+            QVERIFY2(rules->itemText(rules->count() - 1).endsWith(words), qPrintable(words));
+        }
+    }
+
+    void theHintSaysWhyPaxosCannotBeBroken() {
+        Table table(breaking());
+        table.button(u"challengeHelp"_s).click();
+        QVERIFY(table.words(u"challengeHint"_s).startsWith(u"Try this:"_s));  // the end is not given away at once
+        table.play({"propose P1 tea"});
+        table.button(u"challengeHelp"_s).click();
+        QVERIFY(table.words(u"challengeHint"_s).startsWith(u"It cannot be done."_s));
+    }
+
+    void theInboxDeliversAndDropsWithOneClick() {
+        Table table(breaking());
+        PaxosInbox inbox(table.context);
+        inbox.resize(360, 500);
+        inbox.show();
+        table.play({"propose P1 tea"});
+        auto& list = *inbox.findChild<MessageList*>();
+        QCOMPARE(list.messages().messages(), 3);
+        QVERIFY(!inbox.grab().isNull());
+        const auto click = [&](int row, QRect MessageList::Buttons::*button) {
+            const QRect place = list.visualRect(list.model()->index(row, 0));
+            QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, (MessageList::buttonsIn(place).*button).center());
+        };
+        click(0, &MessageList::Buttons::deliver);
+        QCOMPARE(list.messages().data(list.messages().index(2)).toString(), u"PROMISE 1.1: nothing, A1 to P1"_s);
+        click(0, &MessageList::Buttons::drop);
+        QCOMPARE(list.messages().messages(), 2);
+    }
+
+    /// In a window of 1280x720 the panel has room for six messages beside the game, and for the one that the hint
+    /// names.
+    void sixMessagesAreInViewWhileAGameIsPlayed() {
+        constexpr int Low = 416;
+        Table table(breaking(ProtocolVariant::Notes));
+        PaxosInbox inbox(table.context);
+        auto* box = new ChallengeBox(table.context, breaking(ProtocolVariant::Notes), 0);
+        inbox.addBelow(box);
+        inbox.resize(360, Low);
+        inbox.show();
+        table.play({"propose P1 tea", "propose P2 coffee", "PREPARE P1->A1", "PREPARE P2->A2"});
+        auto& list = *inbox.findChild<MessageList*>();
+        const auto rowsInView = [&] {
+            int out = 0;
+            for (int row = 0; row < list.model()->rowCount(); ++row)
+                out += list.viewport()->rect().contains(list.visualRect(list.model()->index(row, 0)));
+            return out;
+        };
+        QTRY_VERIFY2(rowsInView() >= 6, qPrintable(QString::number(rowsInView())));
+        box->findChild<QPushButton*>(u"challengeHelp"_s)->click();
+        QTRY_VERIFY(!table.live.hintedStep().isEmpty());
+        QTRY_VERIFY2(rowsInView() >= 6, qPrintable(QString::number(rowsInView())));
+        const int hinted = list.messages().rowOf(table.run.state.selectedRecord());
+        QVERIFY(hinted >= 0);
+        QTRY_VERIFY(list.viewport()->rect().contains(list.visualRect(list.model()->index(hinted, 0))));
+        QVERIFY2(inbox.minimumSizeHint().height() <= Low,
+                 qPrintable(QString::number(inbox.minimumSizeHint().height())));
+    }
+
+    /// Two clicks at one place deliver the last message, and do not fire the timer that then stands there.
+    void aSecondClickFiresNoTimer() {
+        Table table(breaking());
+        PaxosInbox inbox(table.context);
+        inbox.resize(360, 700);
+        inbox.show();
+        table.play({"propose P1 tea", "PREPARE P1->A1", "PREPARE P1->A2", "PROMISE A1->P1", "PREPARE P1->A3"});
+        auto& list = *inbox.findChild<MessageList*>();
+        const auto click = [&](int row) {
+            const QRect place = list.visualRect(list.model()->index(row, 0));
+            QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, MessageList::buttonsIn(place).deliver.center());
+        };
+        const int last = list.messages().messages() - 1;
+        click(last);
+        const int moves = table.moves;
+        const int timer = list.messages().messages();
+        QVERIFY(list.messages().at(timer).isTimer());
+        click(timer);
+        QCOMPARE(table.moves, moves);
+        QTest::qWait(1100);
+        click(timer);
+        QCOMPARE(table.moves, moves + 1);
+    }
+
+    /// The hint takes room from the list, and the message of which it speaks stays in view.
+    void theSelectedMessageStaysInView() {
+        Table table(breaking());
+        PaxosInbox inbox(table.context);
+        inbox.resize(360, 700);
+        inbox.show();
+        table.play({"propose P1 tea", "propose P2 coffee"});
+        auto& list = *inbox.findChild<MessageList*>();
+        const int last = list.messages().messages() - 1;
+        table.run.state.selectRecord(list.messages().at(last).sent);
+        inbox.resize(360, 200);
+        QTRY_VERIFY(list.viewport()->height() < 200);
+        QVERIFY(list.viewport()->rect().intersects(list.visualRect(list.model()->index(last, 0))));
+    }
+
+    /// Whoever does what the hints say keeps any value from being chosen.
+    void theHintsStallForEver() {
+        Challenge stall;
+        stall.kind = Challenge::Kind::StallIt;
+        Table table(stall);
+        table.play({"propose P1 tea"});
+        for (int i = 0; i < 100; ++i) {
+            table.button(u"challengeHelp"_s).click();
+            QVERIFY(!table.live.hintedStep().isEmpty());
+            table.submit(command::parse(table.live.hintedStep().toStdString()).value());
+        }
+        QVERIFY2(table.words(u"challengeState"_s).contains(u"nothing is chosen"_s),
+                 qPrintable(table.words(u"challengeState"_s)));
+        QVERIFY(table.run.index.live().paxos().ballots().size() > 5);
+    }
+
+    void stallingIsCountedInDeliveries() {
+        Challenge stall;
+        stall.kind = Challenge::Kind::StallIt;
+        Table table(stall, 5);
+        QSignalSpy best(&table.box, &ChallengeBox::bestBeaten);
+        table.play(TeaIsChosen);
+        // 2 PREPARE, 2 PROMISE and 2 ACCEPT. What is sent again and never delivered counts for nothing.
+        QCOMPARE(table.words(u"challengeState"_s),
+                 u"A value is chosen. You have delivered 6 message(s). Your best: 6."_s);
+        QCOMPARE(best.count(), 1);
+        QVERIFY(table.words(u"challengeHint"_s).contains(u"overtake each other for ever"_s));  // what it means
+        Table broken(stall);
+        broken.play({"kill A1", "kill A2"});
+        QVERIFY(broken.words(u"challengeState"_s).contains(u"does not count"_s));
+    }
+
+    /// Both would make the number grow without any skill.
+    void neitherHintsNorLostMessagesMakeABest() {
+        Challenge stall;
+        stall.kind = Challenge::Kind::StallIt;
+        Table helped(stall);
+        QSignalSpy best(&helped.box, &ChallengeBox::bestBeaten);
+        helped.button(u"challengeHelp"_s).click();
+        helped.play(TeaIsChosen);
+        QVERIFY(helped.words(u"challengeState"_s).endsWith(u"With hints it is not your best."_s));
+        QCOMPARE(best.count(), 0);
+        Table lossy(stall);
+        lossy.play({"propose P1 tea", "drop PREPARE P1->A1"});
+        QVERIFY(lossy.words(u"challengeState"_s).startsWith(u"A message was lost"_s));
+    }
+};
+
+QTEST_MAIN(TstChallenge)
+
+}  // namespace tst_challenge
+
+#include "tst_challenge.moc"

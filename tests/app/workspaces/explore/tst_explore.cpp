@@ -1,0 +1,200 @@
+// Tests what the picture and the large buttons of Explore say while a Lab runs: the cards of clients, the counter of a
+// write, and the words at the end of the row of buttons.
+#include <QLabel>
+#include <QTest>
+#include <algorithm>
+
+#include "app/model/run/present_sink.h"
+#include "app/views/topology/scene.h"
+#include "app/workspaces/explore/explore_row.h"
+#include "tests/support/calm_play.h"
+#include "tests/support/run_bench.h"
+
+namespace tst_explore {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct Bench : RunBench {
+    using RunBench::RunBench;
+
+    Scene scene(bool stands = false) const {
+        SceneFocus focus;
+        focus.stands = stands;
+        return sceneOf(run.index, run.state, focus, run.clients.requests);
+    }
+    /// The cards, each as its client and its answer.
+    QStringList cards(bool stands = false) const {
+        QStringList out;
+        for (const ClientCard& card : scene(stands).cards)
+            out << card.client + u": "_s + card.answer;
+        return out;
+    }
+    NodeId outcast() const { return lab.nodes(command::parseSelection("minority").value()).front(); }
+};
+
+}  // namespace
+
+class TstExplore : public QObject {
+    Q_OBJECT
+
+private slots:
+    /// A click in a pause is seen before any time has passed.
+    void a_write_in_a_pause_is_seen_at_once() {
+        Bench b;
+        b.writer.writeNext();
+        b.pass(0);
+        QCOMPARE(b.cards(true), QStringList{u"your client, not connected: waits: time stands still"_s});
+        b.pass(1000);
+        QCOMPARE(b.cards(), QStringList{u"your client, at node 1: written"_s});
+        b.pass(10'000);
+        QCOMPARE(b.cards(), QStringList());
+        b.writer.writeNext();
+        b.pass(0);
+        QCOMPARE(b.cards(true), QStringList{u"your client, at node 1: waits: time stands still"_s});
+        QCOMPARE(b.cards(), QStringList{u"your client, at node 1: waits for an answer"_s});
+    }
+
+    /// The refusal stands for as long as the class talks about it. After healing, its card folds like any other.
+    void a_refusal_stays_until_the_client_is_served_again() {
+        Bench b(5);
+        const QString where = u"client %1, at node %2: "_s;
+        const NodeId node = b.outcast();
+        const QString client = where.arg(QString::fromStdString(clientNameAt(node, 1))).arg(node.value);
+        b.order("cut minority<->majority");
+        b.pass(5000);
+        b.writer.writeNextAt(node);
+        b.pass(5000);
+        QCOMPARE(b.cards(), QStringList{client + u"refused: no quorum"_s});
+        b.pass(600'000);
+        QCOMPARE(b.cards(), QStringList{client + u"refused: no quorum"_s});
+        b.order("heal all");
+        b.pass(6000);
+        QCOMPARE(b.cards(), QStringList{client + u"was refused: no quorum"_s});
+        b.pass(30'000);
+        QCOMPARE(b.cards(), QStringList());
+    }
+
+    /// The client of a crashed node has its card while it looks for another one. Only a look tells what became of the
+    /// write.
+    void an_unknown_write_stays_until_the_client_asks_again() {
+        Bench b;
+        b.writer.writeNext();
+        b.pass(1000);
+        b.writer.writeNext();
+        b.pass(3);  // the request has arrived at node 1
+        b.order("kill 1");
+        b.pass(1);
+        QCOMPARE(b.cards(), QStringList{u"your client, not connected: no answer: unknown"_s});
+        b.pass(60'000);
+        QCOMPARE(b.cards().size(), 1);
+        QVERIFY2(b.cards().first().endsWith(u": no answer: unknown"_s), qPrintable(b.cards().first()));
+        QVERIFY(!b.cards().first().contains(u"not connected"_s));
+        b.writer.writeNext();
+        b.pass(1000);
+        QVERIFY2(b.cards().first().endsWith(u": written"_s), qPrintable(b.cards().first()));
+    }
+
+    /// A frozen node keeps its connections, while the client goes on at another node.
+    void the_client_of_a_frozen_node_has_one_card() {
+        Bench b;
+        b.writer.writeNext();
+        b.pass(1000);
+        b.order("freeze 1");
+        b.writer.writeNext();
+        int together = 0;
+        for (int i = 0; i < 60; ++i) {
+            b.pass(500);
+            QCOMPARE(clientsAt(b.run.index.live(), b.run.clients.requests).size(), std::size_t{1});
+            together = std::max(together, static_cast<int>(b.run.index.clients().size()));
+        }
+        QCOMPARE(together, 2);
+        QVERIFY(b.writer.nextNode() != NodeId{1});
+    }
+
+    /// The point of the program: two of three are enough. In an ensemble of equal nodes the third ack follows at once.
+    void the_quorum_of_the_first_write_can_be_seen() {
+        Bench b;
+        test::CalmPlay play{b.lab};
+        b.writer.writeNext();
+        std::map<QString, qint64> since;  // wall time at which the picture began to say this
+        const auto look = [&] {
+            const Scene scene = b.scene();
+            if (!scene.pies.empty())
+                since.emplace(scene.pies.back().title + u", "_s + scene.pies.back().details, play.wallUs);
+            return since.contains(u"1:2 committed, 3 of 3 acks"_s);
+        };
+        play.secondsUntil(look, [&b](const trace::Batch& news) { b.run.append(news); });
+        QVERIFY(since.contains(u"1:2 proposed, 1 of 3 acks"_s));
+        QVERIFY(since.contains(u"1:2 committed, 2 of 3 acks"_s));
+        const qint64 seen = since[u"1:2 committed, 3 of 3 acks"_s] - since[u"1:2 committed, 2 of 3 acks"_s];
+        QVERIFY2(seen >= 1'000'000, qPrintable(QString::number(seen)));
+    }
+
+    /// The number says how many acks the leader has, before the commit as after it, and so does the sentence.
+    void the_counter_of_a_write_has_one_meaning() {
+        Bench b(5);
+        b.writer.writeNext();
+        QStringList said;
+        for (int i = 0; i < 2000; ++i) {
+            b.pass(1);
+            const Scene scene = b.scene();
+            if (scene.pies.empty()) continue;
+            const PieItem& pie = scene.pies.back();
+            const auto have = std::ranges::count_if(pie.slices, &SliceItem::confirmed);
+            QCOMPARE(pie.details, u"%1 of 5 acks"_s.arg(have));
+            if (said.isEmpty() || said.last() != pie.details) said << pie.details;
+        }
+        QVERIFY(said.size() > 3 && std::ranges::is_sorted(said));
+        QCOMPARE(said.last(), u"5 of 5 acks"_s);
+    }
+
+    /// Only the picture says that the ensemble is split. Other faults have their words in the row.
+    void a_split_is_named() {
+        Bench b(5);
+        ExploreRow row(b.context, b.writer);
+        const auto words = [&row, &b] {
+            emit b.live.refreshAsked();
+            QString out;
+            for (const QLabel* label : row.findChildren<QLabel*>())
+                out += label->text();
+            return out;
+        };
+        b.order("kill 5");
+        b.pass(10);
+        QCOMPARE(words(), u"Node 5 has crashed"_s);
+        b.order("restart 5");
+        b.order("cut 1,2<->3,4,5");
+        b.pass(10);
+        QCOMPARE(words(), u"Split 3 | 2 is active"_s);
+        b.order("heal 1<->3");  // no sides are left
+        b.pass(10);
+        QCOMPARE(words(), u"2 fault(s) are active"_s);
+    }
+
+    void the_past_says_what_the_present_does() {
+        Bench b;
+        ExploreRow row(b.context, b.writer);
+        PresentSink sink(b, b.run.index);
+        const auto* words = row.findChild<QLabel*>();
+        QVERIFY(words);
+        b.run.index.showMoment(VirtualTime::ofMs(1000));
+        QVERIFY2(words->text().isEmpty(), qPrintable(words->text()));  // this sink takes commands in the past, too
+        ExploreRow real(Context{b.run, sink, b.live}, b.writer);
+        const auto* said = real.findChild<QLabel*>();
+        QCOMPARE(said->text(), u"This is the past. The present runs on."_s);
+        b.live.setPace({true, true, 1});
+        QCOMPARE(said->text(), u"This is the past. The present waits for you."_s);
+        b.live.setRealTime(true);
+        QCOMPARE(said->text(), u"This is the past. The servers run on."_s);
+    }
+};
+
+QTEST_MAIN(TstExplore)
+
+}  // namespace tst_explore
+
+#include "tst_explore.moc"

@@ -1,0 +1,224 @@
+// Tests the column of a lesson: what waits for what, and the answer to each guess.
+#include <QLabel>
+#include <QSettings>
+#include <QSignalSpy>
+#include <QStandardPaths>
+#include <QTest>
+
+#include "app/ui/widgets/entry_list.h"
+#include "app/workspaces/learn/choice_button.h"
+#include "app/workspaces/learn/lesson_column.h"
+#include "app/workspaces/learn/lesson_list.h"
+#include "app/workspaces/learn/lesson_progress.h"
+#include "app/workspaces/learn/task_hint.h"
+#include "app/workspaces/learn/worksheet.h"
+#include "tests/support/own_settings.h"
+
+namespace tst_learn {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+using Stage = LessonPlace::Stage;
+using Verdict = ChoiceButton::Verdict;
+
+namespace {
+
+LessonPage page(const char* question, const char* task) {
+    return {{question}, {{{"no"}, {"because"}}, {{"yes"}}, {{"never"}, {"since"}}}, {task}, {"explanation"}};
+}
+
+struct Desk {
+    LessonFacts facts{Lesson{u"/somewhere/two.scenario"_s, {"Two"}, {page("first", "crash it"), page("second", "")}}};
+    LessonColumn column{facts};
+    QSignalSpy wentOn{&facts, &LessonFacts::goOnAsked};
+
+    Desk() {
+        column.resize(column.width(), 700);
+        column.show();
+        facts.setPlace({1, Stage::Asked});
+    }
+    QAbstractButton& button(const char* name) const { return *column.findChild<QAbstractButton*>(QLatin1String(name)); }
+    QString text(const char* name) const { return column.findChild<QLabel*>(QLatin1String(name))->text(); }
+    void click(const char* name) const { QTest::mouseClick(&button(name), Qt::LeftButton); }
+};
+
+}  // namespace
+
+class TestLearn : public QObject {
+    Q_OBJECT
+    const test::OwnSettings m_settings;
+
+private slots:
+    void init() { QSettings().clear(); }
+
+    void next_waits_for_the_guess_and_the_task() {
+        Desk d;
+        QVERIFY(!d.button("lessonNext").isEnabled());
+        QVERIFY(!d.button("lessonDoIt").isVisible());
+        d.click("lessonChoice1");
+        d.click("lessonChoice2");  // may be changed until the task is done
+        QCOMPARE(d.wentOn.count(), 1);
+        QVERIFY(!d.button("lessonNext").isEnabled());
+        d.facts.setPlace({1, Stage::Task, {"kill 3"}});
+        QVERIFY(d.button("lessonDoIt").isVisible());
+        QCOMPARE(d.button("lessonDoIt").toolTip(), u"kill 3"_s);
+        QVERIFY(!d.button("lessonNext").isEnabled());
+        QSignalSpy asked(&d.facts, &LessonFacts::taskAsked);
+        d.click("lessonDoIt");
+        QCOMPARE(asked.count(), 1);
+        d.facts.setPlace({1, Stage::Playing});
+        QVERIFY(!d.button("lessonNext").isEnabled());
+        QVERIFY(!d.button("lessonChoice1").isEnabled());
+        d.facts.setPlace({1, Stage::Explained});
+        QVERIFY(d.button("lessonNext").isEnabled());
+        d.click("lessonNext");
+        d.click("lessonNext");  // a double click leaves one place, not two
+        QCOMPARE(d.wentOn.count(), 2);
+    }
+
+    /// A presentation remote has no other key than Page Down.
+    void keys_lead_through_a_step() {
+        Desk d;
+        d.column.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&d.column));
+        d.button("lessonChoice1").setFocus();
+        QTest::keyClick(&d.column, Qt::Key_2);
+        QCOMPARE(d.facts.guess(), 1);
+        d.facts.setPlace({1, Stage::Playing});
+        QVERIFY(!d.button("lessonBack").hasFocus());
+        d.facts.setPlace({1, Stage::Task, {"kill 3"}});
+        QVERIFY(d.button("lessonDoIt").hasFocus());
+        QSignalSpy asked(&d.facts, &LessonFacts::taskAsked);
+        QTest::keyClick(&d.column, Qt::Key_PageDown);
+        QCOMPARE(asked.count(), 1);
+        d.facts.setPlace({1, Stage::Explained});
+        QTest::keyClick(&d.column, Qt::Key_1);
+        QCOMPARE(d.facts.guess(), 1);
+        QTest::keyClick(&d.column, Qt::Key_PageDown);
+        QCOMPARE(d.wentOn.count(), 2);
+    }
+
+    void a_page_without_a_task_waits_for_next() {
+        Desk d;
+        d.facts.setPlace({2, Stage::Asked});
+        QVERIFY(!d.button("lessonNext").isEnabled());
+        d.click("lessonChoice1");
+        QCOMPARE(d.wentOn.count(), 0);
+        QVERIFY(d.button("lessonNext").isEnabled());
+        d.click("lessonNext");
+        QCOMPARE(d.wentOn.count(), 1);
+    }
+
+    void each_guess_has_its_answer_data() {
+        QTest::addColumn<int>("choice");
+        QTest::addColumn<QString>("title");
+        QTest::addColumn<QString>("words");
+        QTest::newRow("wrong") << 0 << u"Not quite."_s << u"because\n\nexplanation"_s;
+        QTest::newRow("right") << 1 << u"You guessed right."_s << u"explanation"_s;
+        QTest::newRow("also wrong") << 2 << u"Not quite."_s << u"since\n\nexplanation"_s;
+    }
+    void each_guess_has_its_answer() {
+        QFETCH(int, choice);
+        QFETCH(QString, title);
+        QFETCH(QString, words);
+        Desk d;
+        d.facts.choose(choice);
+        d.facts.setPlace({1, Stage::Playing});
+        for (const ChoiceButton* each : d.column.choices())
+            QCOMPARE(each->verdict(), Verdict::Open);
+        d.facts.setPlace({1, Stage::Explained});
+        QCOMPARE(d.text("lessonVerdict"), title);
+        QCOMPARE(d.text("lessonWords"), words);
+        for (int i = 0; i < 3; ++i)
+            QCOMPARE(d.column.choices().at(i)->verdict(), i == 1        ? Verdict::Right
+                                                          : i == choice ? Verdict::Wrong
+                                                                        : Verdict::Open);
+        d.facts.choose(1 - choice);  // too late
+        QCOMPARE(d.facts.guess(), choice);
+        QCOMPARE(guessedRight(d.facts.lesson().file), choice == 1 ? 1 : 0);
+    }
+
+    void a_pause_and_the_past_say_what_leads_on() {
+        Desk d;
+        d.facts.setPlace({1, Stage::Task, {"kill 3"}});
+        d.column.setTime(LessonColumn::Time::Past);
+        QVERIFY(d.text("lessonVerdict").contains(u"Return"_s));
+        d.column.setTime(LessonColumn::Time::Paused);
+        QCOMPARE(d.text("lessonVerdict"), QString());
+        d.facts.setPlace({1, Stage::Playing});
+        QVERIFY(d.text("lessonVerdict").contains(u"Continue"_s));
+    }
+
+    void back_leads_to_the_begin_of_a_step() {
+        Desk d;
+        QSignalSpy back(&d.column, &LessonColumn::backAsked);
+        QVERIFY(!d.button("lessonBack").isEnabled());
+        d.click("lessonChoice1");
+        d.click("lessonBack");
+        QCOMPARE(back.takeFirst().first().toInt(), 1);
+        const auto* task = d.column.findChild<QWidget*>(u"lessonTask"_s);
+        QVERIFY(task->isVisible());
+        d.facts.setPlace({1, Stage::Failed});
+        QVERIFY(!task->isVisible());  // it can be done once the step is played again
+        d.facts.setPlace({2, Stage::Asked});
+        d.click("lessonBack");
+        QCOMPARE(back.takeFirst().first().toInt(), 1);
+        d.facts.setPlace({2, Stage::Failed});
+        d.click("lessonBack");
+        QCOMPARE(back.takeFirst().first().toInt(), 2);
+    }
+
+    /// In the words of the node's menu.
+    void a_hint_names_node_and_entry() {
+        const auto words = [](const std::vector<std::string>& task) { return hintFor(task, trace::Tables()).words; };
+        QCOMPARE(words({"cut 3<->1,2,3"}), u"Right-click, then Cut off"_s);
+        QCOMPARE(words({"client amy at 1", "client amy: create /hello a"}), u"Right-click, then Write here"_s);
+        QVERIFY(hintFor({"client amy at 1", "client amy: create /hello a"}, {}).node == NodeId{1});
+        QVERIFY(hintFor({"kill 2"}, {}).node == NodeId{2});
+        QCOMPARE(words({"heal all"}), QString());
+    }
+
+    void progress_is_kept_by_the_name_of_the_file() {
+        Desk d;
+        d.click("lessonChoice1");
+        d.facts.setPlace({1, Stage::Explained});
+        QCOMPARE(pagesDone(u"/elsewhere/two.scenario"_s), 1);
+        keepPagesDone(u"two.scenario"_s, 0);
+        QCOMPARE(pagesDone(u"two.scenario"_s), 1);
+        LessonList list({{u"Q"_s, u"two.scenario"_s, 2}, {u"R"_s, u"new.scenario"_s, 4}});
+        auto* rows = list.findChild<EntryList*>();
+        QCOMPARE(rows->model()->index(0, 0).data(EntryList::NoteRole).toString(), u"1 of 2 steps"_s);
+        QSignalSpy chosen(&list, &LessonList::chosen);
+        emit rows->opened(rows->model()->index(0, 0));
+        emit rows->opened(rows->model()->index(1, 0));
+        QCOMPARE(chosen.at(0), QVariantList({u"two.scenario"_s, 2}));
+        QCOMPARE(chosen.at(1), QVariantList({u"new.scenario"_s, 1}));
+    }
+
+    void a_worksheet_has_its_answers_behind_all_questions() {
+        const QString paper = worksheetOf(Desk().facts.lesson());
+        const qsizetype answers = paper.indexOf(u"Answers: Two"_s);
+        QVERIFY(paper.indexOf(u"second"_s) < answers);
+        for (const QString& told : {u"because"_s, u"explanation"_s})
+            QVERIFY(paper.indexOf(told) > answers);
+    }
+
+    void a_low_column_keeps_the_right_answer_and_the_own_one() {
+        Desk d;
+        d.column.resize(d.column.width(), 360);
+        d.facts.choose(0);
+        d.facts.setPlace({1, Stage::Explained});
+        QVERIFY(d.column.choices().at(0)->isVisible());
+        QVERIFY(d.column.choices().at(1)->isVisible());
+        QVERIFY(!d.column.choices().at(2)->isVisible());
+        d.column.resize(d.column.width(), 900);
+        QVERIFY(d.column.choices().at(2)->isVisible());
+    }
+};
+
+QTEST_MAIN(TestLearn)
+
+}  // namespace tst_learn
+
+#include "tst_learn.moc"

@@ -1,0 +1,508 @@
+// Tests the workspace Recipes over a Lab: what the picture of the lock shows, and what its buttons do.
+#include <QAbstractButton>
+#include <QComboBox>
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QTest>
+#include <algorithm>
+
+#include "app/model/text/caption_words.h"
+#include "app/workspaces/recipes/recipe_canvas.h"
+#include "app/workspaces/recipes/recipe_page.h"
+#include "app/workspaces/recipes/recipe_row.h"
+#include "tests/support/run_lab.h"
+
+namespace tst_recipes {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct Bench : RunLab {
+    QStringList begun;  ///< commands by which the page has begun recipes
+    int explored = 0;
+    std::shared_ptr<ShownRecipe> shown = std::make_shared<ShownRecipe>();
+    int goneOn = 0;
+    int hurried = 0;
+    RecipePage page{context,
+                    shown,
+                    {[this](const command::RunRecipe& recipe) { begun << commandText(recipe); }, [this] { ++explored; },
+                     [this] { ++goneOn; }, [this](command::Recipe) { ++hurried; }}};
+    RecipeRow row{context, shown};
+
+    Bench() {
+        page.resize(1360, 600);
+        page.show();
+        QCoreApplication::processEvents();
+    }
+    /// The cards and arrows, after that much virtual time.
+    const RecipeScene& after(int millis) {
+        pass(millis);
+        emit live.refreshAsked();
+        return page.findChild<RecipeCanvas*>()->scene();
+    }
+    void press(const QByteArray& name) {
+        auto* button = page.findChild<QAbstractButton*>(QLatin1String(name));
+        if (!button) button = row.findChild<QAbstractButton*>(QLatin1String(name));
+        QVERIFY2(button && button->isEnabled(), name.constData());
+        button->click();
+    }
+    static QStringList words(const RecipeScene& scene) {
+        QStringList out;
+        for (const RecipeCard& card : scene.cards)
+            out << card.who + u": "_s + card.state;
+        return out;
+    }
+    static qsizetype count(const RecipeScene& scene, RecipeArrow::Look look) {
+        return std::ranges::count(scene.arrows, look, &RecipeArrow::look);
+    }
+};
+
+}  // namespace
+
+class TstRecipes : public QObject {
+    Q_OBJECT
+
+private slots:
+    /// A page makes its first scene after it is shown, and a paint event may come in between.
+    void a_canvas_without_a_scene_is_painted() {
+        RecipeCanvas canvas(nullptr);
+        QVERIFY(!canvas.grab().isNull());
+    }
+
+    void the_page_begins_once_and_shows_the_queue() {
+        Bench b;
+        QCOMPARE(b.begun, QStringList{u"recipe lock /lock"_s});
+        b.page.hide();
+        b.page.show();
+        QCoreApplication::processEvents();
+        QCOMPARE(b.begun, QStringList{u"recipe lock /lock"_s});
+        b.press("lockAdd");
+        QCOMPARE(b.lines.last(), u"recipe lock /lock"_s);
+        const RecipeScene& scene = b.after(2000);
+        QCOMPARE(Bench::words(scene),
+                 (QStringList{u"ada: holds the lock"_s, u"bob: waits"_s, u"cem: waits"_s, u"dan: waits"_s}));
+        QCOMPARE(Bench::count(scene, RecipeArrow::Look::Watch), 3);
+        QCOMPARE(Bench::count(scene, RecipeArrow::Look::Written), 1);
+        b.press("lockRelease");
+        QCOMPARE(Bench::words(b.after(2000)).first(), u"bob: holds the lock"_s);
+        b.press("openInExplore");
+        QCOMPARE(b.explored, 1);
+    }
+
+    void an_expired_client_is_not_said_to_hold_the_lock() {
+        Bench b;
+        b.order("recipe lock /lock");
+        b.pass(2000);
+        b.order("delay client bob 400ms");
+        b.order("release lock");
+        b.pass(1800);  // the response that makes bob the holder is now in flight
+        b.order("expire client bob");
+        b.pass(1000);
+        QStringList titles;
+        TraceIndex& index = b.run.index;
+        for (const Caption& caption : index.captions().captions()) {
+            index.showRecord(caption.record.seq);
+            titles << wordsOf(caption, index, {}).title;
+        }
+        QVERIFY2(titles.contains(u"bob believes that it holds the lock"_s), qPrintable(titles.join(u'\n')));
+        QVERIFY(!titles.contains(u"bob holds the lock"_s));
+    }
+
+    /// A look at the recipes writes nothing into a run that the user works with.
+    void a_run_that_is_in_use_is_asked_for() {
+        Bench b;
+        b.order("client eve at 1");
+        b.order("client eve: create /a");
+        b.pass(1000);
+        b.press("recipe-registry");
+        QCOMPARE(b.begun, QStringList{u"recipe lock /lock"_s});  // by itself, when nobody had done anything
+        const RecipeScene offered = b.after(0);
+        QVERIFY2(offered.offers && offered.empty.contains(u"/services"_s), qPrintable(offered.empty));
+        b.page.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&b.page));
+        b.page.findChild<QWidget*>(u"recipeBegin"_s)->setFocus();
+        b.press("recipeBegin");
+        QCOMPARE(b.hurried, 1);
+        QCOMPARE(b.lines, QStringList{u"recipe registry /services"_s});
+        QVERIFY(!b.after(2000).offers);
+        QCOMPARE(b.page.focusWidget(), b.page.findChild<RecipeCanvas*>());
+        b.press("recipe-names");  // recipes are wanted by now
+        QCOMPARE(b.begun.last(), u"recipe names /names"_s);
+    }
+
+    /// The story of the mock: the holder is frozen, loses the lock, wakes up, and is refused.
+    void a_frozen_holder_is_refused() {
+        Bench b;
+        b.order("recipe lock /lock clients=3");
+        b.after(2000);
+        b.press("lockFreeze");
+        const RecipeScene frozen = b.after(8000);
+        QCOMPARE(frozen.cards.front().who, u"bob"_s);
+        QCOMPARE(frozen.cards.back().look, RecipeCard::Look::Late);
+        QVERIFY2(frozen.cards.back().state.contains(u"still believes that it holds the lock"_s),
+                 qPrintable(frozen.cards.back().state));
+        b.press("lockFreeze");
+        QCOMPARE(b.lines.last(), u"thaw client ada"_s);
+        const RecipeScene woken = b.after(1000);
+        QCOMPARE(Bench::count(woken, RecipeArrow::Look::Refused), 1);
+        QCOMPARE(Bench::count(b.after(30'000), RecipeArrow::Look::Refused), 0);
+    }
+
+    /// The old holder runs again before the next one has heard that the lock is free.
+    void a_holder_that_wakes_at_once_writes_too_late() {
+        Bench b;
+        b.order("recipe lock /lock clients=3");
+        b.after(2000);
+        b.press("lockFreeze");
+        for (int ms = 0; ms < 8000 && b.after(1).cards.front().who == u"ada"_s; ++ms)
+            ;
+        QCOMPARE(Bench::words(b.after(0)).first(), u"bob: first, not told yet"_s);
+        QVERIFY(!b.row.findChild<QAbstractButton*>(u"lockCrash"_s)->isEnabled());
+        b.press("lockFreeze");
+        QCOMPARE(b.lines.last(), u"thaw client ada"_s);
+        const RecipeScene& woken = b.after(3000);
+        QCOMPARE(Bench::count(woken, RecipeArrow::Look::Over), 1);
+        QCOMPARE(woken.cards.back().look, RecipeCard::Look::Late);
+        QVERIFY(woken.cards.back().state.contains(u"had not written yet"_s));
+    }
+
+    void without_its_fence_the_file_takes_the_late_write() {
+        Bench b;
+        b.order("recipe lock /lock clients=3");
+        b.after(2000);
+        b.press("lockFence");
+        QCOMPARE(b.lines.last(), u"recipe lock /lock fence=off"_s);
+        b.press("lockFreeze");
+        b.after(8000);
+        b.press("lockFreeze");
+        const RecipeScene& woken = b.after(1000);
+        QCOMPARE(Bench::count(woken, RecipeArrow::Look::Over), 1);
+        QVERIFY(woken.cards.back().state.contains(u"written over"_s));
+        b.press("lockFence");
+        QCOMPARE(b.lines.last(), u"recipe lock /lock fence=on"_s);
+    }
+
+    /// Until its znode is gone, the client that releases the lock looks like the holder.
+    void a_release_and_a_crash_do_not_look_like_a_beginner() {
+        Bench b;
+        b.order("recipe lock /lock clients=3");
+        b.after(2000);
+        b.press("lockRelease");
+        QCOMPARE(Bench::words(b.after(1)).first(), u"ada: gives the lock back"_s);
+        QCOMPARE(b.after(0).cards.front().look, RecipeCard::Look::Holder);
+        b.after(2000);
+        b.press("lockCrash");
+        QCOMPARE(Bench::words(b.after(1)).first(), u"bob: has crashed"_s);
+        QCOMPARE(b.after(0).cards.front().look, RecipeCard::Look::Holder);
+    }
+
+    /// The lock of clients that tell nothing of what they take for true, as those of other programs do.
+    void another_program_that_lost_the_lock_stays_in_the_picture() {
+        Bench b;
+        b.order("client zoe at 1");
+        b.order("client zoe: create /jobs");
+        b.order("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
+        b.order("client yan at 2");
+        b.pass(1000);
+        b.order("client yan: create -e -s /jobs/yan-lock- \"yan\"");
+        b.after(2000);
+        b.order("freeze client zoe");
+        const RecipeScene& lost = b.after(8000);
+        QCOMPARE(lost.cards.size(), std::size_t{2});
+        QCOMPARE(lost.cards.front().who, u"yan"_s);
+        QCOMPARE(lost.cards.back().look, RecipeCard::Look::Late);
+        QCOMPARE(lost.cards.back().who, u"zoe"_s);
+        QCOMPARE(lost.rule, u"yan got the lock because the session of zoe expired"_s);
+        QVERIFY2(lost.cards.back().state.contains(u"has not been told"_s), qPrintable(lost.cards.back().state));
+        b.press("lockAdd");  // joins the queue that is shown
+        QCOMPARE(b.lines.last(), u"recipe lock /jobs clients=1"_s);
+        QVERIFY(b.after(2000).cards.at(1).who == u"ada"_s);
+        QVERIFY(b.after(600'000).cards.back().look != RecipeCard::Look::Late);
+    }
+
+    void a_holder_that_is_cut_off_stays_in_sight_without_a_queue() {
+        Bench b;
+        b.order("client zoe at 1");
+        b.order("client zoe: create /jobs");
+        b.order("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
+        b.after(1000);
+        b.order("cut client zoe");
+        const RecipeCard cut = b.after(1000).cards.at(0);
+        QCOMPARE(cut.state, u"holds it, cut off"_s);
+        QVERIFY(cut.runsOut && cut.life.value() < 1);
+        const RecipeScene& lost = b.after(20'000);
+        QCOMPARE(lost.path, u"/jobs"_s);
+        QCOMPARE(lost.cards.at(0).look, RecipeCard::Look::Late);
+        QCOMPARE(b.run.state.selectedLock(), std::string("/jobs"));
+        b.order("heal all");
+        QVERIFY2(b.after(10'000).cards.at(0).state.contains(u"was told at"_s),
+                 qPrintable(b.after(0).cards.at(0).state));
+    }
+
+    void a_connected_program_has_no_bar_for_its_session() {
+        RecipeCard card;
+        card.showLife({SessionLife::State::Renewed, VirtualTime::ofMs(6000), false, true}, 6000);
+        QVERIFY(!card.life);
+        QCOMPARE(card.lifeWords, u"session timeout 6 s"_s);
+    }
+
+    void a_narrow_page_has_brief_names() {
+        Bench b;
+        const auto* button = b.page.findChild<QAbstractButton*>(u"recipe-config"_s);
+        b.page.setFixedWidth(800);
+        QCOMPARE(button->text(), u"Config"_s);
+        b.page.setFixedWidth(1200);
+        QCOMPARE(button->text(), u"Configuration centre"_s);
+    }
+
+    void the_herd_is_chosen_beside_the_picture() {
+        Bench b;
+        b.order("recipe lock /lock");
+        b.after(2000);
+        b.press("wakeAll");
+        QCOMPARE(b.lines.last(), u"recipe lock /lock wake=all"_s);
+        const RecipeScene herd = b.after(1000);
+        QVERIFY(Bench::count(herd, RecipeArrow::Look::Herd) >= 2);
+        b.press("wakeMany");
+        QCOMPARE(b.lines.last(), u"recipe lock /lock clients=50"_s);
+        QCOMPARE(b.after(3000).rests.size(), std::size_t{1});
+        b.press("lockRelease");
+        QVERIFY2(b.after(2000).rule.startsWith(u"49 "_s), qPrintable(b.after(0).rule));
+    }
+
+    /// A long queue has no card for everybody, but one for the program that the user runs.
+    void the_program_of_the_user_is_not_left_out() {
+        Bench b;
+        b.order("recipe lock /lock clients=12");
+        b.after(2000);
+        b.order("client zoe at 1");
+        b.pass(100);
+        b.order("client zoe: create -e -s /lock/zoe__lock__ zoe");
+        const RecipeScene& scene = b.after(1000);
+        QVERIFY(!scene.rests.empty());
+        QCOMPARE(scene.cards.back().who, u"zoe"_s);
+        QCOMPARE(scene.cards.back().place, u"place 13"_s);
+    }
+
+    /// No card lies over another one or leaves the picture, in any size of the window.
+    void cards_have_room_data() {
+        QTest::addColumn<QSize>("size");
+        QTest::addColumn<QByteArray>("recipe");
+        for (const QSize size :
+             {QSize(1360, 600), QSize(1200, 410), QSize(1000, 380), QSize(976, 320), QSize(1840, 780)})
+            for (const char* recipe :
+                 {"lock /lock", "election /e", "registry /r", "config /c value=x", "names /n each=9"})
+                QTest::newRow(qPrintable(u"%1x%2 %3"_s.arg(size.width()).arg(size.height()).arg(QLatin1String(recipe))))
+                    << size << QByteArray(recipe);
+    }
+    void cards_have_room() {
+        QFETCH(QSize, size);
+        QFETCH(QByteArray, recipe);
+        Bench b;
+        b.page.resize(size);
+        b.press("recipe-" + recipe.left(recipe.indexOf(' ')));
+        b.order("recipe " + recipe.toStdString() + " clients=20");
+        b.after(2000);
+        b.order("freeze client ada");
+        const RecipeScene scene = b.after(8000);
+        const QRectF room({}, b.page.findChild<RecipeCanvas*>()->room());
+        std::vector<QRectF> boxes;
+        if (scene.file) boxes.push_back(scene.file->box);
+        for (const RecipeRest& rest : scene.rests)
+            boxes.push_back(rest.box);
+        for (const RecipeCard& card : scene.cards)
+            boxes.push_back(card.box);
+        for (std::size_t i = 0; i < boxes.size(); ++i) {
+            QVERIFY2(room.contains(boxes[i]), qPrintable(QString::number(i)));
+            for (std::size_t j = 0; j < i; ++j)
+                QVERIFY2(!boxes[i].intersects(boxes[j]), qPrintable(u"%1 %2"_s.arg(i).arg(j)));
+        }
+    }
+
+    void a_leader_that_was_frozen_still_believes_that_it_leads() {
+        Bench b;
+        b.press("recipe-election");
+        QCOMPARE(b.begun.last(), u"recipe election /election"_s);
+        b.order("recipe lock /lock clients=2");
+        b.press("electionAdd");
+        QCOMPARE(Bench::words(b.after(2000)).first(), u"cem: leads"_s);
+        b.press("electionResign");
+        QCOMPARE(Bench::words(b.after(2000)).first(), u"dan: leads"_s);
+        b.press("electionFreeze");
+        const RecipeScene& scene = b.after(8000);
+        QCOMPARE(scene.cards.front().who, u"eve"_s);
+        QVERIFY2(scene.cards.back().state.endsWith(u"believes that it leads."_s), qPrintable(scene.cards.back().state));
+        b.press("recipe-lock");
+        QCOMPARE(Bench::words(b.after(0)).first(), u"ada: holds the lock"_s);
+    }
+
+    /// ada and bob look services up.
+    void a_registry_forgets_slowly() {
+        Bench b;
+        b.press("recipe-registry");
+        b.press("registryAdd");
+        QCOMPARE(b.lines.last(), u"recipe registry /services"_s);
+        QCOMPARE(Bench::words(b.after(2000)),
+                 (QStringList{u"cem: is listed"_s, u"dan: is listed"_s, u"eve: is listed"_s,
+                              u"ada: Knows all 3 service(s)."_s, u"bob: Knows all 3 service(s)."_s}));
+        b.press("registryCrash");
+        QCOMPARE(Bench::words(b.after(2000)).at(2), u"eve: crashed, still listed"_s);
+        b.press("registryFreeze");
+        QCOMPARE(b.lines.last(), u"freeze client bob"_s);
+        QCOMPARE(Bench::words(b.after(6000)),
+                 (QStringList{u"cem: is listed"_s, u"dan: is listed"_s, u"ada: Knows all 2 service(s)."_s,
+                              u"bob: Still believes in eve."_s}));
+        b.press("registryFreeze");
+        QCOMPARE(Bench::words(b.after(2000)).last(), u"bob: Knows all 2 service(s)."_s);
+    }
+
+    /// The registry of clients that are not told to run a recipe.
+    void the_registry_of_another_program_appears_by_itself() {
+        Bench b;
+        b.press("recipe-registry");
+        b.order("client zoe at 1");
+        b.order("client zoe: create /apps");
+        b.order("client zoe: create -e /apps/billing");
+        b.order("client yan at 2");
+        b.pass(500);
+        b.order("client yan: ls -w /apps");
+        QCOMPARE(Bench::words(b.after(500)), (QStringList{u"billing: is listed"_s, u"yan: Knows all 1 service(s)."_s}));
+        QVERIFY(b.row.findChild<QAbstractButton*>(u"registryAdd"_s)->isEnabled());
+    }
+
+    void values_that_nobody_saw() {
+        Bench b;
+        b.press("recipe-config");
+        b.press("configAdd");
+        QCOMPARE(Bench::words(b.after(2000)),
+                 (QStringList{u"(empty): nobody has it now"_s, u"v1: 3 client(s) have it"_s, u"bob: is up to date"_s,
+                              u"cem: is up to date"_s, u"dan: is up to date"_s}));
+        b.press("configFreeze");
+        b.press("configBurst");
+        const QStringList words = Bench::words(b.after(2000));
+        QCOMPARE(words.mid(2, 2), (QStringList{u"v3: nobody ever saw it"_s, u"v4: 2 client(s) have it"_s}));
+        QCOMPARE(words.last(), u"dan: still has v1"_s);
+    }
+
+    void names_come_twice_below_a_new_parent() {
+        Bench b;
+        b.press("recipe-names");
+        b.press("namesTake");
+        QCOMPARE(b.after(2000).cards.size(), std::size_t{4});
+        b.press("namesTake");
+        const RecipeScene names = b.after(1000);
+        QCOMPARE(names.cards.size(), std::size_t{8});
+        QCOMPARE(names.cards.front().who, u"7"_s);
+        b.press("namesDelete");
+        QVERIFY(b.after(1000).frames.front().title.contains(u"begins with 0"_s));
+        b.press("namesTake");
+        const RecipeScene& again = b.after(1000);
+        QCOMPARE(again.cards.size(), std::size_t{12});
+        QCOMPARE(std::ranges::count(again.cards, RecipeCard::Look::Bad, &RecipeCard::look), 8);
+    }
+
+    void names_that_are_deleted_do_not_look_alive() {
+        Bench b;
+        b.press("recipe-names");
+        b.order("client zoe at 1");
+        b.order("client zoe: create /names");
+        b.order("client zoe: create -s /names/zoe-");
+        b.order("client zoe: create -s /names/zoe-");
+        b.pass(500);
+        b.order("client zoe: delete /names/zoe-0000000000");
+        QCOMPARE(Bench::words(b.after(500)), (QStringList{u"1: zoe-0000000001"_s, u"0: is deleted"_s}));
+    }
+
+    void an_empty_value_is_said_to_be_empty() {
+        Bench b;
+        b.press("recipe-config");
+        b.order("recipe config /config clients=2");
+        b.after(2000);
+        b.order("freeze client bob");
+        b.order("recipe config /config value=blue");
+        QCOMPARE(Bench::words(b.after(1000)).last(), u"bob: still has (empty)"_s);
+    }
+
+    /// The panel beside the picture, too, speaks of what is shown.
+    void an_election_speaks_of_leader_and_candidates() {
+        Bench b;
+        b.press("recipe-election");
+        b.press("electionAdd");
+        QVERIFY(b.after(2000).file->rule.contains(u"leader"_s));
+        const auto* panel = b.page.findChild<QWidget*>(u"wakePanel"_s);
+        QStringList said;
+        for (const QLabel* each : panel->findChildren<QLabel*>())
+            said << each->text();
+        for (const QAbstractButton* each : panel->findChildren<QAbstractButton*>())
+            said << each->text() << each->accessibleDescription() << each->toolTip();
+        QVERIFY2(said.filter(u"leader"_s).size() == 2, qPrintable(said.join(u'\n')));
+        QVERIFY2(said.filter(u"lock"_s).isEmpty() && said.filter(u"holder"_s).isEmpty(), qPrintable(said.join(u'\n')));
+    }
+
+    /// While time stands still, new clients cannot arrive.
+    void a_pause_is_named_and_can_be_ended() {
+        Bench b;
+        b.live.setPace({true});
+        b.press("lockAdd");
+        QVERIFY2(b.after(0).empty.contains(u"4 client(s) are on their way"_s), qPrintable(b.after(0).empty));
+        b.press("recipeGoOn");
+        QCOMPARE(b.goneOn, 1);
+        b.live.setPace({});
+        QVERIFY(!b.after(2000).waits);
+        b.live.setPace({true});
+        QVERIFY(!b.after(0).waits);
+        b.press("lockAdd");
+        QVERIFY2(b.after(0).rule.contains(u"1 client(s) are on their way"_s), qPrintable(b.after(0).rule));
+    }
+
+    void a_lock_of_two_libraries_warns() {
+        Bench b;
+        b.order("recipe lock /lock clients=2");
+        b.order("client zoe at 1");
+        b.after(2000);
+        QVERIFY(!b.after(0).warns);
+        b.order("client zoe: create -e -s /lock/_c_1-lock- zoe");
+        const RecipeScene& scene = b.after(500);
+        QVERIFY(scene.warns && scene.rule.contains(u"do not wait for each other"_s));
+        QCOMPARE(Bench::words(scene).last(), u"zoe: holds the lock"_s);
+    }
+
+    /// Where programs can connect, the code has their addresses. Elsewhere the panel says that nobody listens.
+    void the_code_names_ports_at_which_somebody_listens() {
+        Bench b;
+        b.press("showCode");
+        const auto* words = b.page.findChild<QWidget*>(u"recipeNoPorts"_s);
+        QVERIFY(words->isVisible());
+        b.live.setEndpoints({{NodeId{1}, 4181}});
+        QVERIFY(!words->isVisible());
+        QVERIFY(b.page.findChild<QPlainTextEdit*>(u"recipeCode"_s)->toPlainText().contains(u"127.0.0.1:4181\""_s));
+    }
+
+    void another_lock_can_be_chosen() {
+        Bench b;
+        b.order("recipe lock /lock");
+        b.order("client zoe at 1");
+        b.order("client zoe: create /jobs");
+        b.order("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
+        b.after(3000);
+        auto* box = b.page.findChild<QComboBox*>(u"recipePaths"_s);
+        QVERIFY(box->isVisible());
+        QCOMPARE(box->currentText(), u"/lock"_s);
+        box->setCurrentText(u"/jobs"_s);
+        emit box->activated(box->currentIndex());
+        const RecipeScene& scene = b.after(100);
+        QCOMPARE(scene.cards.front().who, u"zoe"_s);
+        QVERIFY(!scene.file->isFile);
+        QVERIFY(!b.page.findChild<QAbstractButton*>(u"wakeAll"_s)->isEnabled());
+        QVERIFY(!b.row.findChild<QAbstractButton*>(u"lockRelease"_s)->isEnabled());
+    }
+};
+
+QTEST_MAIN(TstRecipes)
+
+}  // namespace tst_recipes
+
+#include "tst_recipes.moc"

@@ -1,0 +1,521 @@
+// Tests the window into an ensemble that others run, with the ports of a Lab in place of theirs.
+#include <QAction>
+#include <QApplication>
+#include <QCheckBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QTest>
+#include <QTimer>
+#include <QToolButton>
+#include <QTreeView>
+
+#include "app/backend/api/ensemble_handle.h"
+#include "app/backend/remote/server_word.h"
+#include "app/backend/simulator/lab_ensemble.h"
+#include "app/views/znodes/actions/acl_dialog.h"
+#include "app/views/znodes/actions/delete_dialog.h"
+#include "app/views/znodes/browser/znode_search.h"
+#include "app/views/znodes/editor/znode_editor.h"
+#include "app/workspaces/remote/attach_window.h"
+#include "app/workspaces/remote/connect_dialog.h"
+#include "app/workspaces/remote/remote_finder.h"
+#include "app/workspaces/remote/remote_tree.h"
+#include "app/workspaces/remote/session_table.h"
+#include "app/workspaces/remote/subtree_reader.h"
+#include "tests/support/attach_driver.h"
+#include "tests/support/folder_server.h"
+#include "tests/support/own_settings.h"
+
+namespace tst_attach_window {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+LabEnsembleOptions labOptions() {
+    LabEnsembleOptions out;
+    out.clientPort = 21'700;
+    out.pace = Pace{false, false, 5.0};
+    return out;
+}
+
+}  // namespace
+
+class TstAttachWindow : public QObject, test::AttachDriver {
+    Q_OBJECT
+
+private slots:
+    void init() {
+        m_lab = std::make_unique<EnsembleHandle>(std::make_unique<LabEnsemble>(labOptions()));
+        connect(&m_lab->ensemble(), &Ensemble::batchReady, this, [this] { m_lab->ensemble().acknowledge(); });
+        connect(&m_lab->ensemble(), &Ensemble::endpointsChanged, this,
+                [this](const QList<Endpoint>& now) { m_endpoints = now; });
+        m_lab->start();
+        tell("client ada at 1,2,3");
+        tell("client ada: create /app \"one\"");
+        tell("client ada: create /app/child \"two\"");
+        tell("client ada: create /secret \"three\"");
+        tell("client ada: setacl /secret digest:bob:x:cdrwa");
+        QTRY_VERIFY_WITH_TIMEOUT(m_endpoints.size() == 3 && m_endpoints[0].port != 0, PatienceMs);
+        QStringList places;
+        for (const Endpoint& each : std::as_const(m_endpoints))
+            places << u"127.0.0.1:%1"_s.arg(each.port);
+        open(Connection{places.join(u',')});
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"secret"_s), PatienceMs);
+    }
+    void cleanup() {
+        delete m_window;
+        m_lab.reset();
+    }
+
+    void theNamesBelowAZnodeAreReadWhenItIsOpened() {
+        QCOMPARE(below("/app"), QStringList());
+        m_tree->expand(rowOf("/app"));
+        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"child"_s}, PatienceMs);
+        tell("client ada: create /app/second \"\"");
+        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), (QStringList{u"child"_s, u"second"_s}), PatienceMs);
+        tell("client ada: delete /app/child");
+        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"second"_s}, PatienceMs);
+    }
+
+    void aTypedPathIsFound() {
+        type(u"/app/child"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
+        type(u"/app/none"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"/app/none"_s), PatienceMs);
+        QCOMPARE(editor().path(), std::string("/app/child"));
+        QCOMPARE(m_window->findChild<QLineEdit*>(u"attachPath"_s)->text(), u"/app/none"_s);
+    }
+
+    void aPathThatIsTypedWhileALongListIsTakenInIsFound() {
+        test::FolderServer server;
+        std::vector<std::string> names;
+        for (int i = 60'000; i > 10'000; --i)
+            names.push_back(std::to_string(i));
+        server.setNames(names);
+        delete m_window;
+        open(Connection{server.address()});
+        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), PatienceMs);
+        connect(
+            m_tree->model(), &QAbstractItemModel::rowsInserted, this,
+            [this] {
+                QVERIFY(!rowOf("/folder/60000").isValid());
+                type(u"/folder/60000"_s);
+            },
+            Qt::SingleShotConnection);
+        m_tree->expand(rowOf("/folder"));
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/folder/60000"), PatienceMs);
+        QCOMPARE(m_tree->model()->rowCount(rowOf("/folder")), 50'000);
+    }
+
+    void aNewWindowStaysInFrontAfterADoubleClick() {
+        const auto restore =
+            qScopeGuard([usual = QApplication::doubleClickInterval()] { QApplication::setDoubleClickInterval(usual); });
+        QApplication::setDoubleClickInterval(3000);  // a slow machine clicks in time
+        askWhereToLook(m_window);
+        auto* dialog = m_window->findChild<ConnectDialog*>();
+        dialog->fill(Connection{u"127.0.0.1:%1"_s.arg(m_endpoints[0].port)});
+        dialog->accept();
+        const QWidgetList all = QApplication::topLevelWidgets();
+        const auto other = std::ranges::find_if(
+            all, [this](QWidget* each) { return each != m_window && each->objectName() == u"attachWindow"_s; });
+        QVERIFY(other != all.end());
+        const std::unique_ptr<QWidget> window(*other);
+        m_window->activateWindow();  // as the second click does
+        QVERIFY(QTest::qWaitForWindowActive(m_window));
+        QTRY_VERIFY_WITH_TIMEOUT(window->isActiveWindow(), PatienceMs);
+    }
+
+    void nothingIsChangedUntilItIsAllowed() {
+        choose("/app");
+        auto* create = m_window->findChild<QAction*>(u"attachCreate"_s);
+        QVERIFY(!create->isEnabled());
+        auto* text = editor().findChild<QPlainTextEdit*>(u"znodeData"_s);
+        QTest::keyClicks(text, u"new"_s);
+        QVERIFY(!editor().canSave());
+        allow();
+        QVERIFY(create->isEnabled());
+        QTest::keyClicks(text, u"new"_s);
+        QVERIFY(editor().canSave());
+        editor().save();
+        QTRY_VERIFY_WITH_TIMEOUT(editor().unsavedNow().empty(), PatienceMs);
+    }
+
+    void keysSaveOrSayWhyNot() {
+        QVERIFY(QTest::qWaitForWindowActive(m_window));
+        choose("/app");
+        auto* text = part<QPlainTextEdit>("znodeData");
+        text->setFocus();
+        QTest::keyClick(text, Qt::Key_A);
+        QVERIFY(part<QLabel>("znodeNotice")->text().contains(u"Allow changes"_s));
+        QTest::keyClick(text, Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(said().contains(u"Allow changes"_s));
+        allow();
+        QVERIFY(!part<QLabel>("znodeNotice")->isVisible());
+        QVERIFY(part<QLabel>("attachLock")->isVisible());
+        QTest::keyClick(text, Qt::Key_A);
+        QTest::keyClick(text, Qt::Key_S, Qt::ControlModifier);
+        QTRY_VERIFY_WITH_TIMEOUT(editor().unsavedNow().empty(), PatienceMs);
+        QTest::keyClick(text, Qt::Key_F, Qt::ControlModifier);
+        QVERIFY(editor().findChild<QLineEdit*>(u"znodeFind"_s)->hasFocus());
+        m_tree->setFocus();
+        QTest::keyClick(m_tree, Qt::Key_F, Qt::ControlModifier);
+        QVERIFY(inSearch<QLineEdit>("znodeFind")->hasFocus());
+    }
+
+    void namesAndDataAreSearchedBelowTheChosenZnode() {
+        tell("client ada: create /twofold \"\"");
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"twofold"_s), PatienceMs);
+        auto* hits = part<QTreeView>("znodeResults");
+        search(u"TWO"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), PatienceMs);
+        QCOMPARE(test::textsOf(*hits->model()), QStringList{u"/twofold"_s});
+        inSearch<QCheckBox>("znodeFindData")->click();
+        inSearch<QToolButton>("znodeFindStart")->click();
+        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), PatienceMs);
+        QCOMPARE(test::textsOf(*hits->model()), (QStringList{u"/twofold"_s, u"/app/child"_s}));
+        QVERIFY(inSearch<QLabel>("znodeFindState")->text().contains(u"not looked into: 1"_s));  // /secret
+        hits->setCurrentIndex(hits->model()->index(1, 0));
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
+        QCOMPARE(part<QPlainTextEdit>("znodeData")->textCursor().selectedText(), u"two"_s);
+        QVERIFY(hits->isVisible());
+        QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Escape);
+        QTRY_VERIFY_WITH_TIMEOUT(m_tree->currentIndex().isValid(), PatienceMs);
+        QVERIFY(m_tree->isVisible() && m_tree->currentIndex() == rowOf("/app/child"));
+        choose("/app");
+        search(u"two"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), PatienceMs);
+        QCOMPARE(test::textsOf(*hits->model()), QStringList{u"/app/child"_s});
+    }
+
+    /// The request that ends the session comes after all others, so the count is final then.
+    void aSearchAsksOnDemandAndFewAtATime_data() {
+        QTest::addColumn<bool>("isAsked");
+        QTest::newRow("typed alone") << false;
+        QTest::newRow("a server that stalls") << true;
+    }
+    void aSearchAsksOnDemandAndFewAtATime() {
+        QFETCH(bool, isAsked);
+        test::FolderServer server;
+        server.holdsChildren = true;
+        openFolder(server);
+        part<QAction>("attachSearch")->trigger();
+        QTest::keyClicks(inSearch<QLineEdit>("znodeFind"), u"7"_s);
+        if (isAsked) QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Return);
+        QCOMPARE(isSearching(), isAsked);
+        if (isAsked) QTRY_VERIFY_WITH_TIMEOUT(server.childrenAsked > 0, PatienceMs);
+        delete std::exchange(m_window, nullptr);
+        QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, PatienceMs);
+        QCOMPARE(server.childrenAsked.load(), isAsked ? SubtreeWalk::MostAsked : 0);
+    }
+
+    void aStoppedSearchAsksNoMoreAndKeepsItsHits() {
+        test::FolderServer server;
+        openFolder(server);
+        search(u"1"_s);
+        connect(m_window->findChild<SubtreeWalk*>(), &SubtreeWalk::visited, this, [this](const std::string& path) {
+            if (path == "/folder/1099") inSearch<QToolButton>("znodeFindStop")->click();
+        });
+        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), PatienceMs);
+        QCOMPARE(inSearch<QLabel>("znodeFindState")->text(), u"Stopped: 100 found, 101 looked at."_s);
+        delete std::exchange(m_window, nullptr);
+        QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, PatienceMs);
+        QVERIFY(server.childrenAsked < 100 + SubtreeWalk::MostAsked);
+    }
+
+    void anOversizedFourLetterResponseIsDiscarded() {
+        QTcpServer server;
+        QVERIFY(server.listen(QHostAddress::LocalHost));
+        connect(&server, &QTcpServer::newConnection, this,
+                [&server] { server.nextPendingConnection()->write(QByteArray(16 * MaxStatusBytes, '\n')); });
+        std::optional<QString> result;
+        askWord({u"127.0.0.1"_s, server.serverPort()}, {}, "srvr", MaxStatusBytes, &server,
+                [&result](const QByteArray& answer, const QString& problem) {
+                    result = QString::fromLatin1(answer) + problem;
+                });
+        QTRY_VERIFY_WITH_TIMEOUT(result, PatienceMs);
+        QCOMPARE(*result, u"the response exceeds the limit of 64 KiB"_s);
+    }
+
+    void invalidAndDuplicateChildrenAreIgnored() {
+        test::FolderServer server;
+        openFolder(server);
+        server.setNames({"b", "", "a", "b", "..", "x/y"});
+        m_tree->expand(rowOf("/folder"));
+        QTRY_VERIFY_WITH_TIMEOUT(!below("/folder").isEmpty(), PatienceMs);
+        QCOMPARE(below("/folder"), (QStringList{u"a"_s, u"b"_s}));
+    }
+
+    void aWatchFiresOnlyOnce() {
+        test::FolderServer server;
+        server.setNames({"a"});
+        RemoteClient remote(client::parseConnectString(server.address().toStdString()).value(), {});
+        int events = 0;
+        int answers = 0;
+        connect(&remote, &RemoteClient::changed, this, [&events] { ++events; });
+        client::Request list;
+        list.verb = client::Verb::List;
+        list.path = "/folder";
+        // The server fires after every listing, although only the first one sets a watch.
+        for (int round = 1; round <= 4; ++round) {
+            list.watch = round == 1;
+            remote.ask(list, this, [&answers](const client::Answer&) { ++answers; });
+            QTRY_COMPARE_WITH_TIMEOUT(answers, round, PatienceMs);
+            server.setNames({"a"});
+        }
+        QCOMPARE(events, 1);
+    }
+
+    void aWalkOfAnEndlessTreeStops() {
+        test::FolderServer server;
+        server.isEndless = true;
+        std::vector<std::string> names;
+        for (int i = 0; i < 1000; ++i)
+            names.push_back(std::to_string(i));
+        server.setNames(names);
+        RemoteClient remote(client::parseConnectString(server.address().toStdString()).value(), {});
+        SubtreeWalk walk(remote, "/" + std::string(10'000, 'x'), {});
+        QString problem;
+        connect(&walk, &SubtreeWalk::finished, this, [&problem](const QString& text) { problem = text; });
+        QTRY_VERIFY_WITH_TIMEOUT(!problem.isEmpty(), PatienceMs);
+        QCOMPARE(problem, u"The subtree is too large. Its paths exceed the limit of 256 MiB."_s);
+    }
+
+    void closingTheWindowEndsItsSession() {
+        test::FolderServer server;
+        openFolder(server);
+        std::exchange(m_window, nullptr)->close();
+        QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(qApp->findChildren<QThread*>().isEmpty(), PatienceMs);
+    }
+
+    /// The end of the program goes on only if the window closes at the first request.
+    void discardedTextLetsTheWindowCloseAtOnce() {
+        allow();
+        choose("/app");
+        QTest::keyClick(part<QPlainTextEdit>("znodeData"), Qt::Key_A);
+        m_window->setAttribute(Qt::WA_DeleteOnClose, false);
+        QTimer::singleShot(0, m_window, [this] {
+            const auto* question = m_window->findChild<QMessageBox*>();
+            for (QAbstractButton* button : question->buttons())
+                if (question->buttonRole(button) == QMessageBox::DestructiveRole) button->click();
+        });
+        QVERIFY(m_window->close());
+    }
+
+    /// A znode that was created again can have the version of the old one.
+    void aSaveIsForTheZnodeThatTheTextBeganFrom() {
+        allow();
+        choose("/app");
+        emit editor().saveRequested("/app/child", "mine", 0, Zxid{});
+        QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"/app/child"_s), PatienceMs);
+        type(u"/app/child"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
+        QCOMPARE(editor().findChild<QPlainTextEdit*>(u"znodeData"_s)->toPlainText(), u"two"_s);
+    }
+
+    void theTextOfADeletedZnodeIsFoundAgain() {
+        allow();
+        type(u"/app/child"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
+        auto* text = editor().findChild<QPlainTextEdit*>(u"znodeData"_s);
+        QTest::keyClicks(text, u"my "_s);
+        tell("client ada: delete /app/child");
+        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList(), PatienceMs);
+        choose("/app");
+        auto* unsaved = m_window->findChild<QLabel*>(u"znodeUnsaved"_s);
+        QVERIFY(unsaved->isVisible());
+        emit unsaved->linkActivated(u"/app/child"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
+        QCOMPARE(text->toPlainText(), u"my two"_s);
+        QVERIFY(text->isVisible() && !unsaved->isVisible());
+    }
+
+    void nothingIsDeletedOnceChangesAreNotAllowed() {
+        allow();
+        choose("/app");
+        m_window->findChild<QAction*>(u"attachDelete"_s)->trigger();
+        QVERIFY(m_window->findChild<SubtreeReader*>());
+        allow();  // takes it back
+        QTRY_VERIFY_WITH_TIMEOUT(!m_window->findChild<SubtreeReader*>(), PatienceMs);
+        QVERIFY(!m_window->findChild<DeleteDialog*>());
+    }
+
+    /// What was asked meanwhile is withdrawn after ten seconds.
+    void anEnsembleThatStartsLateIsReadAllTheSame() {
+        LabEnsembleOptions options = labOptions();
+        options.clientPort = 21'720;
+        AttachWindow window(Connection{u"127.0.0.1:21720"_s});
+        window.setAttribute(Qt::WA_DeleteOnClose, false);
+        window.show();
+        const QAbstractItemModel& tree = *window.findChild<QTreeView*>(u"attachTree"_s)->model();
+        window.findChild<QAction*>(u"attachAllow"_s)->trigger();
+        window.findChild<QAction*>(u"attachCreate"_s)->trigger();
+        auto* name = window.findChild<QLineEdit*>(u"newZnodeName"_s);
+        name->setText(u"new"_s);
+        QTest::keyClick(name, Qt::Key_Return);
+        QString asked;
+        QTimer::singleShot(0, &window, [&] {
+            asked = window.findChild<QMessageBox*>()->text();
+            window.findChild<QMessageBox*>()->close();
+        });
+        QVERIFY(!window.close());  // the new znode still waits
+        QVERIFY(asked.contains(u"/new"_s));
+        const QModelIndex top = tree.index(0, 1);
+        QTRY_VERIFY_WITH_TIMEOUT(top.data().toString().contains(u"no server"_s), PatienceMs);
+        EnsembleHandle late(std::make_unique<LabEnsemble>(options));
+        connect(&late.ensemble(), &Ensemble::batchReady, &window, [&late] { late.ensemble().acknowledge(); });
+        late.start();
+        QTRY_VERIFY_WITH_TIMEOUT(test::textsOf(tree, tree.index(0, 0)).contains(u"zookeeper"_s), PatienceMs);
+    }
+
+    void aDeletionTakesWhatIsBelowAndNamesTheNumber() {
+        tell("client ada: create /app/child/leaf \"\"");
+        tell("client ada: create /later \"\"");
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"later"_s), PatienceMs);  // so the window's server has the leaf
+        allow();
+        choose("/app");
+        m_window->findChild<QAction*>(u"attachDelete"_s)->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<DeleteDialog*>(), PatienceMs);
+        const QString question = m_window->findChild<QLabel*>(u"deleteQuestion"_s)->text();
+        QVERIFY2(question.contains(u"/app"_s) && question.contains(u'2'), qPrintable(question));
+        m_window->findChild<QPushButton*>(u"deleteConfirm"_s)->click();
+        QTRY_VERIFY_WITH_TIMEOUT(!below("/").contains(u"app"_s), PatienceMs);
+    }
+
+    void aNewZnodeIsChosen() {
+        allow();
+        choose("/app");
+        m_window->findChild<QAction*>(u"attachCreate"_s)->trigger();
+        auto* name = m_window->findChild<QLineEdit*>(u"newZnodeName"_s);
+        name->setText(u"new"_s);
+        QTest::keyClick(name, Qt::Key_Return);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/new"), PatienceMs);
+    }
+
+    void theAclIsChanged() {
+        allow();
+        choose("/app");
+        auto* change = m_window->findChild<QAction*>(u"attachChangeAcl"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(change->isEnabled(), PatienceMs);
+        change->trigger();
+        auto* dialog = m_window->findChild<AclDialog*>();
+        for (QPushButton* preset : dialog->findChildren<QPushButton*>())
+            if (preset->toolTip() == u"world:anyone:r"_s) preset->click();
+        dialog->findChild<QPushButton*>(u"aclSave"_s)->click();
+        auto* words = m_window->findChild<QLabel*>(u"attachAcl"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(words->text(), u"world:anyone:r"_s, PatienceMs);
+        QCOMPARE(part<QLabel>("stat4")->text(), u"world:anyone:r, version 1"_s);
+    }
+
+    void aLateCreationLeavesTheUserAtTheText() {
+        allow();
+        choose("/app");
+        m_tree->expand(rowOf("/app"));
+        part<QAction>("attachCreate")->trigger();
+        QTest::keyClicks(part<QLineEdit>("newZnodeName"), u"late\r"_s);
+        QTest::keyClicks(part<QPlainTextEdit>("znodeData"), u"the quick"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"/app/late"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(below("/app").contains(u"late"_s), PatienceMs);
+        QCOMPARE(part<QLineEdit>("attachPath")->text(), u"/app"_s);
+    }
+
+    void unsavedTextIsShownWhileNoServerAnswers() {
+        allow();
+        type(u"/app/child"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
+        QTest::keyClicks(part<QPlainTextEdit>("znodeData"), u"mine "_s);
+        choose("/app");
+        tell("kill all");
+        emit part<QLabel>("znodeUnsaved")->linkActivated(u"/app/child"_s);
+        QVERIFY(editor().isVisible());
+        QVERIFY(part<QPlainTextEdit>("znodeData")->toPlainText().contains(u"mine "_s));
+    }
+
+    void aRefusedAclComesBack() {
+        allow();
+        choose("/app");
+        QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), PatienceMs);
+        part<QAction>("attachChangeAcl")->trigger();
+        auto* dialog = m_window->findChild<AclDialog*>();
+        part<QPushButton>("world:anyone:r")->click();
+        tell("client ada: setacl /app world:anyone:cdra");
+        tell("client ada: create /done \"\"");
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"done"_s), PatienceMs);
+        part<QPushButton>("aclSave")->click();
+        QTRY_VERIFY_WITH_TIMEOUT(dialog->isVisible(), PatienceMs);
+        QVERIFY(part<QLabel>("aclRefusal")->text().endsWith(u"world:anyone:cdra"_s));
+        part<QPushButton>("aclSave")->click();
+        QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("attachAcl")->text(), u"world:anyone:r"_s, PatienceMs);
+    }
+
+    /// A znode with an ACL opens to its user, and closes once he has signed out.
+    void aUserSignsInAndOut() {
+        tell("client ada: create /closed \"hidden\"");
+        tell("client ada: setacl /closed digest:bob:fyVmFCwVbTJYrznoSu1koqYEYF0=:cdrwa");  // bob:secret
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"closed"_s), PatienceMs);
+        m_tree->setCurrentIndex(rowOf("/closed"));
+        auto* words = m_window->findChild<QLabel*>(u"attachUnread"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(words->text().startsWith(u"/closed"_s), PatienceMs);
+        auto* who = m_window->findChild<QAction*>(u"attachWho"_s);
+        signIn(u"bob"_s, u"secret"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/closed"), PatienceMs);
+        QVERIFY(who->text().contains(u"bob"_s));
+        QTest::qWait(0);  // deletes the dialog
+        who->trigger();
+        m_window->findChild<QPushButton*>(u"signOut"_s)->click();
+        QVERIFY(!who->text().contains(u"bob"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<QLabel*>(u"attachAcl"_s)->text().contains(u"permit"_s),
+                                 PatienceMs);
+    }
+
+    void aSessionShowsWhatItOwns() {
+        tell("client ada: create -e /app/mine \"\"");
+        showSessions();
+        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Owns).contains(u"1"_s), PatienceMs);
+    }
+
+    void anUnreadableZnodeSaysWhy() {
+        m_tree->setCurrentIndex(rowOf("/secret"));
+        auto* words = m_window->findChild<QLabel*>(u"attachUnread"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(words->text().startsWith(u"/secret"_s), PatienceMs);
+    }
+
+private:
+    void tell(const char* text) { m_lab->execute(command::parse(text).value(), trace::CommandSource::User); }
+    /// Replaces the window by one into `server`, whose folder gets the children 1000 to 1999.
+    void openFolder(test::FolderServer& server) {
+        std::vector<std::string> names;
+        for (int i = 1000; i < 2000; ++i)
+            names.push_back(std::to_string(i));
+        server.setNames(names);
+        delete m_window;
+        open(Connection{server.address()});
+        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), PatienceMs);
+    }
+    template <class Part>
+    Part* inSearch(const char* name) const {
+        return m_window->findChild<RemoteFinder*>()->findChild<Part*>(QLatin1String(name));
+    }
+    void search(const QString& words) {
+        part<QAction>("attachSearch")->trigger();
+        QTest::keyClicks(inSearch<QLineEdit>("znodeFind"), words);
+        QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Return);
+    }
+    bool isSearching() const { return m_window->findChild<ZnodeSearch*>()->running(); }
+
+    test::OwnSettings m_settings;
+    std::unique_ptr<EnsembleHandle> m_lab;
+    QList<Endpoint> m_endpoints;
+};
+
+QTEST_MAIN(TstAttachWindow)
+
+}  // namespace tst_attach_window
+
+#include "tst_attach_window.moc"

@@ -1,0 +1,60 @@
+// Tests the dialog that asks for an ensemble.
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTest>
+
+#include "app/workspaces/remote/connect_dialog.h"
+#include "tests/support/own_settings.h"
+
+namespace tst_connect_dialog {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TstConnectDialog : public QObject {
+    Q_OBJECT
+private slots:
+    void anAddressThatIsNone() {
+        ConnectDialog dialog;
+        auto* connect = dialog.findChild<QPushButton*>(u"attachConnect"_s);
+        QVERIFY(!connect->isEnabled() && problem(dialog).isEmpty());
+        dialog.fill({u"a:1; b:2"_s});
+        QVERIFY(!connect->isEnabled() && problem(dialog).contains(u"comma"_s));
+        dialog.fill({u"a:1,b:2"_s});
+        QVERIFY(connect->isEnabled() && problem(dialog).isEmpty());
+    }
+
+    /// The dialog stays open with all that was typed, and nothing is saved.
+    void aFileThatIsMissing() {
+        ConnectDialog dialog;
+        dialog.open();
+        dialog.fill({u"a:1"_s, u"Production"_s, Connection::Colour::Red, {true, u"none.pem"_s, {}, {}}});
+        dialog.accept();
+        QVERIFY(dialog.isVisible() && problem(dialog).startsWith(u"none.pem"_s));
+        QVERIFY(savedConnections().isEmpty());
+    }
+
+    void theNextDialogBeginsWithTheLastEnsemble() {
+        ConnectDialog dialog;
+        dialog.fill({u"a:1"_s, u"Production"_s, Connection::Colour::Red});
+        dialog.accept();
+        QCOMPARE(dialog.result(), int(QDialog::Accepted));
+        ConnectDialog next;
+        QCOMPARE(next.connection().title(), u"Production"_s);
+        next.findChild<QPushButton*>(u"attachForget"_s)->click();
+        QVERIFY(savedConnections().isEmpty());
+    }
+
+private:
+    static QString problem(const QDialog& dialog) { return dialog.findChild<QLabel*>(u"attachProblem"_s)->text(); }
+
+    test::OwnSettings m_settings;
+};
+
+QTEST_MAIN(TstConnectDialog)
+
+}  // namespace tst_connect_dialog
+
+#include "tst_connect_dialog.moc"

@@ -1,0 +1,38 @@
+// Tests the charts of what the servers tell.
+#include <QTest>
+
+#include "app/views/history/charts/time_chart.h"
+#include "app/workspaces/remote/server_charts.h"
+
+namespace tst_server_charts {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TstServerCharts : public QObject {
+    Q_OBJECT
+private slots:
+    /// A server that was away has one place in the legend, and its newest value stands there.
+    void aGapInTheCurve() {
+        ServerCharts charts({u"a:1"_s, u"b:1"_s});
+        charts.resize(800, 500);
+        charts.show();
+        ServerReport report;
+        report.znodes = 4'630;
+        charts.add(0, report, 5);
+        charts.add(1, report, 5);
+        charts.add(0, std::nullopt, 10);
+        report.znodes = 4'631;
+        charts.add(0, report, 15);
+        const QString heading = charts.findChild<TimeChart*>(u"chart_serverZnodes"_s)->heading();
+        QCOMPARE(heading.count(u"a:1"_s), 1);
+        QVERIFY2(heading.contains(u"4631"_s) && heading.contains(u"4630"_s), qPrintable(heading));
+    }
+};
+
+QTEST_MAIN(TstServerCharts)
+
+}  // namespace tst_server_charts
+
+#include "tst_server_charts.moc"

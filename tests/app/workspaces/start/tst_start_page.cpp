@@ -1,0 +1,216 @@
+// Tests the start page by mouse and keyboard: what each part asks for, the search, and its size with long names.
+#include <QApplication>
+#include <QLabel>
+#include <QLineEdit>
+#include <QSignalSpy>
+#include <QTest>
+#include <QTranslator>
+
+#include "app/ui/widgets/entry_list.h"
+#include "app/ui/widgets/page_button.h"
+#include "app/workspaces/start/entry_model.h"
+#include "app/workspaces/start/start_page.h"
+
+namespace tst_start_page {
+
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Chinese lines are higher than English ones.
+class Chinese : public QTranslator {
+public:
+    using QTranslator::QTranslator;
+    bool isEmpty() const override { return false; }
+    QString translate(const char*, const char*, const char*, int) const override { return u"三个节点"_s; }
+};
+
+}  // namespace
+
+class TestStartPage : public QObject {
+    Q_OBJECT
+private slots:
+    void init() {
+        show({{{u"Who wins an election?"_s, u"The biggest number loses"_s, u"/s/wins"_s, {}, 3},
+               {u"Who can still write?"_s, u"Minority partition"_s, u"/s/write"_s, {}, 4},
+               {u"Can a write get lost?"_s, u"A wiped disk"_s, u"/s/lost"_s, u"quorum fsync"_s, 2},
+               {u"What if a disk is full?"_s, u"The log of the leader"_s, u"/s/full"_s}},
+              {{u"Friday workshop"_s, u"run, 2 min"_s, u"/r/friday"_s},
+               {u"billing & orders"_s, u"scenario"_s, u"/r/billing"_s},
+               {u"three"_s, u"run"_s, u"/r/three"_s},
+               {u"Disk of ada"_s, u"run"_s, u"/r/disk"_s}}});
+    }
+    void cleanup() { m_page.reset(); }
+
+    void aClickOnAQuestionPlaysIt() {
+        QSignalSpy chosen(m_page.get(), &StartPage::questionChosen);
+        QTest::mouseClick(m_list->viewport(), Qt::LeftButton, {}, m_list->visualRect(row(1)).center());
+        QCOMPARE(chosen.count(), 1);
+        QCOMPARE(chosen.first().first().toString(), u"/s/write"_s);
+    }
+
+    /// A trainer before the class wants what plays, a pupil what asks.
+    void lessonsAndFilmsAreTwoLists() {
+        const auto icon = [this](int at) { return static_cast<Icon>(row(at).data(EntryList::IconRole).toInt()); };
+        QCOMPARE(shown().size(), 3);
+        QCOMPARE(icon(0), Icon::Question);
+        auto* films = m_page->findChild<QPushButton*>(u"startFilms"_s);
+        QTest::mouseClick(films, Qt::LeftButton);
+        QCOMPARE(shown(), QStringList{u"What if a disk is full?"_s});
+        QCOMPARE(icon(0), Icon::Continue);
+        auto* line = m_page->findChild<QLineEdit*>();
+        line->setText(u"disk"_s);  // a search finds both, and files
+        QCOMPARE(shown(), QStringList({u"What if a disk is full?"_s, u"Disk of ada"_s, u"Can a write get lost?"_s}));
+        QCOMPARE(row(0).data(EntryList::NoteRole).toString(), u"film"_s);
+        QVERIFY(!films->isVisible());
+        line->clear();
+        QCOMPARE(shown().size(), 1);
+        QTest::mouseClick(m_page->findChild<QPushButton*>(u"startLessons"_s), Qt::LeftButton);
+        QCOMPARE(shown().size(), 3);
+    }
+
+    /// Words of the question count more than those of its scenario's name, which is hardly read.
+    void whatCanBeReadIsFoundFirst() {
+        m_page->findChild<QLineEdit*>()->setText(u"lo"_s);
+        QCOMPARE(shown(),
+                 QStringList({u"Can a write get lost?"_s, u"Who wins an election?"_s, u"What if a disk is full?"_s}));
+    }
+
+    void theKeyboardBeginsAtTheFirstQuestion() {
+        QCOMPARE(QApplication::focusWidget(), m_list);
+        QSignalSpy chosen(m_page.get(), &StartPage::questionChosen);
+        QTest::keyClick(m_list, Qt::Key_Return);
+        QTest::keyClick(m_list, Qt::Key_Down);
+        QTest::keyClick(m_list, Qt::Key_Return);
+        QCOMPARE(chosen.count(), 2);
+        QCOMPARE(chosen.first().first().toString(), u"/s/wins"_s);
+        QCOMPARE(chosen.last().first().toString(), u"/s/write"_s);
+    }
+
+    void aSearchIsDoneByKeysAlone() {
+        m_page->find();
+        auto* line = m_page->findChild<QLineEdit*>();
+        QCOMPARE(QApplication::focusWidget(), line);
+        QTest::keyClicks(line, u"WRITE"_s);
+        QCOMPARE(shown(), QStringList({u"Who can still write?"_s, u"Can a write get lost?"_s}));
+        QSignalSpy chosen(m_page.get(), &StartPage::questionChosen);
+        QTest::keyClick(line, Qt::Key_Return);
+        QTest::keyClick(line, Qt::Key_Down);
+        QTest::keyClick(line, Qt::Key_Down);
+        QTest::keyClick(line, Qt::Key_Return);
+        QCOMPARE(chosen.count(), 2);
+        QCOMPARE(chosen.first().first().toString(), u"/s/write"_s);
+        QCOMPARE(chosen.last().first().toString(), u"/s/lost"_s);
+        QTest::keyClick(line, Qt::Key_Escape);
+        QCOMPARE(shown().size(), 3);
+    }
+
+    void aSearchFindsExamplesAndFiles() {
+        auto* line = m_page->findChild<QLineEdit*>();
+        line->setText(u"disk"_s);
+        QCOMPARE(shown().last(), u"Can a write get lost?"_s);
+        QCOMPARE(row(2).data(EntryModel::NoteRole).toString(), u"A wiped disk"_s);
+        line->setText(u"fsy"_s);
+        QCOMPARE(shown(), QStringList{u"Can a write get lost?"_s});
+        line->setText(u"lost disk"_s);
+        QCOMPARE(shown(), QStringList{u"Can a write get lost?"_s});
+        line->setText(u"ada disk"_s);
+        QSignalSpy chosen(m_page.get(), &StartPage::fileChosen);
+        QTest::keyClick(line, Qt::Key_Return);
+        QCOMPARE(chosen.count(), 1);
+        QCOMPARE(chosen.first().first().toString(), u"/r/disk"_s);
+        const auto* nothing = m_page->findChild<QLabel*>(u"startNothing"_s);
+        QVERIFY(!nothing->isVisible());
+        line->setText(u"paxos"_s);
+        QVERIFY(nothing->isVisible() && !m_list->isVisible());
+        QTest::keyClick(line, Qt::Key_Return);
+        QCOMPARE(chosen.count(), 1);
+    }
+
+    void eachButtonAsksForItsThing() {
+        QStringList asked;
+        const auto note = [&](const QString& what) { return [&asked, what] { asked << what; }; };
+        connect(m_page.get(), &StartPage::ensembleAsked, this, [&](int voters) { asked << QString::number(voters); });
+        connect(m_page.get(), &StartPage::paxosAsked, this, note(u"paxos"_s));
+        connect(m_page.get(), &StartPage::otherEnsembleAsked, this, note(u"ensemble"_s));
+        connect(m_page.get(), &StartPage::comparisonAsked, this, note(u"compare"_s));
+        connect(m_page.get(), &StartPage::serversAsked, this, note(u"servers"_s));
+        connect(m_page.get(), &StartPage::otherServersAsked, this, note(u"other servers"_s));
+        connect(m_page.get(), &StartPage::openAsked, this, note(u"open"_s));
+        connect(m_page.get(), &StartPage::fileChosen, this, [&](const QString& path) { asked << path; });
+        // From the list on, Tab reaches every button, and Enter presses it.
+        QTest::keyClick(m_list, Qt::Key_Tab);
+        for (auto* button = focusedButton(); button; button = focusedButton()) {
+            QVERIFY(!button->words().isEmpty());
+            QTest::keyClick(button, Qt::Key_Return);
+            QTest::keyClick(button, Qt::Key_Tab);
+        }
+        QCOMPARE(asked, QStringList({u"3"_s, u"5"_s, u"paxos"_s, u"ensemble"_s, u"compare"_s, u"servers"_s,
+                                     u"other servers"_s, u"open"_s, u"/r/friday"_s, u"/r/billing"_s, u"/r/three"_s}));
+    }
+
+    void theProgressInALessonStandsAtItsQuestion() {
+        show({{{u"Who wins?"_s, u"Election"_s, u"/s/wins"_s, {}, 4, u"2 of 4 steps"_s},
+               {u"Who can write?"_s, u"Split"_s, u"/s/write"_s, {}, 4, u"done"_s, true}},
+              {}});
+        QCOMPARE(row(0).data(EntryList::NoteRole).toString(), u"2 of 4 steps"_s);
+        QCOMPARE(row(0).data(EntryList::IconRole).toInt(), static_cast<int>(Icon::Begun));
+        QCOMPARE(row(1).data(EntryList::IconRole).toInt(), static_cast<int>(Icon::Tick));
+    }
+
+    /// The buttons that begin an ensemble keep the room for their pictures, from a window of 720 pixels on.
+    void ensemblesHaveTheirPicturesInChinese() {
+        Chinese chinese;
+        QCoreApplication::installTranslator(&chinese);
+        show({{{u"a"_s, u"b"_s, u"/s"_s, {}, 2}}, {{u"friday"_s, u"run"_s, u"/a"_s}}});
+        constexpr int TextAndPicture = 44 + 48;
+        const auto* button = m_page->findChild<PageButton*>(u"startEnsemble3"_s);
+        QStringList low;
+        for (int height = 620; height <= 900; height += 4) {
+            m_page->resize(1280, height);
+            QCoreApplication::processEvents();
+            if (button->height() < TextAndPicture) low << u"%1: %2"_s.arg(height).arg(button->height());
+        }
+        QVERIFY2(low.isEmpty(), qPrintable(low.join(u", "_s)));
+    }
+
+    void longNamesWidenNothing() {
+        const int least = m_page->minimumSizeHint().width();
+        const QString name(255, u'W');
+        show({{{name, name, u"/s"_s, {}, 2}}, {{name, u"run"_s, u"/a"_s}, {name, u"run"_s, u"/b"_s}}});
+        QCOMPARE(m_page->minimumSizeHint().width(), least);
+        QCOMPARE(m_page->widget()->width(), m_page->viewport()->width());
+        const auto* file = m_page->findChild<PageButton*>(u"startFile1"_s);
+        QVERIFY(file->isElided());
+        const int other = m_page->findChild<PageButton*>(u"startFile2"_s)->width();
+        QVERIFY(std::abs(file->width() - other) <= 1);  // they share an odd number of pixels
+    }
+
+private:
+    void show(const StartContent& content) {
+        m_page = std::make_unique<StartPage>(content);
+        m_page->resize(1024, 568);
+        m_page->show();
+        QVERIFY(QTest::qWaitForWindowActive(m_page.get()));
+        m_list = m_page->findChild<EntryList*>();
+        m_page->setFocus(Qt::TabFocusReason);
+    }
+    QModelIndex row(int row) const { return m_list->model()->index(row, 0); }
+    QStringList shown() const {
+        QStringList out;
+        for (int i = 0; i < m_list->model()->rowCount(); ++i)
+            out << row(i).data().toString();
+        return out;
+    }
+    static PageButton* focusedButton() { return qobject_cast<PageButton*>(QApplication::focusWidget()); }
+
+    std::unique_ptr<StartPage> m_page;
+    EntryList* m_list = nullptr;
+};
+
+QTEST_MAIN(TestStartPage)
+
+}  // namespace tst_start_page
+
+#include "tst_start_page.moc"

@@ -1,0 +1,127 @@
+// Tests that saving a file either replaces it completely or leaves it intact.
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <QTemporaryDir>
+#include <QTest>
+#include <fstream>
+#include <sstream>
+
+#include "engine/base/io/output_file.h"
+#include "tests/support/full_disk.h"
+
+namespace tst_output_file {
+
+using namespace qs;
+using namespace qs::io;
+namespace fs = std::filesystem;
+
+namespace {
+
+std::string contentOf(const fs::path& path) {
+    std::stringstream out;
+    out << std::ifstream(path).rdbuf();
+    return out.str();
+}
+
+int modeOf(const fs::path& path) {
+    return static_cast<int>(fs::status(path).permissions());
+}
+
+}  // namespace
+
+class TstOutputFile : public QObject {
+    Q_OBJECT
+private slots:
+    void init() {
+        m_temporary.emplace();
+        m_directory = m_temporary->path().toStdString();
+        m_file = m_directory / "file";
+        QVERIFY(!saveFile(m_file, "old"));
+    }
+
+    void failedSaveKeepsTheOldFile() {
+        for (const rlim_t freeBytes : {rlim_t{0}, rlim_t{5}}) {
+            const auto error = test::onFullDisk([&] { return saveFile(m_file, "new content"); }, freeBytes);
+            QVERIFY(error);
+            QCOMPARE(error->message(), m_file.string() + ": " + std::strerror(EFBIG));
+            QCOMPARE(contentOf(m_file), "old");
+            QCOMPARE(std::distance(fs::directory_iterator(m_directory), {}), 1);
+        }
+    }
+
+    void replacesAtCommitAndThenAppends() {
+        OutputFile file = OutputFile::create(m_file).value();
+        QVERIFY(!file.write("new"));
+        QCOMPARE(contentOf(m_file), "old");
+        QVERIFY(!file.commit());
+        QVERIFY(!file.write("er"));
+        QCOMPARE(contentOf(m_file), "newer");
+    }
+
+    void keepsOrRestrictsPermissions() {
+        fs::permissions(m_file, fs::perms(0660));
+        QVERIFY(!saveFile(m_file, "new"));
+        QCOMPARE(modeOf(m_file), 0660);
+        QVERIFY(!saveFile(m_file, "secret", Access::OwnerOnly));
+        QCOMPARE(modeOf(m_file), 0600);
+    }
+
+    void followsOnlyOwnLinks() {
+        const fs::path link = m_directory / "link";
+        fs::create_symlink("file", link);
+        QVERIFY(!saveFile(link, "new"));
+        QVERIFY(fs::is_symlink(link));
+        QCOMPARE(contentOf(m_file), "new");
+        if (::geteuid() != 0) return;  // Only root can create a link that another user owns.
+        QCOMPARE(::lchown(link.c_str(), 12345, 12345), 0);
+        QVERIFY(saveFile(link, "attack"));
+        fs::create_directory_symlink(".", m_directory / "directory");
+        QCOMPARE(::lchown((m_directory / "directory").c_str(), 12345, 12345), 0);
+        QVERIFY(saveFile(m_directory / "directory/file", "attack"));
+        QCOMPARE(contentOf(m_file), "new");
+    }
+
+    void keepsTheOwnerButRefusesPlantedFiles() {
+        if (::geteuid() != 0) QSKIP("Only root can give a file to another user.");
+        QCOMPARE(::chown(m_file.c_str(), 12345, 54321), 0);
+        fs::permissions(m_file, fs::perms(0640));
+        QVERIFY(!saveFile(m_file, "new"));
+        struct stat saved {};
+        QCOMPARE(::stat(m_file.c_str(), &saved), 0);
+        QVERIFY(saved.st_uid == 12345 && saved.st_gid == 54321 && modeOf(m_file) == 0640);
+        QVERIFY(saveFile(m_file, "secret", Access::OwnerOnly));
+        fs::permissions(m_directory, fs::perms(01777));
+        QVERIFY(saveFile(m_file, "secret"));
+        QCOMPARE(contentOf(m_file), "new");
+    }
+
+    void writesIntoPipes() {
+        const fs::path pipe = m_directory / "pipe";
+        QCOMPARE(::mkfifo(pipe.c_str(), 0600), 0);
+        const int reader = ::open(pipe.c_str(), O_RDONLY | O_NONBLOCK);
+        QVERIFY(!saveFile(pipe, "data"));
+        char bytes[8];
+        QCOMPARE(::read(reader, bytes, sizeof bytes), 4);
+        ::close(reader);
+        QVERIFY(fs::is_fifo(pipe));
+    }
+
+    void reportsUnwritableTargets() {
+        fs::create_symlink("loop", m_directory / "loop");
+        for (const fs::path& path : {m_directory, m_directory / "missing/file", m_directory / "loop"})
+            QVERIFY2(saveFile(path, "data"), path.c_str());
+    }
+
+private:
+    std::optional<QTemporaryDir> m_temporary;
+    fs::path m_directory;
+    fs::path m_file;
+};
+
+QTEST_GUILESS_MAIN(TstOutputFile)
+
+}  // namespace tst_output_file
+
+#include "tst_output_file.moc"

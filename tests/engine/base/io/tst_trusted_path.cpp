@@ -1,0 +1,87 @@
+// Tests which paths count as safe from other users.
+#include <unistd.h>
+
+#include <QTemporaryDir>
+#include <QTest>
+
+#include "engine/base/io/trusted_path.h"
+
+namespace tst_trusted_path {
+
+using namespace qs;
+using namespace qs::io;
+namespace fs = std::filesystem;
+
+namespace {
+
+/// Returns the path that the error names, or an empty string if there is no error.
+std::string placeOf(const std::optional<Error>& error) {
+    return error ? error->place.english : std::string();
+}
+
+}  // namespace
+
+class TstTrustedPath : public QObject {
+    Q_OBJECT
+private slots:
+    void init() {
+        m_temporary.emplace();
+        m_parent = m_temporary->path().toStdString();
+        m_path = m_parent / "cluster";
+        fs::create_directory(m_path);
+    }
+
+    void acceptsPrivateAndMissingDirectories() {
+        QCOMPARE(placeOf(checkTrustedPath(m_path)), "");
+        QCOMPARE(placeOf(checkTrustedPath(m_path / "not/yet")), "");
+        QCOMPARE(placeOf(checkOwnedTree(m_parent)), "");
+    }
+
+    void rejectsWritableDirectoryEvenIfSticky() {
+        for (const int mode : {0777, 01777, 0703}) {
+            fs::permissions(m_path, fs::perms(mode));
+            QCOMPARE(placeOf(checkTrustedPath(m_path)), m_path.string());
+            QVERIFY(checkTrustedPath(m_path / ""));
+            QVERIFY(checkTrustedPath(m_path / "."));
+        }
+    }
+
+    void acceptsSharedParentOnlyIfSticky() {
+        fs::permissions(m_parent, fs::perms(0777));
+        QCOMPARE(placeOf(checkTrustedPath(m_path)), m_parent.string());
+        fs::permissions(m_parent, fs::perms(01777));
+        QCOMPARE(placeOf(checkTrustedPath(m_path)), "");
+    }
+
+    void checksLinkTargets() {
+        fs::create_symlink("cluster", m_parent / "link");
+        QCOMPARE(placeOf(checkTrustedPath(m_parent / "link")), "");
+        QCOMPARE(placeOf(checkOwnedTree(m_parent)), (m_parent / "link").string());
+        fs::permissions(m_path, fs::perms(0777));
+        QCOMPARE(placeOf(checkTrustedPath(m_parent / "link")), m_path.string());
+        fs::create_symlink("loop", m_parent / "loop");
+        QVERIFY(checkTrustedPath(m_parent / "loop"));
+    }
+
+    void rejectsOtherOwnersAndSharedGroups() {
+        if (::geteuid() != 0) QSKIP("Only root can give a file to another user.");
+        QCOMPARE(::chown(m_path.c_str(), 0, 12345), 0);
+        fs::permissions(m_path, fs::perms(0770));
+        QCOMPARE(placeOf(checkTrustedPath(m_path)), m_path.string());
+        fs::permissions(m_path, fs::perms(0755));
+        QCOMPARE(::chown(m_path.c_str(), 12345, 0), 0);
+        QCOMPARE(placeOf(checkTrustedPath(m_path / "below")), m_path.string());
+        QCOMPARE(placeOf(checkOwnedTree(m_parent)), m_path.string());
+    }
+
+private:
+    std::optional<QTemporaryDir> m_temporary;
+    fs::path m_parent;
+    fs::path m_path;
+};
+
+QTEST_GUILESS_MAIN(TstTrustedPath)
+
+}  // namespace tst_trusted_path
+
+#include "tst_trusted_path.moc"

@@ -1,0 +1,66 @@
+// Tests which znodes stand in the queue of a lock, and where, by the names that lock recipes give.
+#include <QTest>
+
+#include "engine/client/recipes/contender.h"
+
+namespace tst_contender {
+
+using namespace qs::recipe;
+
+class TestContender : public QObject {
+    Q_OBJECT
+
+private slots:
+    void names_tell_number_and_kind_data() {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<qint64>("number");
+        QTest::addColumn<int>("kind");
+        using enum Contender::Kind;
+        const auto row = [](const char* name, qint64 number, Contender::Kind kind) {
+            QTest::newRow(name) << QString(name) << number << static_cast<int>(kind);
+        };
+        row("ada__lock__0000000017", 17, Writer);
+        row("6dbd3c0a9f1d4f6c8b6f0c7f9f6f1b2a__lock__0000000003", 3, Writer);
+        row("6dbd3c0a9f1d4f6c8b6f0c7f9f6f1b2a__rlock__0000000004", 4, Reader);
+        row("_c_6dbd3c0a-9f1d-4f6c-8b6f-0c7f9f6f1b2a-lock-0000000005", 5, Writer);
+        row("_c_6dbd3c0a-9f1d-4f6c-8b6f-0c7f9f6f1b2a-__READ__0000000006", 6, Reader);
+        row("_c_6dbd3c0a-9f1d-4f6c-8b6f-0c7f9f6f1b2a-__WRIT__0000000007", 7, Writer);
+        row("member_0000000008", 8, Unknown);
+        row("-lock-2147483647", 2147483647, Writer);
+        row("-lock--2147483648", -2147483648LL, Writer);
+        row("x__lock__-2147483647", -2147483647LL, Writer);
+        row("x__lock__-1000000000", -1000000000LL, Writer);
+        row("member--2147483647", -2147483647LL, Unknown);
+        row("member_-000000005", -5, Unknown);
+        row("member-2147483647", 2147483647LL, Unknown);
+        row("__lock__-000000005", -5, Writer);
+    }
+    void names_tell_number_and_kind() {
+        QFETCH(QString, name);
+        QFETCH(qint64, number);
+        QFETCH(int, kind);
+        const auto found = contenderOf(name.toStdString());
+        QVERIFY(found.has_value());
+        QCOMPARE(found->number, number);
+        QCOMPARE(static_cast<int>(found->kind), kind);
+    }
+
+    void names_tell_the_library() {
+        using enum Contender::Family;
+        QVERIFY(contenderOf("6dbd__rlock__0000000004")->family == Kazoo);
+        QVERIFY(contenderOf("_c_6dbd-lock-0000000005")->family == Curator);
+        QVERIFY(contenderOf("_c_6dbd-__WRIT__0000000007")->family == Curator);
+        QVERIFY(contenderOf("member_0000000008")->family == Other);
+    }
+
+    void other_names_stand_in_no_queue() {
+        for (const char* name : {"", "lock", "lock-12", "lock-000000001x", "0000000001-lock"})
+            QVERIFY2(!contenderOf(name), name);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestContender)
+
+}  // namespace tst_contender
+
+#include "tst_contender.moc"

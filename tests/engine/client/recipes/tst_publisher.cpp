@@ -1,0 +1,77 @@
+// Tests that a client publishes its newest value, whatever becomes of its answers.
+#include <QTest>
+
+#include "engine/client/recipes/publisher.h"
+
+namespace tst_publisher {
+
+using namespace qs;
+using namespace qs::recipe;
+
+namespace {
+
+/// A publisher with the answers to its requests, in the order of the requests.
+struct Bench {
+    Publisher publisher{"ada", "/config"};
+    Actions actions;
+    std::uint64_t answered = 0;
+
+    Bench() { publisher.step(client::SessionEstablished{SessionId{1}, false, {}}, actions); }
+    client::Request last() const { return std::get<Ask>(actions.back()).request; }
+    void answer(const std::string& data = {}, std::int32_t version = 0) {
+        client::Answer out;
+        out.request = ++answered;
+        out.data = data;
+        out.stat.version = version;
+        publisher.step(out, actions);
+    }
+    void lose() {
+        client::Answer out;
+        out.request = ++answered;
+        out.connectionLoss = true;
+        publisher.step(out, actions);
+    }
+};
+
+}  // namespace
+
+class TestPublisher : public QObject {
+    Q_OBJECT
+
+private slots:
+    /// The answer is lost, and the value was written: it is not written again.
+    void aLostAnswerIsNoReasonToWriteTwice() {
+        Bench b;
+        b.answer("v0", 1);
+        b.publisher.publish("v1", b.actions);
+        b.lose();
+        b.answer();  // to the sync
+        const std::size_t asked = b.actions.size();
+        b.answer("v1", 2);
+        QCOMPARE(b.actions.size(), asked);
+    }
+
+    /// The client counts the version from a leader that has been deposed, and then sees its own earlier value there.
+    void anEarlierValueOfItsOwnIsReplaced() {
+        Bench b;
+        b.answer("v0", 1);
+        b.publisher.publish("v1", b.actions);
+        b.lose();
+        b.answer();
+        b.publisher.publish("v2", b.actions);
+        b.answer("v0", 1);  // from the server that is behind
+        QCOMPARE(b.last().data, std::string("v2"));
+        b.lose();
+        b.answer();
+        b.answer("v1", 2);
+        QCOMPARE(b.last().verb, client::Verb::Set);
+        QCOMPARE(b.last().data, std::string("v2"));
+        QCOMPARE(b.last().version, 2);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestPublisher)
+
+}  // namespace tst_publisher
+
+#include "tst_publisher.moc"

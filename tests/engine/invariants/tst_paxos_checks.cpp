@@ -1,0 +1,125 @@
+// Tests of the checks of Paxos acceptors (verification.md 2), on hand-made traces. A1 is node 3.
+#include <QTest>
+
+#include "engine/invariants/properties.h"
+#include "history.h"
+
+namespace tst_paxos_checks {
+
+using namespace qs;
+using namespace qs::check;
+
+namespace {
+
+const PaxosRules Rules = PaxosRules::apart(2, 3, 1);
+
+Ballot ballot(std::uint32_t round, int proposer) {
+    return Ballot::of(round, node(proposer));
+}
+
+class Votes : public History {
+public:
+    void promised(Ballot b) { say(3, trace::BallotPromised{b}); }
+    void accepted(Ballot b, const char* value) { say(3, trace::ValueAccepted{b, text(value)}); }
+    void sends(MessageKind kind, Ballot b, Ballot other = {}, const char* value = nullptr) {
+        trace::MessageSent sent{};
+        sent.to = node(1);
+        sent.channel = trace::Channel::Datagram;
+        sent.kind = kind;
+        sent.content = trace::SentBallot{b, other, value ? text(value) : trace::TextRef(), false, false};
+        say(3, sent);
+    }
+    /// The texts of what the check finds, one a line.
+    std::string findings(std::unique_ptr<Check> check) const {
+        std::string out;
+        for (const trace::Finding& f : judge(std::move(check)).findings)
+            out += f.text.english + "\n";
+        return out;
+    }
+};
+
+}  // namespace
+
+class TestPaxosChecks : public QObject {
+    Q_OBJECT
+private slots:
+    void aPromiseBelowAnAcceptance() {
+        Votes v;
+        v.accepted(ballot(2, 1), "tea");
+        v.promised(ballot(1, 2));
+        QCOMPARE(v.findings(acceptsNothingLower(Rules)), std::string("A1 promises ballot 1.2 after ballot 2.1\n"));
+    }
+    void anAcceptanceBelowAPromise() {
+        Votes v;
+        v.promised(ballot(2, 1));
+        v.accepted(ballot(1, 2), "tea");
+        QCOMPARE(v.findings(acceptsNothingLower(Rules)),
+                 std::string("A1 accepts in ballot 1.2 after it promised ballot 2.1\n"));
+    }
+    void whatIsToldIsOnDisk() {
+        Votes v;
+        v.promised(ballot(2, 1));
+        v.sends(MessageKind::Promise, ballot(2, 1));
+        v.accepted(ballot(2, 1), "tea");
+        v.sends(MessageKind::Accepted, ballot(2, 1), {}, "tea");
+        QCOMPARE(v.findings(promisesRise(Rules)), std::string());
+        QCOMPARE(v.findings(acceptsNothingLower(Rules)), std::string());
+        v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 1), "tea");
+        v.sends(MessageKind::Accepted, ballot(3, 2), {}, "tea");
+        QCOMPARE(v.findings(promisesRise(Rules)), std::string("A1 tells of ballot 3.1 before its disk holds it\n"));
+        QCOMPARE(v.findings(acceptsNothingLower(Rules)),
+                 std::string("A1 tells of ballot 3.2 before its disk holds it\n"));
+    }
+    void aPromiseInventsNoVote() {
+        Votes v;
+        v.sends(MessageKind::Promise, ballot(2, 1), ballot(1, 2), "coffee");
+        QCOMPARE(v.findings(promisesTellAll(Rules)),
+                 std::string("A1 reports coffee of ballot 1.2 in a promise, and has never accepted it\n"));
+    }
+    void aPromiseThatHidesAVoteSaysWhich() {
+        Votes v;
+        v.accepted(ballot(1, 1), "tea");
+        v.sends(MessageKind::Promise, ballot(1, 2));
+        QCOMPARE(
+            v.findings(promisesTellAll(Rules)),
+            std::string("A1 says in a promise that it has accepted nothing, but it has accepted tea in ballot 1.1\n"));
+    }
+    /// A1 has accepted tea, and promises with A2 a ballot in which P2 proposes coffee.
+    void aProposalAgainstAVoteSaysWhose() {
+        trace::Setting setting;
+        setting.paxos = Rules;
+        setting.membership.voters = Rules.acceptors;
+        Votes v;
+        v.accepted(ballot(1, 1), "tea");
+        v.promised(ballot(1, 2));
+        trace::ValueProposed coffee{};
+        coffee.ballot = ballot(1, 2);
+        coffee.value = v.text("coffee");
+        v.say(2, coffee);
+        QCOMPARE(v.findings(proposalsAreSafe(setting)),
+                 std::string("P2 proposes coffee in ballot 1.2, and no quorum of its promises allows that value\n"));
+        v.say(4, trace::BallotPromised{ballot(1, 2)});
+        v.say(2, coffee);
+        QVERIFY(v.findings(proposalsAreSafe(setting))
+                    .ends_with("\nP2 proposes coffee in ballot 1.2, but A1, which promised that ballot, has accepted "
+                               "tea\n"));
+    }
+    void aPromiseReportsTheLastVoteAndItsValue() {
+        Votes v;
+        v.accepted(ballot(1, 1), "tea");
+        v.accepted(ballot(2, 2), "coffee");
+        v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 2), "coffee");
+        QCOMPARE(v.findings(promisesTellAll(Rules)), std::string());
+        v.sends(MessageKind::Promise, ballot(3, 1), ballot(1, 1), "tea");
+        v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 2), "milk");
+        QCOMPARE(v.findings(promisesTellAll(Rules)),
+                 std::string("A1 reports ballot 1.1 in a promise, and has accepted in ballot 2.2\n"
+                             "A1 reports milk of ballot 2.2 in a promise, and has never accepted it\n"));
+    }
+};
+
+QTEST_APPLESS_MAIN(TestPaxosChecks)
+
+}  // namespace tst_paxos_checks
+
+#include "tst_paxos_checks.moc"

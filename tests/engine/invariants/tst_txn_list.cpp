@@ -1,0 +1,76 @@
+// Tests the lists and sets of transactions against a vector and a set of the standard library.
+#include <QTest>
+#include <set>
+
+#include "engine/base/rng.h"
+#include "engine/invariants/txn_list.h"
+#include "tests/engine/invariants/history.h"
+
+namespace tst_txn_list {
+
+using namespace qs;
+using namespace qs::check;
+
+class TestTxnList : public QObject {
+    Q_OBJECT
+private slots:
+    void aListIsAVector() {
+        for (std::uint64_t seed = 1; seed <= 50; ++seed) {
+            Rng rng(seed);
+            TxnList list;
+            std::vector<trace::TxnRef> twin;
+            std::uint32_t next = 1;
+            for (int i = 0; i < 200; ++i) {
+                if (rng.chance(1, 6)) next += static_cast<std::uint32_t>(rng.below(9));
+                if (rng.chance(1, 12)) {
+                    twin.resize(rng.below(twin.size() + 1));
+                    list.truncate(twin.size());
+                } else {
+                    list.push_back({next});
+                    twin.push_back({next++});
+                }
+                QCOMPARE(list.size(), twin.size());
+                for (std::size_t place = 0; place < twin.size(); ++place) {
+                    QVERIFY(list[place] == twin[place]);
+                    QCOMPARE(list.find(twin[place]), place);
+                }
+                QCOMPARE(list.find({next}), list.size());
+                QCOMPARE(list.find({0}), list.size());
+            }
+        }
+    }
+
+    void aSetIsASet() {
+        for (std::uint64_t seed = 1; seed <= 50; ++seed) {
+            Rng rng(seed);
+            TxnSet set;
+            std::set<std::uint32_t> twin;
+            for (int i = 0; i < 100; ++i) {
+                const auto each = static_cast<std::uint32_t>(1 + rng.below(120));
+                set.insert({each});
+                twin.insert(each);
+                for (std::uint32_t at = 0; at <= 122; ++at)
+                    QCOMPARE(set.contains({at}), twin.contains(at));
+            }
+        }
+    }
+
+    void aHistoryLeavesOutWhatAnotherLeaderProposed() {
+        History h;
+        const trace::TxnRef a = h.txn(1, 1, {});
+        const trace::TxnRef b = h.txn(1, 2, a);
+        h.txn(1, 3, b);
+        const trace::TxnRef c = h.txn(2, 1, b);
+        const trace::TxnRef d = h.txn(2, 2, c);
+        const TxnList list = TxnList::historyOf(d, h.tables());
+        QCOMPARE(list.size(), std::size_t{4});
+        QVERIFY(list[0] == a && list[1] == b && list[2] == c && list[3] == d);
+        QVERIFY(TxnList::historyOf({}, h.tables()).empty());
+    }
+};
+
+QTEST_APPLESS_MAIN(TestTxnList)
+
+}  // namespace tst_txn_list
+
+#include "tst_txn_list.moc"

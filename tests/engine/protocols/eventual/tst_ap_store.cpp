@@ -1,0 +1,324 @@
+// Servers of the AP store on a small network, disk and clock of this test: whatever is lost, repeated or late, and
+// whichever server starts again, they hold the same data once they can talk, and lose no write that was answered,
+// except to a later one.
+#include <QTest>
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "engine/base/overload.h"
+#include "engine/base/rng.h"
+#include "engine/protocols/common/outbox.h"
+#include "engine/protocols/eventual/store.h"
+
+namespace tst_ap_store {
+
+using namespace qs;
+using namespace qs::eventual;
+
+constexpr int Servers = 3;
+constexpr ConnectionId Client{1};
+
+class Ensemble {
+public:
+    explicit Ensemble(const Config& usual) : m_usual(usual) {
+        for (std::uint16_t n = 1; n <= Servers; ++n)
+            m_usual.servers.insert(NodeId{n});
+        for (const NodeId node : m_usual.servers.nodes())
+            start(node);
+    }
+
+    void start(NodeId node) {
+        Server& server = m_servers[node];
+        Config config = m_usual;
+        config.self = node;
+        config.clockOriginMs += 700 * node.value;
+        server = {Store(config, server.disk, m_now), std::move(server.disk), {}, {}, {}, 0};
+        Effects out;
+        server.store->start(out);
+        carryOut(node, out);
+        step(node, ClientOpened{Client});
+        step(node, ClientReceived{Client, codec::encodeConnectRequest({{}, 6000, {}, {}, false, true})});
+    }
+
+    /// The server starts again with another disk.
+    void start(NodeId node, const Durable& disk) {
+        m_servers[node].disk = disk;
+        start(node);
+    }
+
+    /// A client of this server asks; the answer comes with the next sync().
+    void ask(NodeId node, const codec::Request& request) {
+        step(node, ClientReceived{Client, codec::encodeRequest(++m_servers[node].xid, request)});
+    }
+
+    /// Everything that the server has ordered to disk is durable from here on.
+    void sync(NodeId node) {
+        Server& server = m_servers[node];
+        if (server.saving.empty()) return;
+        for (const Persist& persist : server.saving) {
+            eventual::apply(persist.op, server.disk);
+            if (const auto* kept = std::get_if<KeepVersion>(&persist.op))
+                m_written.insert({node, kept->known.newest()->session, kept->known.newest()->cxid});
+        }
+        const std::uint64_t last = server.saving.back().id;
+        server.saving.clear();
+        server.outbox.onPersisted(last, [&](Send& send) { m_flights.push_back({node, send.to, send.message}); });
+        step(node, Persisted{last});
+    }
+
+    std::size_t underWay() const { return m_flights.size(); }
+    void deliver(std::size_t which, bool again = false) {
+        const Flight flight = m_flights[which];
+        if (!again) lose(which);
+        step(flight.to, Received{flight.from, 0, flight.message});
+    }
+    void lose(std::size_t which) { m_flights.erase(m_flights.begin() + static_cast<std::ptrdiff_t>(which)); }
+
+    /// Time passes, and nothing disturbs the servers.
+    void calm(VirtualTime span) {
+        const VirtualTime end = m_now + span;
+        while (m_now < end) {
+            pass(VirtualTime::ofMs(10));
+            for (const NodeId node : m_usual.servers.nodes())
+                sync(node);
+            for (std::size_t i = m_flights.size(); i > 0 && !m_flights.empty(); --i)
+                deliver(0);
+        }
+    }
+    void pass(VirtualTime span) {
+        m_now = m_now + span;
+        for (auto& [node, server] : m_servers) {
+            const std::map<TimerKind, VirtualTime> timers = server.timers;
+            for (const auto& [timer, due] : timers) {
+                if (due > m_now) continue;
+                server.timers.erase(timer);
+                step(node, TimerFired{timer});
+            }
+        }
+    }
+
+    const Store& store(NodeId node) { return *m_servers[node].store; }
+    /// Number of writes that were answered ok, and were not on the disk of their server.
+    int unwritten() const { return m_unwritten; }
+    /// Greatest stamp of a write of the path that a client was told is done.
+    Stamp answered(const std::string& path) { return m_answered[path]; }
+
+private:
+    struct Server {
+        std::optional<Store> store;
+        Durable disk;
+        std::vector<Persist> saving;
+        machine::Outbox<Message> outbox;
+        std::map<TimerKind, VirtualTime> timers;
+        std::int32_t xid = 0;
+    };
+    struct Flight {
+        NodeId from;
+        NodeId to;
+        Message message;
+    };
+
+    void step(NodeId node, const Input& input) {
+        Effects out;
+        m_servers[node].store->step(input, m_now, out);
+        carryOut(node, out);
+    }
+    void carryOut(NodeId node, Effects& effects) {
+        Server& server = m_servers[node];
+        for (Effect& effect : effects) {
+            std::visit(overload{
+                           [&](Send& e) {
+                               server.outbox.send(std::move(e), [&](Send& send) {
+                                   m_flights.push_back({node, send.to, send.message});
+                               });
+                           },
+                           [&](Persist& e) { server.saving.push_back(e); },
+                           [&](SetTimer& e) { server.timers[e.timer] = m_now + e.delay; },
+                           [&](CancelTimer& e) { server.timers.erase(e.timer); },
+                           [&](Emit& e) { note(node, e.what); },
+                           [](ClientSend&) {},
+                           [](ClientClose&) {},
+                       },
+                       effect);
+        }
+    }
+    /// An answered write is on the disk of its server, with its stamp or a later one.
+    void note(NodeId node, const trace::Emitted& event) {
+        const auto* answer = std::get_if<trace::ClientReturn>(&event.event);
+        const bool isWrite = answer && codec::isWriteOpcode(answer->opcode) && answer->error == tree::ErrorCode::Ok;
+        if (!isWrite) return;
+        if (m_written.erase({node, answer->session, answer->xid}) == 0) ++m_unwritten;
+        m_servers[node].disk.versions.forEach([&](const Known& known) {
+            Stamp& latest = m_answered[std::string(tree::pathOf(known.newest()->body))];
+            for (const tree::TxnPtr& version : known.versions)
+                if (version->session == answer->session && version->cxid == answer->xid)
+                    latest = std::max(latest, stampOf(*version));
+        });
+    }
+
+    Config m_usual;
+    VirtualTime m_now;
+    std::map<NodeId, Server> m_servers;
+    std::vector<Flight> m_flights;
+    std::map<std::string, Stamp> m_answered;
+    std::set<std::tuple<NodeId, SessionId, std::int32_t>> m_written;  ///< writes on disk without an answer
+    int m_unwritten = 0;
+};
+
+class TestStore : public QObject {
+    Q_OBJECT
+
+    static codec::Request create(const std::string& path, const std::string& value) {
+        return tree::CreateRequest{path, tree::Data(value), *tree::openAcl()};
+    }
+    static codec::Request anyRequest(Rng& rng, int number) {
+        static constexpr const char* Paths[] = {"/a", "/b", "/c"};
+        const std::string path = Paths[rng.below(3)];
+        if (number % 3 == 0) return codec::GetDataRequest{path, false};
+        switch (rng.below(4)) {
+            case 0:
+                return tree::DeleteRequest{path};
+            case 1:
+                return tree::SetDataRequest{path, tree::Data(std::to_string(number))};
+            default:
+                return create(path, std::to_string(number));
+        }
+    }
+    static std::string dataAt(Ensemble& ensemble, std::uint16_t node, const char* path) {
+        const tree::Znode* znode = ensemble.store(NodeId{node}).versions().tree().find(path);
+        return !znode ? "none" : znode->data ? std::string(*znode->data) : "null";
+    }
+
+private slots:
+    void aWriteReachesAll() {
+        Ensemble ensemble{Config{}};
+        ensemble.ask(NodeId{2}, create("/a", "x"));
+        QCOMPARE(dataAt(ensemble, 2, "/a"), std::string("none"));  // not on disk yet
+        ensemble.sync(NodeId{2});
+        QCOMPARE(dataAt(ensemble, 2, "/a"), std::string("x"));
+        ensemble.calm(VirtualTime::ofMs(50));
+        for (std::uint16_t n = 1; n <= Servers; ++n)
+            QCOMPARE(dataAt(ensemble, n, "/a"), std::string("x"));
+    }
+
+    /// The own disk is not enough where two servers take part in each write.
+    void aWriteWaitsForAnotherServer() {
+        Config config;
+        config.rules = {2, 2};
+        Ensemble ensemble(config);
+        ensemble.ask(NodeId{2}, create("/a", "x"));
+        ensemble.sync(NodeId{2});
+        QCOMPARE(dataAt(ensemble, 2, "/a"), std::string("x"));
+        QVERIFY(!ensemble.answered("/a").node);
+        ensemble.calm(VirtualTime::ofMs(50));
+        QVERIFY(ensemble.answered("/a").node);
+    }
+
+    /// The latest stamp need not have the greatest counter. A server that starts again goes on behind both, so that no
+    /// zxid names two writes.
+    void aZxidIsUsedOnce() {
+        Config config;
+        config.self = NodeId{1};
+        config.servers.insert(NodeId{1});
+        Durable disk;
+        const auto keep = [&](std::int64_t ms, std::uint32_t counter, const char* path) {
+            eventual::apply(
+                KeepVersion{std::make_shared<const tree::Txn>(tree::Txn{
+                    {}, 0, Zxid::of(Epoch{counter == 8 ? 1U : 2U}, counter), ms, tree::SetDataTxn{path, {}, 0}})},
+                disk);
+        };
+        keep(1000, 8, "/a");
+        keep(2000, 7, "/b");
+        Store store(config, disk, {});
+        Effects out;
+        store.step(ClientOpened{Client}, {}, out);
+        store.step(ClientReceived{Client, codec::encodeConnectRequest({{}, 6000, {}, {}, false, true})}, {}, out);
+        store.step(ClientReceived{Client, codec::encodeRequest(1, create("/c", "x"))}, {}, out);
+        const auto saved =
+            std::ranges::find_if(out, [](const Effect& e) { return std::holds_alternative<Persist>(e); });
+        QVERIFY(saved != out.end());
+        const auto& version = *std::get<KeepVersion>(std::get<Persist>(*saved).op).known.newest();
+        QCOMPARE(version.zxid.counter(), 9U);
+        QVERIFY(version.timeMs >= 2000);
+    }
+
+    /// One server still has many deletions that the others have forgotten, and lacks a znode with a name behind them.
+    void forgottenDeletionsHoldNothingUp() {
+        Durable old;
+        for (std::uint32_t i = 1; i <= 200; ++i)
+            eventual::apply(KeepVersion{std::make_shared<const tree::Txn>(tree::Txn{
+                                {}, 0, Zxid::of(Epoch{1}, i), 1000, tree::DeleteTxn{"/t" + std::to_string(1000 + i)}})},
+                            old);
+        Durable fresh = old;
+        eventual::apply(ForgetDeletions{old.newest}, fresh);
+        eventual::apply(
+            KeepVersion{std::make_shared<const tree::Txn>(tree::Txn{
+                {}, 0, Zxid::of(Epoch{1}, 900), 2000, tree::CreateTxn{"/z", tree::Data("x"), tree::openAcl()}})},
+            fresh);
+        Ensemble ensemble{Config{}};
+        ensemble.start(NodeId{1}, fresh);
+        ensemble.start(NodeId{2}, old);
+        ensemble.start(NodeId{3}, fresh);
+        ensemble.calm(VirtualTime::ofMs(20000));
+        QCOMPARE(dataAt(ensemble, 2, "/z"), std::string("x"));
+        for (std::uint16_t n = 1; n <= Servers; ++n)
+            QCOMPARE(ensemble.store(NodeId{n}).versions().size(), 1U);
+    }
+
+    void anyScheduleEndsInTheSameData_data() {
+        QTest::addColumn<bool>("handoff");
+        QTest::addColumn<int>("servers");
+        QTest::addColumn<bool>("siblings");
+        QTest::newRow("with handoff") << true << 1 << false;
+        QTest::newRow("without") << false << 1 << false;
+        QTest::newRow("two take part") << true << 2 << false;
+        QTest::newRow("siblings") << true << 1 << true;
+        QTest::newRow("siblings without handoff") << false << 2 << true;
+    }
+    void anyScheduleEndsInTheSameData() {
+        QFETCH(bool, handoff);
+        QFETCH(int, servers);
+        QFETCH(bool, siblings);
+        for (std::uint64_t seed = 1; seed <= 300; ++seed) {
+            Rng rng(seed);
+            Config config;
+            config.handoff = handoff;
+            config.rules = {servers, servers, siblings};
+            Ensemble ensemble(config);
+            for (int i = 0; i < 300; ++i) {
+                ensemble.pass(VirtualTime::ofMs(rng.between(0, 2)));
+                const NodeId node{static_cast<std::uint16_t>(rng.between(1, Servers))};
+                const std::size_t flights = ensemble.underWay();
+                const std::uint64_t what = rng.below(20);
+                if (what == 0) ensemble.start(node);
+                if (what == 1) ensemble.pass(VirtualTime::ofMs(rng.between(1, 400)));
+                if (what >= 2 && what < 6) ensemble.ask(node, anyRequest(rng, i));
+                if (what >= 6 && what < 10) ensemble.sync(node);
+                if (what >= 10 && flights > 0) {
+                    const auto which = static_cast<std::size_t>(rng.below(flights));
+                    what < 13 ? ensemble.lose(which) : ensemble.deliver(which, what == 13);
+                }
+            }
+            ensemble.calm(VirtualTime::ofMs(12000));
+            QVERIFY2(ensemble.unwritten() == 0, qPrintable(QString::number(seed)));
+            const Versions& first = ensemble.store(NodeId{1}).versions();
+            for (std::uint16_t n = 1; n <= Servers; ++n) {
+                const Versions& own = ensemble.store(NodeId{n}).versions();
+                QVERIFY2(own.digest() == first.digest(), qPrintable(QString::number(seed)));
+                QVERIFY2(!own.oldestDeletion().node, "every server has all deletions, and should have forgotten them");
+            }
+            if (siblings) continue;  // an older write may outlive a later one that did not know of it
+            for (const char* path : {"/a", "/b", "/c"}) {
+                const Stamp last = first.stampAt(path);
+                QVERIFY2(!last.node || last >= ensemble.answered(path), qPrintable(QString::number(seed)));
+            }
+        }
+    }
+};
+
+QTEST_APPLESS_MAIN(TestStore)
+
+}  // namespace tst_ap_store
+
+#include "tst_ap_store.moc"

@@ -1,0 +1,103 @@
+// The log of a server of the AP store: what is written is read back. A log that a crash has cut short ends at a whole
+// write, and one that has rotted is refused.
+#include <QTest>
+
+#include "engine/protocols/eventual/log_file.h"
+
+namespace tst_store_log {
+
+using namespace qs;
+using namespace qs::eventual;
+
+tree::TxnPtr write(std::uint32_t counter, const std::string& path, const std::string& value) {
+    return std::make_shared<const tree::Txn>(tree::Txn{SessionId{7}, static_cast<std::int32_t>(counter),
+                                                       Zxid::of(Epoch{2}, counter), 1000 + counter,
+                                                       tree::SetDataTxn{path, tree::Data(value), 0}});
+}
+
+class TestStoreLog : public QObject {
+    Q_OBJECT
+
+    static Durable state() {
+        Durable out;
+        eventual::apply(KeepVersion{write(1, "/a", "x")}, out);
+        eventual::apply(KeepVersion{write(2, "/b", std::string(3000, 'y'))}, out);
+        return out;
+    }
+
+private slots:
+    void isReadBack() {
+        const Durable written = state();
+        std::string log = encodeState(written);
+        log += encodeWrite(encodeRecord(KeepVersion{write(5, "/a", "z")}));
+        const auto read = decodeLog(log);
+        QVERIFY(read.ok());
+        QCOMPARE(read->size, log.size());
+        QVERIFY(read->state.newest == stampOf(*write(5, "/a", "z")));
+        QCOMPARE(std::string(*read->state.versions.tree().find("/a")->data), std::string("z"));
+        QCOMPARE(read->state.versions.size(), 2U);
+    }
+
+    void siblingsAreReadBack() {
+        const Known first = afterWrite(nullptr, write(1, "/a", "x"), {});
+        const Known both = afterWrite(&first, write(2, "/a", "y"), {});
+        Durable written;
+        eventual::apply(KeepVersion{both}, written);
+        for (const std::string& log :
+             {encodeState(written), encodeState({}) + encodeWrite(encodeRecord(KeepVersion{both}))}) {
+            const auto read = decodeLog(log);
+            QVERIFY(read.ok());
+            QVERIFY(markOf(*read->state.versions.find("/a")) == markOf(both));
+            QCOMPARE(std::string(*read->state.versions.tree().find("/a")->data), std::string("y\nx"));
+        }
+    }
+
+    void forgottenDeletionsStayForgotten() {
+        const auto deletion =
+            std::make_shared<const tree::Txn>(tree::Txn{{}, 0, Zxid::of(Epoch{1}, 9), 5000, tree::DeleteTxn{"/a"}});
+        std::string log = encodeState(state()) + encodeWrite(encodeRecord(KeepVersion{deletion}));
+        QCOMPARE(decodeLog(log)->state.versions.size(), 2U);
+        log += encodeWrite(encodeRecord(ForgetDeletions{stampOf(*deletion)}));
+        const auto read = decodeLog(log);
+        QCOMPARE(read->state.versions.size(), 1U);
+        QVERIFY(read->state.settled == stampOf(*deletion));
+        const auto again = decodeLog(encodeState(read->state));
+        QVERIFY(again->state.settled == read->state.settled && again->state.newest == read->state.newest);
+        QCOMPARE(again->state.counter, 9U);
+    }
+
+    /// Cut off at any byte, the log gives the writes that are whole.
+    void endsAtAWholeWrite() {
+        const std::string whole = encodeState(state());
+        const std::string log = whole + encodeWrite(encodeRecord(KeepVersion{write(3, "/c", "w")}) +
+                                                    encodeRecord(KeepVersion{write(4, "/d", "w")}));
+        for (std::size_t size = whole.size(); size < log.size(); ++size) {
+            const auto read = decodeLog(std::string_view(log).substr(0, size));
+            QCOMPARE(read->size, whole.size());
+            QCOMPARE(read->state.versions.size(), 2U);
+        }
+        QVERIFY(!decodeLog("QSSTOR").ok());
+        QVERIFY(!decodeLog({}).ok());
+    }
+
+    /// A changed bit in the last write looks like a write that was cut short. Before it, the file is refused.
+    void noBitPassesUnseen() {
+        const std::string first =
+            encodeState(state()) + encodeWrite(encodeRecord(KeepVersion{write(3, "/c", std::string(300, 'w'))}));
+        const std::string log = first + encodeWrite(encodeRecord(KeepVersion{write(4, "/d", "w")}));
+        for (std::size_t i = 0; i < log.size(); ++i) {
+            std::string damaged = log;
+            damaged[i] = static_cast<char>(damaged[i] ^ (1 << (i % 8)));
+            const auto read = decodeLog(damaged);
+            QCOMPARE(read.ok(), i >= first.size());
+            if (read) QCOMPARE(read->size, first.size());
+        }
+        QVERIFY(!decodeLog(encodeState(state()).substr(0, 40)).ok());  // the first write is never cut short
+    }
+};
+
+QTEST_APPLESS_MAIN(TestStoreLog)
+
+}  // namespace tst_store_log
+
+#include "tst_store_log.moc"

@@ -1,0 +1,185 @@
+// The data of a server of the AP store: the newest version wins, in whatever order versions come, and the tree and the
+// digests follow from the versions alone.
+#include <QTest>
+#include <algorithm>
+#include <array>
+
+#include "engine/base/rng.h"
+#include "engine/protocols/eventual/versions.h"
+
+namespace tst_versions {
+
+using namespace qs;
+using eventual::Stamp;
+using eventual::Versions;
+
+tree::TxnPtr version(const Stamp& stamp, tree::TxnBody body) {
+    return std::make_shared<const tree::Txn>(
+        tree::Txn{SessionId{1}, 1, eventual::zxidOf(stamp), stamp.timeMs, std::move(body)});
+}
+tree::TxnPtr set(const Stamp& stamp, const std::string& path, const std::string& value) {
+    return version(stamp, tree::SetDataTxn{path, tree::Data(value), 0});
+}
+tree::TxnPtr erase(const Stamp& stamp, const std::string& path) {
+    return version(stamp, tree::DeleteTxn{path});
+}
+Stamp at(std::int64_t ms, std::uint32_t counter = 1, std::uint16_t node = 1) {
+    return {ms, counter, NodeId{node}};
+}
+
+/// Paths and data of all znodes that a new tree does not have.
+std::map<std::string, std::string> contentOf(const Versions& versions) {
+    std::map<std::string, std::string> out;
+    versions.tree().forEach([&](std::string_view path, const tree::Znode& znode) {
+        if (!path.starts_with("/zookeeper")) out.emplace(path, znode.data ? *znode.data : std::string_view("null"));
+    });
+    return out;
+}
+
+class TestVersions : public QObject {
+    Q_OBJECT
+
+    /// Few paths and times, so that versions meet.
+    static tree::TxnPtr anyVersion(Rng& rng, std::uint32_t counter) {
+        static constexpr const char* Paths[] = {"/a", "/b", "/b/x", "/b/x/y", "/c"};
+        const std::string path = Paths[rng.below(5)];
+        const std::int64_t ms = rng.between(1, 4);
+        const Stamp stamp = at(ms, counter, static_cast<std::uint16_t>(rng.between(1, 3)));
+        return rng.chance(1, 3) ? erase(stamp, path) : set(stamp, path, std::to_string(counter));
+    }
+
+private slots:
+    void theNewestWins() {
+        Versions v;
+        QVERIFY(v.keep(set(at(5), "/a", "new")));
+        QVERIFY(!v.keep(set(at(4, 9), "/a", "old")));
+        QVERIFY(!v.keep(set(at(5), "/a", "new")));
+        QCOMPARE(contentOf(v)["/a"], std::string("new"));
+        QVERIFY(v.keep(erase(at(6, 2), "/a")));
+        QVERIFY(!v.tree().find("/a"));
+        QVERIFY(!v.keep(set(at(5, 1, 2), "/a", "late")));
+        QVERIFY(!v.tree().find("/a"));
+    }
+
+    void aParentExistsAsLongAsSomethingBelowIt() {
+        Versions v;
+        v.keep(set(at(1), "/a/b/c", "x"));
+        QCOMPARE(contentOf(v)["/a/b"], std::string("null"));
+        v.keep(set(at(2, 2), "/a", "own"));
+        v.keep(erase(at(3, 3), "/a"));
+        QCOMPARE(contentOf(v)["/a"], std::string("null"));
+        v.keep(erase(at(4, 4), "/a/b/c"));
+        QCOMPARE(contentOf(v).size(), 1U);  // the root
+    }
+
+    /// Merging is commutative, associative and idempotent: the order and the number of times in which versions
+    /// come make no difference, neither to the data nor to the digests of any part.
+    void anyOrderGivesTheSameData() {
+        Rng rng(3);
+        for (int run = 0; run < 20'000; ++run) {
+            std::vector<tree::TxnPtr> versions;
+            for (std::uint32_t i = 1; i <= 8; ++i)
+                versions.push_back(anyVersion(rng, i));
+            Versions one;
+            for (const tree::TxnPtr& v : versions)
+                one.keep(v);
+            for (std::size_t i = versions.size(); i-- > 1;)
+                std::swap(versions[i], versions[rng.below(i + 1)]);
+            Versions other;
+            for (int twice = 0; twice < 2; ++twice)
+                for (const tree::TxnPtr& v : versions)
+                    other.keep(v);
+            QCOMPARE(contentOf(one), contentOf(other));
+            for (const char* path : {"/", "/a", "/b", "/b/x", "/b/x/y"}) {
+                QCOMPARE(one.digest(path), other.digest(path));
+                QCOMPARE(one.partsOf(path).size(), other.partsOf(path).size());
+            }
+        }
+    }
+
+    /// Two clients of one server have read the same, and both write: neither write knows of the other, so both stay.
+    /// Who has read both replaces both.
+    void whatNobodyHasReadStays() {
+        const auto first = set(at(1, 1), "/a", "first");
+        const eventual::Known read = eventual::afterWrite(nullptr, first, {});
+        const eventual::Known one = eventual::afterWrite(&read, set(at(2, 2), "/a", "one"), read.seen);
+        const eventual::Known both = eventual::afterWrite(&one, set(at(3, 3), "/a", "other"), read.seen);
+        Versions v;
+        v.keep(read);
+        v.keep(both);
+        QCOMPARE(contentOf(v)["/a"], std::string("other\none"));
+        QVERIFY(!v.keep(one));
+        v.keep(eventual::afterWrite(&both, set(at(4, 4), "/a", "last"), both.seen));
+        QCOMPARE(contentOf(v)["/a"], std::string("last"));
+        QVERIFY(!v.keep(both));
+    }
+
+    /// The same of siblings, and the marks tell how much is known: servers that have all the writes have the
+    /// same.
+    void siblingsMergeInAnyOrder() {
+        Rng rng(5);
+        for (int run = 0; run < 20'000; ++run) {
+            constexpr std::size_t Servers = 3;
+            std::array<std::optional<eventual::Known>, Servers> at;
+            const auto learn = [&](std::size_t server, const eventual::Known& news) {
+                const eventual::Known after = at[server] ? eventual::merged(*at[server], news) : news;
+                if (at[server]) {
+                    const auto mark = eventual::markOf(after);
+                    QVERIFY(mark >= eventual::markOf(*at[server]) && mark >= eventual::markOf(news));
+                    QVERIFY(eventual::markOf(eventual::merged(news, *at[server])) == mark);
+                    QCOMPARE(eventual::digestOf(eventual::merged(news, *at[server]).versions),
+                             eventual::digestOf(after.versions));
+                }
+                QCOMPARE(eventual::digestOf(eventual::merged(after, news).versions),
+                         eventual::digestOf(after.versions));
+                at[server] = after;
+            };
+            std::array<eventual::Seen, Servers> read;
+            for (std::uint32_t i = 1; i <= 8; ++i) {
+                const auto server = static_cast<std::size_t>(rng.below(Servers));
+                const auto other = static_cast<std::size_t>(rng.below(Servers));
+                if (at[server] && rng.chance(1, 2)) read[server] = at[server]->seen;
+                const Stamp stamp{i, i, NodeId{static_cast<std::uint16_t>(server + 1)}};
+                at[server] = eventual::afterWrite(at[server] ? &*at[server] : nullptr,
+                                                  set(stamp, "/a", std::to_string(i)), read[server]);
+                if (at[other] && other != server) learn(server, *at[other]);
+            }
+            for (std::size_t twice = 0; twice < 2 * Servers; ++twice)
+                for (std::size_t other = 0; other < Servers; ++other)
+                    if (at[other]) learn(twice % Servers, *at[other]);
+            for (const auto& each : at)
+                QCOMPARE(eventual::digestOf(each->versions), eventual::digestOf(at[0]->versions));
+        }
+    }
+
+    void forgottenDeletionsLeaveNoTrace() {
+        Versions v;
+        v.keep(set(at(1), "/a", "x"));
+        const std::uint64_t before = v.digest();
+        v.keep(set(at(2, 2), "/b/c", "y"));
+        v.keep(erase(at(3, 3), "/b/c"));
+        QCOMPARE(v.size(), 2U);
+        QVERIFY(v.oldestDeletion() == at(3, 3));
+        QCOMPARE(v.digestWithoutDeletions(at(2, 9)), v.digest());
+        QCOMPARE(v.digestWithoutDeletions(at(3, 3)), before);
+        QCOMPARE(v.forgetDeletions(at(3, 3)).size(), 1U);
+        QCOMPARE(v.digest(), before);
+        QCOMPARE(v.partsOf("/").size(), 1U);
+        QVERIFY(v.oldestDeletion() == Stamp{});
+    }
+
+    void aCopyStaysAsItWas() {
+        Versions v;
+        v.keep(set(at(1), "/a", "x"));
+        const Versions copy = v;
+        v.keep(set(at(2, 2), "/a", "y"));
+        QCOMPARE(contentOf(copy).at("/a"), std::string("x"));
+        QVERIFY(copy.digest() != v.digest());
+    }
+};
+
+QTEST_APPLESS_MAIN(TestVersions)
+
+}  // namespace tst_versions
+
+#include "tst_versions.moc"

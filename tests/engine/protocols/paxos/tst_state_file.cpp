@@ -1,0 +1,68 @@
+// Tests the file of a Paxos node: what is written is read again, and rot in any byte is noticed.
+#include <QTest>
+
+#include "engine/protocols/paxos/state_file.h"
+
+namespace tst_state_file {
+
+using namespace qs;
+using namespace qs::paxos;
+
+namespace {
+
+Durable state() {
+    const Proposal tea{Ballot::of(2, NodeId{1}), "tea"};
+    return {7, Ballot::of(3, NodeId{2}), tea, false, tea};
+}
+
+}  // namespace
+
+class TestStateFile : public QObject {
+    Q_OBJECT
+private slots:
+    void keepsWhatItIsGiven() {
+        Durable faulty = state();
+        faulty.accepted.reset();
+        faulty.isFaulty = true;
+        Durable longest = state();
+        longest.accepted->value = std::string(LongestValue, 'x');
+        for (const Durable& each : {Durable{}, state(), faulty, longest}) {
+            const auto read = decodeState(encodeState(each));
+            QVERIFY(read.ok());
+            QCOMPARE(read->round, each.round);
+            QVERIFY(read->promised == each.promised);
+            QVERIFY(read->accepted == each.accepted);
+            QCOMPARE(read->isFaulty, each.isFaulty);
+            QVERIFY(read->chosen == each.chosen);
+        }
+    }
+
+    /// No wrong bit may turn into another vote, or into none.
+    void everyWrongBitIsNoticed() {
+        const std::string good = encodeState(state());
+        for (std::size_t bit = 0; bit < good.size() * 8; ++bit) {
+            std::string bytes = good;
+            bytes[bit / 8] = static_cast<char>(bytes[bit / 8] ^ (1 << (bit % 8)));
+            const auto read = decodeState(bytes);
+            const std::size_t sector = bit / 8 / 512;
+            QCOMPARE(read.ok(), sector != 0);
+            if (!read.ok()) continue;
+            QVERIFY(read->promised == state().promised);
+            QCOMPARE(read->isFaulty, sector == 1);
+            QCOMPARE(read->accepted.has_value(), sector != 1);
+            QCOMPARE(read->chosen.has_value(), sector != 2);
+        }
+    }
+
+    void aFileOfAnotherLengthIsRefused() {
+        const std::string good = encodeState(state());
+        for (const std::string& bytes : {std::string(), good.substr(0, 700), good + 'x'})
+            QVERIFY(!decodeState(bytes).ok());
+    }
+};
+
+QTEST_APPLESS_MAIN(TestStateFile)
+
+}  // namespace tst_state_file
+
+#include "tst_state_file.moc"

@@ -1,0 +1,448 @@
+// A small simulated network of peers, with crashes, cut links, slow disks and reconfigurations, for random tests of
+// engine/protocols/zab. It checks that every committed transaction is in the log of every later leader, and that no two
+// ids are agreed for one ensemble.
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <map>
+#include <set>
+
+#include "engine/base/overload.h"
+#include "engine/base/rng.h"
+#include "engine/protocols/common/outbox.h"
+#include "engine/protocols/zab/peer.h"
+#include "engine/server/process/startup_wait.h"
+
+namespace qs::zab {
+
+inline constexpr int Servers = 5;
+
+/// A configuration with these voters and observers.
+inline EnsemblePtr ensembleOf(const NodeSet& voters, const NodeSet& observers, std::uint64_t version) {
+    config::ServerList list;
+    for (const NodeId n : voters.unite(observers).nodes()) {
+        const auto port = static_cast<std::uint16_t>(100 * n.value);
+        list.servers[n] = {n, {"h", port}, {"h", static_cast<std::uint16_t>(port + 1)}, observers.contains(n), {}};
+    }
+    list.version = version;
+    return std::make_shared<const Ensemble>(std::move(list));
+}
+
+inline NodeSet setOf(std::initializer_list<std::uint8_t> ids) {
+    NodeSet out;
+    for (const std::uint8_t id : ids)
+        out.insert(NodeId{id});
+    return out;
+}
+
+/// Times between the faults of a storm, in ms.
+struct Faults {
+    std::int64_t first = 1000;
+    std::int64_t mostBetween = 1500;
+    /// Some servers run for a while without taking part in agreeing on an id, as Apache's servers do.
+    bool mixed = false;
+    /// This server loses its leader as soon as it serves. All servers have the pauses and the tick of server processes.
+    NodeId unlucky{};
+    /// A vote for a server that is down is answered with Unreachable, subject to host::StartupWait as in a real server.
+    bool reportsUnreachable = false;
+};
+
+class Peers {
+public:
+    explicit Peers(std::uint64_t seed, Faults faults = {}) : m_rng(seed), m_faults(faults), m_lastId(seed << 32U) {
+        for (std::uint8_t id = 1; id <= Servers; ++id) {
+            Machine& m = m_machines[NodeId{id}];
+            m.id = NodeId{id};
+            // The first voters are servers 1 to 3. A server that joins later starts with a configuration of these three
+            // and itself.
+            NodeSet known = setOf({1, 2, 3});
+            known.insert(m.id);
+            m.kept = ensembleOf(known, {}, 0);
+        }
+    }
+
+    /// Runs with faults and reconfigurations for the duration `storm`, then without for `calm`. Returns true if no
+    /// check failed and a leader serves in the end. Otherwise problem() says what went wrong.
+    bool run(VirtualTime storm, VirtualTime calm) {
+        m_storm = true;
+        m_reconfigures = !m_faults.mixed;
+        for (auto& [id, m] : m_machines)
+            start(m);
+        later(VirtualTime::ofMs(300), [this] { write(); });
+        later(VirtualTime::ofMs(m_faults.first), [this] { disturb(); });
+        runUntil(storm);
+        m_storm = false;
+        m_cut.clear();
+        if (m_faults.mixed) end();
+        for (auto& [id, m] : m_machines)
+            if (!m.peer) start(m);
+        runUntil(VirtualTime{storm.us + calm.us});
+        const Machine* leader = leading();
+        if (!leader) return fail("nobody leads in the end");
+        hasAll(leader->peer->core().history());
+        if (!leader->peer->core().id().agreed) return fail("the ensemble has no agreed id");
+        return m_problem.empty();
+    }
+
+    /// Starts servers, and runs them without faults and reconfigurations. The leader writes all the time, or never.
+    void live(const std::vector<NodeId>& servers, VirtualTime duration, bool writes = true) {
+        if (m_events.empty()) write();
+        for (const NodeId id : servers)
+            start(m_machines.at(id));
+        m_storm = writes;
+        runUntil(VirtualTime{m_now.us + duration.us});
+        m_storm = false;
+    }
+    /// Kills one server.
+    void kill(NodeId id) { crash(m_machines.at(id)); }
+    /// Ends all servers. Everything that they have ordered reaches their disks.
+    void end() {
+        for (auto& [id, m] : m_machines) {
+            for (const Persist& each : m.ordered)
+                apply(m, each);
+            m.ordered.clear();
+            if (m.peer) crash(m);
+        }
+    }
+    DurableState& disk(NodeId id) { return m_machines.at(id).disk; }
+    /// Gives the server a disk of another ensemble, whose id the others may take, too.
+    void bring(NodeId id, const DurableState& disk) {
+        m_machines.at(id).disk = disk;
+        m_brought = disk.id.value;
+    }
+    /// The peer of a server that runs.
+    const Peer& peer(NodeId id) const { return *m_machines.at(id).peer; }
+    /// The leader that serves; no node: there is none.
+    NodeId leader() {
+        const Machine* m = leading();
+        return m ? m->id : NodeId{};
+    }
+
+    const std::string& problem() const { return m_problem; }
+    std::size_t committed() const { return m_committed.size(); }
+    /// How often a server has begun to serve.
+    int services() const { return m_services; }
+    /// Returns how often an election has waited for the whole finalizeWait.
+    int finalizeWaits() const { return m_finalizeWaits; }
+
+private:
+    struct Machine {
+        NodeId id;
+        DurableState disk;
+        EnsemblePtr kept;  ///< configuration in the files of this server
+        std::unique_ptr<Peer> peer;
+        std::uint32_t life = 0;
+        VirtualTime startedAt;
+        host::StartupWait startupWait;
+        std::deque<Persist> ordered;
+        bool writing = false;
+        machine::Outbox<PeerMessage> outbox;
+        std::map<trace::TimerKind, std::uint32_t> timers;
+    };
+    struct Connection {
+        NodeId dialer;
+        NodeId acceptor;
+        bool open = true;
+        std::map<NodeId, VirtualTime> busy;  ///< by receiver: arrival time of the last message
+    };
+
+    bool fail(const std::string& what) {
+        if (m_problem.empty()) m_problem = what + " at " + std::to_string(m_now.ms()) + " ms";
+        return false;
+    }
+    void later(VirtualTime delay, std::function<void()> what) {
+        m_events.emplace(std::pair{m_now.us + delay.us, ++m_seq}, std::move(what));
+    }
+    VirtualTime soon(std::int64_t most) { return VirtualTime{m_rng.between(100, most * 1000)}; }
+    void runUntil(VirtualTime end) {
+        while (!m_events.empty() && m_events.begin()->first.first <= end.us && m_problem.empty()) {
+            auto event = m_events.extract(m_events.begin());
+            m_now = VirtualTime{event.key().first};
+            event.mapped()();
+        }
+        m_now = end;
+    }
+
+    void start(Machine& m) {
+        Config c;
+        c.self = m.id;
+        c.ensemble = m.kept;
+        c.membership = m.kept->membership;
+        c.reconfigEnabled = true;
+        c.newEnsembleId = m_storm && m_faults.mixed && m_rng.chance(3, 8) ? 0 : ++m_lastId;
+        c.committedWindow = 1'000'000;  // the whole history stays in memory
+        c.tick = VirtualTime::ofMs(100);
+        c.initLimit = 40;
+        c.maxNotificationInterval = VirtualTime::ofMs(1000);
+        if (m_faults.unlucky.value != 0) {
+            c.tick = VirtualTime::ofMs(2000);
+            c.pausesInVain = true;
+        }
+        ++m.life;
+        m.startedAt = m_now;
+        m.startupWait = {};
+        m.peer = std::make_unique<Peer>(c, m.disk);
+        Effects out;
+        m.peer->start(out);
+        carryOut(m, out);
+    }
+    void crash(Machine& m) {
+        m.peer.reset();
+        ++m.life;
+        for (std::uint64_t n = m_rng.below(m.ordered.size() + 1); n > 0; --n) {
+            apply(m, m.ordered.front());
+            m.ordered.pop_front();
+        }
+        m.ordered.clear();
+        m.outbox = {};
+        m.timers.clear();
+        m.writing = false;
+        for (auto& [number, c] : m_connections)
+            if (c.dialer == m.id || c.acceptor == m.id) close(number, m.id);
+    }
+    void feed(Machine& m, const Input& input) {
+        if (!m.peer) return;
+        Effects out;
+        m.peer->step(input, m_now, out);
+        m.startupWait.observe(*m.peer);
+        carryOut(m, out);
+    }
+
+    void carryOut(Machine& m, Effects& effects) {
+        for (Effect& effect : effects) {
+            std::visit(overload{
+                           [&](Send& e) { m.outbox.send(std::move(e), [&](const Send& send) { transmit(m, send); }); },
+                           [&](Persist& e) {
+                               if (std::holds_alternative<SaveEnsembleId>(e.op)) endSoon(m);
+                               m.ordered.push_back(std::move(e));
+                               writeOn(m);
+                           },
+                           [&](SetTimer& e) {
+                               const std::uint32_t number = ++m.timers[e.timer];
+                               later(e.delay, [this, &m, kind = e.timer, number, life = m.life] {
+                                   if (m.life != life || m.timers[kind] != number) return;
+                                   if (kind == trace::TimerKind::FinalizeWait) ++m_finalizeWaits;
+                                   feed(m, TimerFired{kind});
+                               });
+                           },
+                           [&](CancelTimer& e) { ++m.timers[e.timer]; },
+                           [&](Dial& e) { dial(m, e.peer); },
+                           [&](CloseConnection& e) {
+                               m.outbox.onClosed(e.peer, e.connection);
+                               if (e.connection != 0) close(e.connection, m.id);
+                           },
+                           [](Emit&) {},
+                           [&](Delivered& e) { committed(e.txn); },
+                           [&](ServiceUp&) {
+                               allAppliedIsCommitted(m);
+                               ++m_services;
+                               if (m.id != m_faults.unlucky) return;
+                               for (auto& [number, c] : m_connections)
+                                   if (c.dialer == m.id) close(number, c.acceptor);
+                           },
+                           [](ServiceDown&) {},
+                           [&](StartAgain&) { fail("a start with another history"); },
+                           // The files may miss a change: the logs alone must be enough for safety.
+                           [&](EnsembleChanged& e) {
+                               if (m_rng.chance(2, 3)) m.kept = e.inForce;
+                           },
+                           [&](PacketForReplica& e) {
+                               if (std::holds_alternative<Ping>(e.packet) && !m.peer->leading())
+                                   later({}, [this, &m, ping = SendPacket{e.from, e.packet}] { feed(m, ping); });
+                           },
+                       },
+                       effect);
+        }
+    }
+
+    // Disk
+    void apply(Machine& m, const Persist& p) {
+        std::visit(overload{
+                       [&](const AppendTxn& e) { m.disk.history.append(e.txn); },
+                       [&](const TruncateLog& e) { m.disk.history.truncate(e.zxid); },
+                       [&](const SaveSnapshot& e) { m.disk.history.reset(e.snapshot); },
+                       [&](const SaveAcceptedEpoch& e) { m.disk.acceptedEpoch = e.epoch; },
+                       [&](const SaveCurrentEpoch& e) { m.disk.currentEpoch = e.epoch; },
+                       [&](const SaveEnsembleId& e) {
+                           m.disk.id = e.id;
+                           if (!e.id.agreed) return;
+                           if (m_agreedId == 0) m_agreedId = e.id.value;
+                           if (m_agreedId != e.id.value && m_brought != e.id.value) fail("two ids are agreed");
+                       },
+                   },
+                   p.op);
+    }
+    void writeOn(Machine& m) {
+        if (std::exchange(m.writing, true)) return;
+        later(soon(20), [this, &m, life = m.life] {
+            if (m.life != life) return;
+            m.writing = false;
+            const std::uint64_t last = m.ordered.back().id;
+            for (; !m.ordered.empty(); m.ordered.pop_front())
+                apply(m, m.ordered.front());
+            m.outbox.onPersisted(last, [&](const Send& send) { transmit(m, send); });
+            feed(m, Persisted{last});
+        });
+    }
+
+    // Network
+    bool isCut(NodeId a, NodeId b) const { return m_cut.contains(std::minmax(a, b)); }
+    void transmit(Machine& m, const Send& e) {
+        Machine& to = m_machines.at(e.to);
+        if (e.connection == 0) {
+            if (isCut(m.id, e.to)) return;
+            if (m_faults.reportsUnreachable && !to.peer) {
+                return later(soon(10), [this, &m, peer = e.to] {
+                    if (!m.startupWait.isActive(m_now - m.startedAt)) feed(m, Unreachable{peer});
+                });
+            }
+            later(soon(10), [this, &to, from = m.id, message = e.message] { feed(to, Received{from, 0, message}); });
+            return;
+        }
+        Connection& c = m_connections.at(e.connection);
+        if (!c.open) return;
+        VirtualTime& last = c.busy[e.to];
+        last = VirtualTime{std::max(last.us, m_now.us + soon(10).us)};
+        later(VirtualTime{last.us - m_now.us}, [this, &to, from = m.id, number = e.connection, message = e.message] {
+            if (m_connections.at(number).open) feed(to, Received{from, number, message});
+        });
+    }
+    void dial(Machine& m, NodeId to) {
+        later(soon(10), [this, &m, to, life = m.life] {
+            if (m.life != life) return;
+            Machine& other = m_machines.at(to);
+            if (!other.peer || !other.peer->acceptsLearners() || isCut(m.id, to)) return feed(m, ConnectionDown{to, 0});
+            const std::uint32_t number = ++m_lastConnection;
+            m_connections[number] = {m.id, to, true, {}};
+            feed(other, ConnectionUp{m.id, number});
+            feed(m, ConnectionUp{to, number});
+        });
+    }
+    /// Closes the connection for the node `by`. The node at the other end learns of it later.
+    void close(std::uint32_t number, NodeId by) {
+        Connection& c = m_connections.at(number);
+        if (!std::exchange(c.open, false)) return;
+        Machine& other = m_machines.at(c.dialer == by ? c.acceptor : c.dialer);
+        later(soon(10), [this, &other, by, number, life = other.life] {
+            if (other.life == life) feed(other, ConnectionDown{by, number});
+        });
+    }
+
+    // Checks
+    void committed(const tree::TxnPtr& txn) {
+        const auto it = m_committed.emplace(txn->zxid, txn).first;
+        if (tree::contentHash(*it->second) != tree::contentHash(*txn))
+            fail("two transactions committed as " + toString(txn->zxid));
+    }
+    void hasAll(const History& history) {
+        for (const auto& [zxid, txn] : m_committed) {
+            // Transactions up to the base snapshot are no longer in the log. The tree of the snapshot shows whether a
+            // CreateSessionTxn was lost, because its session is then missing. A lost ReconfigTxn cannot be noticed
+            // there.
+            if (zxid <= history.base().zxid()) {
+                const bool opens = std::holds_alternative<tree::CreateSessionTxn>(txn->body);
+                if (opens && !history.base().tree.sessions().find(txn->session)) fail("lost: " + toString(zxid));
+            } else {
+                const tree::TxnPtr there = history.find(zxid);
+                if (!there || tree::contentHash(*there) != tree::contentHash(*txn)) fail("lost: " + toString(zxid));
+            }
+        }
+    }
+    void allAppliedIsCommitted(const Machine& m) {
+        const Core& core = m.peer->core();
+        for (std::size_t i = 0; i < core.history().indexAfter(core.appliedZxid()); ++i)
+            committed(core.history().log()[i]);
+        if (m.peer->leading()) hasAll(core.history());
+    }
+
+    // Events
+    Machine* leading() {
+        Machine* out = nullptr;
+        for (auto& [id, m] : m_machines)
+            if (m.peer && m.peer->leading() && m.peer->serving() && (!out || m.peer->epoch() > out->peer->epoch()))
+                out = &m;
+        return out;
+    }
+    void write() {
+        later(soon(80), [this] { write(); });
+        Machine* m = leading();
+        if (!m || !m_storm || !m->peer->proposes()) return;
+        const Leader& leader = *m->peer->asLeader();
+        tree::Txn txn;
+        txn.session = SessionId{++m_session};
+        txn.zxid = leader.nextZxid();
+        txn.body = tree::CreateSessionTxn{1000};
+        if (m_reconfigures && m_rng.chance(1, 6) && !m->peer->core().proposedEnsemble()) {
+            if (const EnsemblePtr next = another(*m, txn.zxid)) {
+                txn.body = tree::ReconfigTxn{tree::Data(next->text)};
+            }
+        }
+        feed(*m, Propose{std::make_shared<const tree::Txn>(std::move(txn))});
+    }
+    /// Draws the next configuration. Null: the drawn configuration has no voters, or the leader and its synchronised
+    /// followers are no quorum of it.
+    EnsemblePtr another(const Machine& leader, Zxid version) {
+        NodeSet voters;
+        NodeSet observers;
+        for (std::uint8_t id = 1; id <= Servers; ++id) {
+            if (m_rng.chance(3, 5)) {
+                voters.insert(NodeId{id});
+            } else if (m_rng.chance(1, 2)) {
+                observers.insert(NodeId{id});
+            }
+        }
+        if (voters.empty()) return nullptr;
+        EnsemblePtr out = ensembleOf(voters, observers, version.value);
+        NodeSet synced = leader.peer->asLeader()->syncedFollowers();
+        synced.insert(leader.id);
+        return out->membership.isQuorum(synced) ? out : nullptr;
+    }
+    void disturb() {
+        if (!m_storm) return;
+        later(soon(m_faults.mostBetween), [this] { disturb(); });
+        Machine& m = m_machines.at(NodeId{static_cast<std::uint8_t>(m_rng.between(1, Servers))});
+        const NodeId other{static_cast<std::uint8_t>(m_rng.between(1, Servers))};
+        if (m_rng.chance(1, 3)) {
+            m_cut.clear();
+        } else if (!m.peer) {
+            start(m);
+        } else if (m_rng.chance(1, 2)) {
+            crash(m);
+        } else if (other != m.id) {
+            m_cut.insert(std::minmax(m.id, other));
+            for (auto& [number, c] : m_connections)
+                if (isCut(c.dialer, c.acceptor)) close(number, c.dialer), close(number, c.acceptor);
+        }
+    }
+
+    /// May let a server crash that saves an id, so that the ensemble agrees on it only half way.
+    void endSoon(Machine& m) {
+        if (!m_storm || !m_faults.mixed || !m_rng.chance(2, 3)) return;
+        later(soon(30), [this, &m] {
+            if (m.peer && m_storm) crash(m);
+        });
+    }
+
+    Rng m_rng;
+    const Faults m_faults;
+    std::uint64_t m_lastId;        ///< the last id that was drawn for a peer
+    std::uint64_t m_agreedId = 0;  ///< the id that a disk holds as the agreed one; 0: none does yet
+    std::uint64_t m_brought = 0;   ///< see bring()
+    VirtualTime m_now;
+    std::uint64_t m_seq = 0;
+    std::map<std::pair<std::int64_t, std::uint64_t>, std::function<void()>> m_events;
+    std::map<NodeId, Machine> m_machines;
+    std::map<std::uint32_t, Connection> m_connections;
+    std::uint32_t m_lastConnection = 0;
+    std::set<std::pair<NodeId, NodeId>> m_cut;
+    bool m_storm = false;
+    bool m_reconfigures = false;
+    std::int64_t m_session = 0;
+    int m_services = 0;
+    int m_finalizeWaits = 0;
+    std::map<Zxid, tree::TxnPtr> m_committed;
+    std::string m_problem;
+};
+
+}  // namespace qs::zab

@@ -1,0 +1,159 @@
+// Tests of zab::Core: which part of the history a peer keeps in memory.
+#include <QTest>
+
+#include "engine/protocols/zab/core.h"
+
+namespace tst_core {
+
+using namespace qs;
+using namespace qs::zab;
+
+namespace {
+
+constexpr std::size_t Window = 5;
+
+Config configOf() {
+    Config c;
+    c.self = NodeId{1};
+    c.membership = Membership::ofSize(3, 0);
+    c.committedWindow = Window;
+    return c;
+}
+
+tree::TxnPtr txn(std::uint32_t counter) {
+    auto out = std::make_shared<tree::Txn>();
+    out->zxid = Zxid::of(Epoch{1}, counter);
+    out->body = tree::CreateTxn{"/" + std::to_string(counter), tree::Data("x"), tree::openAcl(),
+                                tree::ZnodeKind::Persistent, static_cast<std::int32_t>(counter)};
+    return out;
+}
+
+/// The tree at `zxid`, built from the history that is kept.
+tree::Tree treeAt(const Core& core, Zxid zxid) {
+    tree::Tree out = core.history().base().tree;
+    for (std::size_t i = 0; i < core.history().indexAfter(zxid); ++i)
+        out.apply(*core.history().log()[i]);
+    return out;
+}
+
+}  // namespace
+
+class TestCore : public QObject {
+    Q_OBJECT
+private slots:
+    void keepsTheWindowAndNoMoreThanAsMuchAgain() {
+        Core core(configOf(), {});
+        Effects out;
+        for (std::uint32_t i = 1; i <= 100; ++i) {
+            core.append(txn(i), out);
+            core.deliver(core.nextToApply(), out);
+            const std::size_t kept = core.history().log().size();
+            QVERIFY2(kept >= std::min<std::size_t>(i, Window) && kept <= 2 * Window, qPrintable(QString::number(kept)));
+            QVERIFY(core.history().lastZxid() == Zxid::of(Epoch{1}, i));
+            QVERIFY(treeAt(core, core.appliedZxid()).digest() == core.tree().digest());
+        }
+    }
+
+    /// Each of these transactions takes a mebibyte or more.
+    void keepsFewLongTransactions() {
+        constexpr std::size_t Long = 1 << 20;
+        const std::string text(Long, 'x');
+        Config config = configOf();
+        config.committedWindow = 500;
+        for (const tree::TxnBody& body : std::vector<tree::TxnBody>{
+                 tree::SetDataTxn{"/", tree::Data(text), 1},
+                 tree::SetAclTxn{"/", tree::makeAcl({{31, "digest", text}}), 1}, tree::CloseSessionTxn{{"/" + text}},
+                 tree::MultiTxn{std::vector<tree::TxnPart>(Long / sizeof(tree::TxnPart) + 1, tree::ErrorTxn{})}}) {
+            Core delivering(config, {});
+            Core catchingUp(config, {});
+            Effects out;
+            std::weak_ptr<const tree::Txn> first;
+            for (std::uint32_t i = 1; i <= 100; ++i) {
+                const auto next = std::make_shared<const tree::Txn>(tree::Txn{{}, 0, Zxid::of(Epoch{1}, i), 0, body});
+                if (i == 1) first = next;
+                delivering.append(next, out);
+                delivering.deliver(next, out);
+                catchingUp.append(next, out);
+                out.clear();
+            }
+            catchingUp.fastForward(Zxid::of(Epoch{1}, 100), true, out);
+            for (const Core* core : {&delivering, &catchingUp})
+                QVERIFY2(core->history().log().size() <= 60, std::string(tree::kindName(body)).c_str());
+            out.clear();
+            QVERIFY(first.expired());
+        }
+    }
+
+    void keepsWhatIsNotApplied() {
+        Core core(configOf(), {});
+        Effects out;
+        for (std::uint32_t i = 1; i <= 100; ++i)
+            core.append(txn(i), out);
+        QCOMPARE(core.history().log().size(), 100U);
+        core.fastForward(Zxid::of(Epoch{1}, 40), true, out);
+        QVERIFY(core.history().log().size() >= 60 + Window && core.history().log().size() <= 60 + 2 * Window);
+        QVERIFY(treeAt(core, core.appliedZxid()).digest() == core.tree().digest());
+        QVERIFY(core.nextToApply()->zxid == Zxid::of(Epoch{1}, 41));
+        core.truncate(Zxid::of(Epoch{1}, 50), out);
+        QVERIFY(core.history().lastZxid() == Zxid::of(Epoch{1}, 50));
+        QVERIFY(core.treeOfLog().find("/50") && !core.treeOfLog().find("/51"));
+    }
+
+    /// A leader applies its whole history before a quorum has it. Another leader may still cut it off.
+    void canCutWhatWasAppliedInVain() {
+        Core core(configOf(), {});
+        Effects out;
+        for (std::uint32_t i = 1; i <= 100; ++i)
+            core.append(txn(i), out);
+        core.fastForward(Zxid::of(Epoch{1}, 100), false, out);
+        core.truncate(Zxid::of(Epoch{1}, 3), out);
+        QVERIFY(core.history().lastZxid() == Zxid::of(Epoch{1}, 3));
+        QVERIFY(core.treeOfLog().find("/3") && !core.treeOfLog().find("/4"));
+    }
+
+    /// The replica starts with only the end of a long history. Earlier transactions are in the tree of the base
+    /// snapshot, and some of them can be read from the disk again.
+    void knowsWhatTheDiskCanGiveAgain() {
+        DurableState found;
+        tree::Tree base;
+        for (std::uint32_t i = 1; i <= 10; ++i)
+            base.apply(*txn(i));
+        PersistentVector<tree::TxnPtr> log;
+        log.push_back(txn(11));
+        found.history = History(std::make_shared<const Snapshot>(Snapshot{base, txn(10)}), log);
+        found.readAgainFrom = Zxid::of(Epoch{1}, 4);
+        Core core(configOf(), found);
+        QVERIFY(core.appliedZxid() == Zxid::of(Epoch{1}, 10));
+        QVERIFY(!core.canReadAgain(Zxid::of(Epoch{1}, 3)));
+        QVERIFY(core.canReadAgain(Zxid::of(Epoch{1}, 4)));
+        QVERIFY(core.canReadAgain(Zxid::of(Epoch{1}, 9)));
+        QVERIFY(!core.canReadAgain(Zxid::of(Epoch{1}, 10)));
+        Effects out;
+        for (std::uint32_t i = 12; i <= 40; ++i)
+            core.append(txn(i), out);
+        core.fastForward(Zxid::of(Epoch{1}, 40), true, out);  // moves the base snapshot forward
+        QVERIFY(core.history().base().zxid() > Zxid::of(Epoch{1}, 10));
+        QVERIFY(!core.canReadAgain(Zxid::of(Epoch{1}, 9)));
+    }
+
+    /// A truncation removes applied transactions, so the tree is built anew from the history that is kept.
+    void cutsWhatWasApplied() {
+        Core core(configOf(), {});
+        Effects out;
+        for (std::uint32_t i = 1; i <= 98; ++i) {
+            core.append(txn(i), out);
+            core.deliver(core.nextToApply(), out);
+        }
+        core.truncate(Zxid::of(Epoch{1}, 96), out);
+        QVERIFY(core.appliedZxid() == core.history().base().zxid());
+        core.fastForward(Zxid::of(Epoch{1}, 96), true, out);
+        QVERIFY(core.tree().find("/96") && !core.tree().find("/97"));
+        QVERIFY(treeAt(core, core.appliedZxid()).digest() == core.tree().digest());
+    }
+};
+
+QTEST_APPLESS_MAIN(TestCore)
+
+}  // namespace tst_core
+
+#include "tst_core.moc"

@@ -1,0 +1,370 @@
+// Tests of the leader with hand-made packets: which acks it needs before it acts, and which disk operations
+// (zab::Persist) its messages wait for.
+#include <QTest>
+
+#include "engine/protocols/zab/leader.h"
+
+namespace tst_leader {
+
+using namespace qs;
+using namespace qs::zab;
+
+namespace {
+
+const NodeId F1{1};
+const NodeId F2{2};
+
+struct Fixture {
+    Config config;
+    Core core;
+    Leader leader;
+    Effects out;
+
+    static Config configOf(std::uint64_t newId = 0) {
+        Config c;
+        c.newEnsembleId = newId;
+        c.self = NodeId{3};
+        c.membership = Membership::ofSize(3, 0);
+        return c;
+    }
+    explicit Fixture(DurableState durable = {}, const Config& c = configOf()) : config(c), core(config, durable) {
+        leader.start(core, out);
+        leader.onConnection(core, {F1, 11}, {}, out);
+        leader.onConnection(core, {F2, 12}, {}, out);
+    }
+    void from(NodeId node, const QuorumPacket& packet) {
+        leader.onPacket(core, node, node == F1 ? 11 : 12, packet, {}, out);
+    }
+    void syncDisk() {
+        core.onPersisted(core.lastPersist());
+        leader.onPersisted(core, {}, out);
+    }
+    /// Brings F1 through discovery and synchronisation.
+    void establishWithF1(std::optional<EnsembleId> id = {}) {
+        join(F1, id);
+        syncDisk();
+        from(F1, Ack{Zxid::of(leader.epoch(), 0)});
+    }
+    /// Lets a follower introduce itself and promise the epoch.
+    void join(NodeId node, std::optional<EnsembleId> id = {}) {
+        LearnerInfo info{Epoch{0}, false, 0, Epoch{0}};
+        info.id = id;
+        from(node, info);
+        from(node, AckEpoch{{}, Epoch{0}});
+    }
+    template <class Packet>
+    int sent(NodeId to) const {
+        int n = 0;
+        for (const Effect& e : out) {
+            const auto* send = std::get_if<Send>(&e);
+            const auto* packet = send ? std::get_if<QuorumPacket>(&send->message) : nullptr;
+            if (packet && send->to == to && std::holds_alternative<Packet>(*packet)) ++n;
+        }
+        return n;
+    }
+    /// The last packet of that kind to the node; a default one if there is none.
+    template <class Packet>
+    Packet last(NodeId to) const {
+        Packet found;
+        for (const Effect& e : out) {
+            const auto* send = std::get_if<Send>(&e);
+            const auto* packet = send && send->to == to ? std::get_if<QuorumPacket>(&send->message) : nullptr;
+            if (packet && std::holds_alternative<Packet>(*packet)) found = std::get<Packet>(*packet);
+        }
+        return found;
+    }
+    template <class Packet>
+    std::uint64_t waitsFor(NodeId to) const {
+        for (const Effect& e : out) {
+            const auto* send = std::get_if<Send>(&e);
+            const auto* packet = send ? std::get_if<QuorumPacket>(&send->message) : nullptr;
+            if (packet && send->to == to && std::holds_alternative<Packet>(*packet)) return send->afterPersist;
+        }
+        return 0;
+    }
+    tree::TxnPtr propose() {
+        tree::Txn t;
+        t.zxid = leader.nextZxid();
+        t.body = tree::CreateSessionTxn{1000};
+        auto txn = std::make_shared<const tree::Txn>(t);
+        leader.propose(core, txn, {}, out);
+        return txn;
+    }
+};
+
+}  // namespace
+
+class TestLeader : public QObject {
+    Q_OBJECT
+private slots:
+    void mutantsKeepNothingInWhatShips() { QVERIFY(std::is_empty_v<MutantState>); }
+
+    void epochIsPromisedOnDiskBeforeItIsAnnounced() {
+        Fixture f;
+        QCOMPARE(f.sent<LeaderInfo>(F1), 0);
+        f.from(F1, LearnerInfo{Epoch{7}, false});
+        QCOMPARE(f.leader.epoch().value, 8U);
+        QCOMPARE(f.sent<LeaderInfo>(F1), 1);
+        QVERIFY(f.waitsFor<LeaderInfo>(F1) > 0);
+    }
+
+    void anImpossibleEpochIsRefused() {
+        const LearnerInfo liar{Epoch{0xfffffffe}, false, 0, Epoch{1}};
+        Fixture f;
+        f.from(F2, liar);
+        QCOMPARE(f.leader.epoch().value, 0U);
+        f.establishWithF1();
+        f.leader.onConnection(f.core, {F2, 12}, {}, f.out);
+        f.from(F2, liar);
+        QVERIFY(!f.leader.failure());
+        QCOMPARE(f.leader.epoch().value, 1U);
+        QCOMPARE(f.sent<LeaderInfo>(F2), 0);
+    }
+
+    void observersDoNotMakeAQuorum() {
+        Fixture f;
+        f.from(F1, LearnerInfo{Epoch{7}, true});
+        QCOMPARE(f.sent<LeaderInfo>(F1), 0);
+    }
+
+    void servesOnlyAfterAQuorumOfNewLeaderAcks() {
+        Fixture f;
+        f.from(F1, LearnerInfo{Epoch{0}, false});
+        f.from(F1, AckEpoch{{}, Epoch{0}});
+        QCOMPARE(f.sent<NewLeader>(F1), 1);
+        QVERIFY(f.waitsFor<NewLeader>(F1) > 0);
+        f.from(F1, Ack{Zxid::of(f.leader.epoch(), 0)});
+        QVERIFY(!f.leader.serving());  // the leader's own disk is not ready: one ack of three
+        f.syncDisk();
+        QVERIFY(f.leader.serving());
+        QCOMPARE(f.sent<UpToDate>(F1), 1);
+    }
+
+    void aFollowerAheadEndsTheReign() {
+        Fixture f;
+        f.from(F1, LearnerInfo{Epoch{0}, false});
+        f.from(F1, AckEpoch{Zxid::of(Epoch{1}, 5), Epoch{0}});
+        QVERIFY(f.leader.failure());
+    }
+
+    /// F1 was a voter once, and logged what was never committed. The voters elect their leader without it.
+    void aLearnerWithoutAVoteMayBeAhead() {
+        Config config = Fixture::configOf();
+        config.membership.voters.erase(F1);
+        Fixture f({}, config);
+        f.from(F1, LearnerInfo{Epoch{0}, false});
+        f.from(F2, LearnerInfo{Epoch{0}, false});
+        f.from(F1, AckEpoch{Zxid::of(Epoch{1}, 5), Epoch{0}});
+        QVERIFY(!f.leader.failure());
+        f.from(F2, AckEpoch{{}, Epoch{0}});
+        QCOMPARE(f.sent<NewLeader>(F1), 1);
+    }
+
+    /// The leader, server 3, is the only voter in force. It has logged a configuration of all three as 1:1, and 1 and 2
+    /// may have followed that to 1:2. If both did, they may have committed it.
+    void thoseOfTheNextConfigurationMayHaveCommittedMore_data() {
+        QTest::addColumn<quint32>("first");
+        QTest::addColumn<quint32>("second");
+        QTest::addColumn<bool>("leads");
+        QTest::newRow("nobody has more") << 1U << 0U << true;
+        QTest::newRow("one has more") << 1U << 2U << true;
+        QTest::newRow("both have more") << 2U << 2U << false;
+    }
+    void thoseOfTheNextConfigurationMayHaveCommittedMore() {
+        QFETCH(const quint32, first);
+        QFETCH(const quint32, second);
+        QFETCH(const bool, leads);
+        Config config = Fixture::configOf();
+        config.reconfigEnabled = true;
+        config.ensemble = readEnsemble("server.3=c:1:2:participant\nversion=1");
+        config.membership = config.ensemble->membership;
+        const std::string next = "server.1=a:1:2:participant\nserver.2=b:1:2:participant\nserver.3=c:1:2:participant\n";
+        auto txn = std::make_shared<tree::Txn>();
+        txn->zxid = Zxid::of(Epoch{1}, 1);
+        txn->body = tree::ReconfigTxn{tree::Data(next + "version=100000001")};
+        DurableState disk;
+        disk.acceptedEpoch = disk.currentEpoch = Epoch{1};
+        disk.history.append(txn);
+        Fixture f(disk, config);
+        for (const NodeId node : {F1, F2})
+            f.from(node, LearnerInfo{Epoch{1}, false, 1, Epoch{1}});
+        f.from(F1, AckEpoch{Zxid::of(Epoch{1}, first), Epoch{1}});
+        f.from(F2, AckEpoch{Zxid::of(Epoch{1}, second), Epoch{1}});
+        QCOMPARE(!f.leader.failure(), leads);
+        QCOMPARE(f.sent<NewLeader>(F2), leads ? 1 : 0);
+        QCOMPARE(f.leader.successor().has_value(), !leads);
+        if (!leads) QVERIFY(f.leader.successor()->zxid == Zxid::of(Epoch{1}, 2));
+    }
+
+    void commitsOnAQuorumOnly() {
+        Fixture f;
+        f.establishWithF1();
+        const auto txn = f.propose();
+        QCOMPARE(f.sent<Proposal>(F1), 1);
+        QCOMPARE(f.sent<Proposal>(F2), 0);
+        f.from(F1, Ack{txn->zxid});
+        QCOMPARE(f.sent<Commit>(F1), 0);  // the leader's own log is not durable yet
+        f.syncDisk();
+        QCOMPARE(f.sent<Commit>(F1), 1);
+        QVERIFY(f.core.tree().lastZxid() == txn->zxid);
+    }
+
+    void lateJoinerGetsWhatIsOutstanding() {
+        Fixture f;
+        f.establishWithF1();
+        f.propose();
+        f.from(F2, LearnerInfo{Epoch{0}, false});
+        f.from(F2, AckEpoch{{}, Epoch{0}});
+        QCOMPARE(f.sent<Proposal>(F2), 1);
+        QCOMPARE(f.sent<Commit>(F2), 0);
+        f.from(F2, Ack{Zxid::of(f.leader.epoch(), 0)});
+        QCOMPARE(f.sent<UpToDate>(F2), 1);
+    }
+
+    /// F1 acknowledges a proposal, and its disk falls back before that proposal. The DIFF brings it anew.
+    void anAckEndsWithItsDurableCopy() {
+        Fixture f;
+        f.establishWithF1();
+        const auto first = f.propose();
+        f.from(F1, Ack{first->zxid});
+        f.syncDisk();
+        const auto second = f.propose();
+        f.from(F1, Ack{second->zxid});
+        f.leader.onConnectionDown({F1, 11});
+        f.leader.onConnection(f.core, {F1, 11}, {}, f.out);
+        f.from(F1, LearnerInfo{f.leader.epoch(), false});
+        f.from(F1, AckEpoch{first->zxid, std::nullopt});
+        QCOMPARE(f.sent<Diff>(F1), 2);
+        const int before = f.sent<Commit>(F1);
+        f.syncDisk();
+        QCOMPARE(f.sent<Commit>(F1), before);  // the leader's copy is the only one
+    }
+
+    /// F2 has the disk of another ensemble. F1 and the leader go on serving.
+    void aStrangerDoesNotEndTheReign() {
+        Fixture f;
+        f.establishWithF1();
+        f.from(F2, LearnerInfo{Epoch{9}, false, 0, Epoch{9}});
+        QVERIFY(!f.leader.failure());
+    }
+
+    /// F1 and the leader had blank disks. A TRUNC would remove the data of F2, which is older than their ensemble.
+    void aBlankLeaderCutsNoData() {
+        Fixture f;
+        f.establishWithF1();
+        QVERIFY(f.leader.epoch() == Epoch{1});
+        f.from(F2, LearnerInfo{Epoch{1}, false, 0, Epoch{1}});
+        f.from(F2, AckEpoch{Zxid::of(Epoch{1}, 5), std::nullopt});
+        QVERIFY(f.leader.failure());
+        QCOMPARE(f.sent<Trunc>(F2), 0);
+    }
+    /// F2 has promised epoch 9 to a leader that never was established.
+    void aLaterPromiseEndsTheReign() {
+        Fixture f;
+        f.establishWithF1();
+        f.from(F2, LearnerInfo{Epoch{9}, false, 0, Epoch{0}});
+        QVERIFY(f.leader.failure());
+    }
+
+    void theFirstLeaderDrawsAnId() {
+        Fixture f({}, Fixture::configOf(77));
+        f.establishWithF1(EnsembleId{});
+        QVERIFY((f.last<Diff>(F1).id == EnsembleId{77, f.leader.epoch(), false}));
+        QVERIFY(f.last<UpToDate>(F1).isAgreed);
+        QVERIFY((f.core.id() == EnsembleId{77, f.leader.epoch(), true}));
+        f.join(F2, EnsembleId{});
+        QVERIFY(f.last<Diff>(F2).id.agreed);
+    }
+    /// A leader that died may have proposed 55 to a quorum.
+    void aLeaderProposesTheLatestId() {
+        DurableState disk;
+        disk.acceptedEpoch = disk.currentEpoch = Epoch{3};
+        disk.id = {44, Epoch{1}, false};
+        Fixture f(disk, Fixture::configOf(77));
+        f.establishWithF1(EnsembleId{55, Epoch{2}, false});
+        QCOMPARE(f.core.id().value, std::uint64_t{55});
+    }
+    /// F1 is an Apache server, which may have promised the epoch in the place of one that knows an id.
+    void noIdIsProposedUnlessAQuorumTellsItsIds() {
+        Fixture f({}, Fixture::configOf(77));
+        f.establishWithF1();
+        f.join(F2, EnsembleId{});
+        QCOMPARE(f.last<Diff>(F2).id.value, std::uint64_t{0});
+        QCOMPARE(f.core.id().value, std::uint64_t{0});
+    }
+    /// F2 tells its id, but the epoch is established with F1, an Apache server.
+    void anIdIsAgreedOnlyByServersThatSaveIt() {
+        Fixture f({}, Fixture::configOf(77));
+        f.from(F1, LearnerInfo{Epoch{0}, false});
+        f.join(F2, EnsembleId{});
+        f.from(F1, AckEpoch{{}, Epoch{0}});
+        f.syncDisk();
+        f.from(F1, Ack{Zxid::of(f.leader.epoch(), 0)});
+        QVERIFY(f.leader.serving());
+        QVERIFY((f.core.id() == EnsembleId{77, f.leader.epoch(), false}));
+        f.from(F2, Ack{Zxid::of(f.leader.epoch(), 0)});
+        QVERIFY(f.last<UpToDate>(F2).isAgreed);
+        QVERIFY(f.core.id().agreed);
+    }
+    void aLearnerOfAnotherEnsembleIsRefused() {
+        DurableState disk;
+        disk.id = {77, Epoch{0}, true};
+        Fixture f(disk, Fixture::configOf(78));
+        f.join(F2, EnsembleId{55, Epoch{9}, true});
+        QCOMPARE(f.sent<LeaderInfo>(F2), 0);
+        f.establishWithF1(EnsembleId{55, Epoch{9}, false});
+        QVERIFY(f.last<Diff>(F1).id == disk.id);
+    }
+
+    /// The leader wrote 1:1 to 1:3 alone, after 0:2 as a member. Its followers decide whether that stays.
+    void whatWasWrittenAloneStandsUnlessOthersWrote_data() {
+        QTest::addColumn<quint64>("last");
+        QTest::addColumn<bool>("stands");
+        QTest::newRow("nobody wrote") << quint64{2} << true;
+        QTest::newRow("a follower lags") << quint64{1} << true;
+        QTest::newRow("the others wrote") << quint64{3} << false;
+    }
+    void whatWasWrittenAloneStandsUnlessOthersWrote() {
+        QFETCH(const quint64, last);
+        QFETCH(const bool, stands);
+        DurableState disk;
+        disk.acceptedEpoch = disk.currentEpoch = Epoch{1};
+        for (std::uint32_t i = 1; i <= 3; ++i) {
+            auto txn = std::make_shared<tree::Txn>();
+            txn->zxid = Zxid::of(Epoch{1}, i);
+            txn->body = tree::CreateSessionTxn{1000};
+            disk.history.append(txn);
+        }
+        disk.beforeAlone = HistoryEnd{Epoch{0}, Zxid::of(Epoch{0}, 2)};
+        Fixture f(disk);
+        f.from(F1, LearnerInfo{Epoch{0}, false, 0, Epoch{0}});
+        f.from(F1, AckEpoch{Zxid{last}, Epoch{0}});
+        QCOMPARE(!f.leader.failure(), stands);
+        const auto startsAgain = [](const Effect& e) { return std::holds_alternative<StartAgain>(e); };
+        QCOMPARE(std::ranges::any_of(f.out, startsAgain), !stands);
+        QCOMPARE(f.sent<NewLeader>(F1), stands ? 1 : 0);
+        // Another server that ran alone can have another 1:2. So the learners get all of it, with a zxid of their own.
+        QCOMPARE(f.sent<Snap>(F1), stands ? 1 : 0);
+        if (stands) QVERIFY(f.core.history().lastZxid() == Zxid::of(f.leader.epoch(), 1));
+    }
+
+    void truncationTakesBackAcks() {
+        Fixture f;
+        f.establishWithF1();
+        const auto txn = f.propose();
+        f.from(F1, Ack{txn->zxid});
+        f.leader.onConnectionDown({F1, 11});
+        f.leader.onConnection(f.core, {F1, 11}, {}, f.out);
+        f.from(F1, LearnerInfo{f.leader.epoch(), false});
+        f.from(F1, AckEpoch{txn->zxid, std::nullopt});
+        QCOMPARE(f.sent<Trunc>(F1) + f.sent<Snap>(F1), 1);
+        f.syncDisk();
+        QCOMPARE(f.sent<Commit>(F1), 0);  // one durable copy is left, however many acks there were
+    }
+};
+
+QTEST_APPLESS_MAIN(TestLeader)
+
+}  // namespace tst_leader
+
+#include "tst_leader.moc"

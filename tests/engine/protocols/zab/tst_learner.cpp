@@ -1,0 +1,248 @@
+// Tests of the learner with hand-made packets of its leader.
+#include <QTest>
+
+#include "engine/protocols/zab/learner.h"
+
+namespace tst_learner {
+
+using namespace qs;
+using namespace qs::zab;
+
+namespace {
+
+const NodeId TheLeader{3};
+constexpr std::uint32_t Connection = 11;
+constexpr Epoch First{1};
+
+struct Fixture {
+    Core core;
+    Learner learner{TheLeader};
+    Effects out;
+
+    static Config configOf() {
+        Config c;
+        c.self = NodeId{1};
+        c.newEnsembleId = 78;
+        c.membership = Membership::ofSize(3, 0);
+        return c;
+    }
+    explicit Fixture(const DurableState& disk = {}) : core(configOf(), disk) {
+        learner.start(core, out);
+        learner.onConnection(core, {TheLeader, Connection}, out);
+    }
+    void hear(const QuorumPacket& packet) { learner.onPacket(core, Connection, packet, out); }
+    /// Finds the same leader, or another one, again.
+    void comeBack() {
+        learner = Learner(TheLeader);
+        out.clear();
+        learner.start(core, out);
+        learner.onConnection(core, {TheLeader, Connection}, out);
+    }
+    /// The last packet of that kind that was sent.
+    template <class Packet>
+    Packet sent() const {
+        Packet found;
+        for (const Effect& e : out) {
+            const auto* send = std::get_if<Send>(&e);
+            const auto* packet = send ? std::get_if<QuorumPacket>(&send->message) : nullptr;
+            if (packet && std::holds_alternative<Packet>(*packet)) found = std::get<Packet>(*packet);
+        }
+        return found;
+    }
+    template <class E>
+    int count() const {
+        return static_cast<int>(
+            std::count_if(out.begin(), out.end(), [](const Effect& e) { return std::holds_alternative<E>(e); }));
+    }
+};
+
+tree::TxnPtr session(Zxid zxid, std::uint64_t digest = 0) {
+    auto out = std::make_shared<tree::Txn>();
+    out->zxid = zxid;
+    out->session = SessionId{static_cast<std::int64_t>(zxid.value)};
+    out->body = tree::CreateSessionTxn{1000};
+    out->treeDigest = digest;
+    return out;
+}
+
+SnapshotPtr snapshotAt(Zxid zxid) {
+    Snapshot out;
+    out.last = session(zxid);
+    out.tree.apply(*out.last);
+    return std::make_shared<const Snapshot>(out);
+}
+
+}  // namespace
+
+class TestLearner : public QObject {
+    Q_OBJECT
+private slots:
+    /// Apache's leader sends PINGs as soon as it has sent NEWLEADER. A learner that saves a large snapshot gets them
+    /// before it has acknowledged NEWLEADER. An answer would make the leader drop the learner.
+    void aPingBeforeUpToDateIsNotAnswered() {
+        Fixture f;
+        f.hear(LeaderInfo{First});
+        f.hear(Diff{});
+        f.hear(NewLeader{First});
+        f.hear(Ping{{}, {}});
+        QVERIFY(!f.learner.failure());
+        QCOMPARE(f.count<PacketForReplica>(), 0);
+        f.hear(UpToDate{});
+        QVERIFY(f.learner.serving());
+        f.hear(Ping{{}, {}});
+        QVERIFY(!f.learner.failure());
+        QCOMPARE(f.count<PacketForReplica>(), 1);
+    }
+
+    /// The leader heard of its id only after this learner had introduced itself.
+    void aLeaderOfAnotherEnsembleChangesNothing() {
+        DurableState disk;
+        disk.id = {77, Epoch{0}, true};
+        disk.history.append(session(Zxid{1}));
+        Fixture f(disk);
+        f.hear(LeaderInfo{First});
+        const std::uint64_t persists = f.core.lastPersist();
+        f.hear(Trunc{{}, {55, First, true}});
+        QVERIFY(f.learner.failure());
+        QCOMPARE(f.core.lastPersist(), persists);
+    }
+
+    /// A crash between the two operations must not leave data of one ensemble with the id of another.
+    void aBlankDiskTakesTheIdBeforeTheData() {
+        DurableState disk;
+        disk.id = {77, Epoch{0}, true};
+        Fixture f(disk);
+        f.hear(LeaderInfo{First});
+        const std::uint64_t before = f.core.lastPersist();
+        f.hear(Snap{snapshotAt(Zxid::of(First, 5)), 1, {55, First, true}});
+        f.hear(SnapData{Zxid::of(First, 5), 1});
+        QVERIFY(!f.learner.failure());
+        std::vector<std::size_t> kinds;
+        for (const Effect& e : f.out)
+            if (const auto* persist = std::get_if<Persist>(&e); persist && persist->id > before)
+                kinds.push_back(persist->op.index());
+        QCOMPARE(kinds, (std::vector{DurableOp(SaveEnsembleId{}).index(), DurableOp(SaveSnapshot{}).index()}));
+        QVERIFY((f.core.id() == EnsembleId{55, First, true}));
+    }
+
+    /// Another program has written to the disk, so the same zxids stand for other transactions.
+    void otherDataThanTheLeadersIsReplaced_data() {
+        QTest::addColumn<bool>("sameEpoch");
+        QTest::newRow("the leader serves on") << true;
+        QTest::newRow("the leader needed this server") << false;
+    }
+    void otherDataThanTheLeadersIsReplaced() {
+        QFETCH(const bool, sameEpoch);
+        Fixture f;
+        f.hear(LeaderInfo{First});
+        f.hear(Diff{});
+        f.hear(NewLeader{First});
+        f.hear(UpToDate{});
+        std::uint32_t counter = 0;
+        const auto write = [&](std::uint64_t digest) {
+            const Zxid zxid = Zxid::of(f.learner.epoch(), ++counter);
+            f.hear(Proposal{session(zxid, digest)});
+            f.hear(Commit{zxid});
+        };
+        const std::uint64_t own = f.core.tree().digest();
+        for (int i = 0; i < 9; ++i)
+            write(own + 1);
+        write(own);  // one that agrees, after a few wrong digests
+        for (int i = 0; i < 9; ++i)
+            write(own + 1);
+        QVERIFY(!f.learner.failure());
+        write(own + 1);
+        QVERIFY(f.learner.failure());
+
+        const Zxid last = f.core.history().lastZxid();
+        const Epoch next{sameEpoch ? 1U : 2U};
+        f.comeBack();
+        f.hear(LeaderInfo{next});
+        // An ack that counts for the quorum of the epoch has to tell what the log holds.
+        QVERIFY(f.sent<AckEpoch>().currentEpoch.has_value() != sameEpoch);
+        QVERIFY(f.sent<AckEpoch>().lastZxid == (sameEpoch ? Zxid{} : last));
+        if (sameEpoch) {
+            f.hear(Snap{snapshotAt(last), 1});
+            f.hear(SnapData{last, 1});
+            const auto isOther = [](const Effect& e) {
+                const auto* persist = std::get_if<Persist>(&e);
+                const auto* save = persist ? std::get_if<SaveSnapshot>(&persist->op) : nullptr;
+                return save && save->isOther;
+            };
+            QVERIFY(std::ranges::any_of(f.out, isOther));
+        } else {
+            f.hear(Diff{last});
+            counter = 0;
+        }
+        f.hear(NewLeader{next});
+        f.hear(UpToDate{});
+        for (int i = 0; i < 30 && !sameEpoch; ++i)
+            write(own + 1);
+        QVERIFY(!f.learner.failure());  // it leaves once only
+        QCOMPARE(f.core.fit.holdsOtherData(), !sameEpoch);
+    }
+
+    /// A leader sent its snapshot up to 1:5 and died before it served. The next one has only 1:3, and a quorum.
+    void theSnapshotOfALeaderThatNeverServedIsReplaced() {
+        const Epoch next{3};
+        Fixture f;
+        f.hear(LeaderInfo{Epoch{2}});
+        f.hear(Snap{snapshotAt(Zxid::of(First, 5)), 1});
+        f.hear(SnapData{Zxid::of(First, 5), 1});
+        f.comeBack();
+        f.hear(LeaderInfo{next});
+        QVERIFY(f.sent<AckEpoch>().lastZxid == Zxid::of(First, 5));
+        f.hear(Trunc{Zxid::of(First, 3)});
+        QVERIFY(f.learner.failure());
+        f.comeBack();
+        f.hear(LeaderInfo{next});
+        QVERIFY(f.sent<AckEpoch>().lastZxid == Zxid{});
+        f.hear(Snap{snapshotAt(Zxid::of(First, 3)), 1});
+        f.hear(SnapData{Zxid::of(First, 3), 1});
+        f.hear(NewLeader{next});
+        f.hear(UpToDate{});
+        QVERIFY(f.learner.serving());
+        QVERIFY(f.core.history().lastZxid() == Zxid::of(First, 3));
+        // Now the snapshot is committed, and a leader without it has lost data.
+        f.comeBack();
+        f.hear(LeaderInfo{Epoch{4}});
+        f.hear(Trunc{Zxid::of(First, 2)});
+        QVERIFY(f.learner.failure());
+        f.comeBack();
+        f.hear(LeaderInfo{Epoch{4}});
+        QVERIFY(f.sent<AckEpoch>().lastZxid == Zxid::of(First, 3));
+    }
+
+    /// A quorum must know the agreed id before a client hears of a write.
+    void theAgreedIdIsSavedBeforeTheFirstAck() {
+        Fixture f;
+        f.hear(LeaderInfo{First});
+        f.hear(Diff{{}, {55, First, false}});
+        f.hear(NewLeader{First});
+        auto txn = std::make_shared<tree::Txn>();
+        txn->zxid = Zxid::of(First, 1);
+        txn->body = tree::CreateSessionTxn{1000};
+        f.hear(Proposal{txn});
+        f.hear(UpToDate{true});
+        QVERIFY((f.core.id() == EnsembleId{55, First, true}));
+        const auto& ack = std::get<Send>(*std::ranges::find_if(f.out, [&](const Effect& e) {
+            const auto* send = std::get_if<Send>(&e);
+            const auto* packet = send ? std::get_if<QuorumPacket>(&send->message) : nullptr;
+            const auto* of = packet ? std::get_if<Ack>(packet) : nullptr;
+            return of && of->zxid == txn->zxid;
+        }));
+        QCOMPARE(ack.afterPersist, f.core.lastPersist());
+    }
+
+    void aPingBeforeSynchronisationEndsTheRole() {
+        Fixture f;
+        f.hear(Ping{{}, {}});
+        QVERIFY(f.learner.failure());
+    }
+};
+
+QTEST_APPLESS_MAIN(TestLearner)
+
+}  // namespace tst_learner
+
+#include "tst_learner.moc"

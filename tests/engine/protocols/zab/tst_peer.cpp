@@ -1,0 +1,59 @@
+// Tests of the rounds that a peer goes through: election, service, and the next election.
+#include <QTest>
+
+#include "tests/engine/protocols/zab/peers.h"
+
+namespace tst_peer {
+
+using namespace qs;
+using namespace qs::zab;
+
+class TestPeer : public QObject {
+    Q_OBJECT
+
+private slots:
+    /// One server loses its leader again and again. Without pauses it would try hundreds of times in these 30 s.
+    void serviceThatEndsAtOnceIsInVain() {
+        Faults faults;
+        faults.unlucky = NodeId{1};
+        Peers peers(1, faults);
+        peers.live({NodeId{1}, NodeId{2}, NodeId{3}}, VirtualTime::ofMs(30'000), false);
+        QVERIFY2(peers.problem().empty(), peers.problem().c_str());
+        QVERIFY2(peers.services() > 5 && peers.services() < 100, std::to_string(peers.services()).c_str());
+    }
+
+    void failoverDoesNotWaitForTheDeadLeader_data() {
+        QTest::addColumn<int>("uptimeMs");
+        QTest::newRow("young leader") << 1000;
+        QTest::newRow("old leader") << 4000;
+    }
+    void failoverDoesNotWaitForTheDeadLeader() {
+        QFETCH(int, uptimeMs);
+        for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+            Peers peers(seed, {.reportsUnreachable = true});
+            peers.live({NodeId{1}, NodeId{2}, NodeId{3}}, VirtualTime::ofMs(uptimeMs));
+            QVERIFY(peers.leader());
+            const int waits = peers.finalizeWaits();
+            peers.kill(peers.leader());
+            peers.live({}, VirtualTime::ofMs(1000));
+            QVERIFY(peers.leader());
+            QCOMPARE(peers.finalizeWaits(), waits);
+        }
+    }
+
+    /// The late server may have the only copy of the data. Here it wins because it has the highest id.
+    void firstElectionWaitsForAServerThatStartsLate() {
+        for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+            Peers peers(seed, {.reportsUnreachable = true});
+            peers.live({NodeId{1}, NodeId{2}}, VirtualTime::ofMs(100));
+            peers.live({NodeId{3}}, VirtualTime::ofMs(1000));
+            QVERIFY(peers.leader() == NodeId{3});
+        }
+    }
+};
+
+QTEST_APPLESS_MAIN(TestPeer)
+
+}  // namespace tst_peer
+
+#include "tst_peer.moc"

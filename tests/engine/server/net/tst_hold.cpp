@@ -1,0 +1,78 @@
+// Tests of the time for which the chores hold back packets, on a clock that only the work moves.
+#include <QTest>
+#include <asio/io_context.hpp>
+
+#include "engine/server/net/turns.h"
+
+namespace tst_hold {
+
+using namespace qs::host;
+using namespace std::chrono_literals;
+
+namespace {
+
+/// A server with a packet that waits behind 100 chores of 1 ms each.
+struct Held {
+    asio::io_context loop;
+    Turns::Clock::time_point now;
+    int chores = 100;
+    int mostInARow = 0;  ///< chores between two rounds of the clients
+    int inARow = 0;
+    std::optional<Turns::Clock::duration> waited;  ///< by the packet
+    Turns turns;
+
+    /// `round`: time that the clients take between two turns.
+    Held(Turns::Clock::duration round, Turns::Clock::duration longestHold)
+        : turns(loop, longestHold,
+                {[this, round] {
+                     now += round;
+                     inARow = 0;
+                 },
+                 [] {},
+                 {[this] { return doChore(); }, [this] { return passPacket(); }},
+                 [this] { return now; }}) {
+        turns.hold(true);
+        turns.hurry(true);
+        turns.soon();
+        loop.run();
+    }
+    bool doChore() {
+        if (chores == 0) return false;
+        now += 1ms;
+        mostInARow = std::max(mostInARow, ++inARow);
+        turns.hold(--chores > 0);
+        turns.hurry(chores > 0);
+        return chores > 0;
+    }
+    bool passPacket() {
+        if (!waited && turns.isOpen()) waited = now.time_since_epoch();
+        return !waited;
+    }
+};
+
+}  // namespace
+
+class TestHold : public QObject {
+    Q_OBJECT
+
+private slots:
+    void busyClientsAndTheChoresGetTheSameTime() {
+        const Held held(20ms, 1h);
+        QVERIFY(*held.waited >= 200ms && *held.waited <= 220ms);
+        QCOMPARE(held.mostInARow, 20);
+    }
+
+    void idleClientsWaitForOneChore() { QCOMPARE(Held(10us, 1h).mostInARow, 1); }
+
+    void packetsPassAfterTheLongestHold() {
+        const Held held(5ms, 50ms);
+        QVERIFY(*held.waited >= 50ms && *held.waited <= 56ms);
+        QCOMPARE(held.chores, 0);
+    }
+};
+
+QTEST_APPLESS_MAIN(TestHold)
+
+}  // namespace tst_hold
+
+#include "tst_hold.moc"

@@ -1,0 +1,175 @@
+// Tests of the Recorder. A collector makes a trace from the recorder's output. The trace must tell what the server's
+// driver reported, and must lose or repeat nothing when a new stream begins.
+#include <QTest>
+
+#include "engine/server/control/collector.h"
+#include "engine/server/process/recorder.h"
+#include "tests/support/process_trace.h"
+
+namespace tst_recorder {
+
+using namespace qs;
+using namespace qs::host;
+using namespace qs::test;
+
+namespace {
+
+constexpr NodeId Self{1};
+constexpr NodeId Peer{2};
+
+/// Feeds the collector with everything that the recorder has written since the last call.
+void pass(Recorder& recorder, control::Collector& collector) {
+    QCOMPARE(feed(collector, Self, recorder.take()), QString());
+}
+
+}  // namespace
+
+class TstRecorder : public QObject {
+    Q_OBJECT
+private slots:
+    void streamsFollowOneAnother_data() {
+        QTest::addColumn<int>("longest");
+        QTest::newRow("one") << 1'000'000'000;
+        QTest::newRow("each a new one") << 1;
+    }
+    /// The merged trace is the same however many streams there are, except that causes in an earlier stream are
+    /// missing.
+    void streamsFollowOneAnother() {
+        QFETCH(int, longest);
+        Recorder recorder(Self, trace::Setting{Membership::ofSize(3, 0)}, static_cast<std::size_t>(longest));
+        control::Collector collector({});
+        recorder.read(storage::recover(storage::Files{}).value());
+        pass(recorder, collector);
+        recorder.clock();
+        recorder.timerSet({TimerKind::LearnerSilence, VirtualTime::ofMs(10)});
+        recorder.emitted({trace::ClientConnected{ConnectionId{7}, true}});
+        pass(recorder, collector);
+        for (std::uint32_t i = 1; i <= 3; ++i) {
+            recorder.clock();
+            recorder.ordered({i, zab::AppendTxn{txn(i)}});
+            pass(recorder, collector);  // no new stream begins while a persist is under way
+            recorder.clock();
+            recorder.durable(i);
+            recorder.emitted({trace::Committed{{}, txn(i)->zxid, 2}, txn(i)});
+            pass(recorder, collector);
+        }
+        recorder.clock();
+        recorder.ordered({4, zab::TruncateLog{txn(1)->zxid}});
+        recorder.durable(4);
+        recorder.timerSet({TimerKind::LearnerSilence, VirtualTime::ofMs(10)});  // the timer runs already: no new record
+        recorder.timerFired(TimerKind::LearnerSilence);
+        recorder.emitted({trace::ClientDisconnected{ConnectionId{7}, {}, {}}, nullptr, "the client closed"});
+        pass(recorder, collector);
+        const trace::Batch batch = collector.take(VirtualTime::never());
+        QCOMPARE(all<trace::NodeStarted>(batch).size(), std::size_t{1});
+        QCOMPARE(batch.txns.size(), std::size_t{3});
+        for (std::uint32_t i = 0; i < 3; ++i)
+            QCOMPARE(batch.txns[i].previous.index, i);
+        const auto durable = all<trace::Persisted>(batch);
+        QCOMPARE(durable.size(), std::size_t{4});
+        for (std::uint32_t i = 0; i < 3; ++i)
+            QCOMPARE(trace::as<trace::Persisted>(*durable[i])->txn.index, i + 1);
+        QCOMPARE(trace::as<trace::Persisted>(*durable[3])->txn.index, std::uint32_t{1});
+        QCOMPARE(all<trace::TimerSet>(batch).size(), std::size_t{1});
+        QCOMPARE(all<trace::TimerFired>(batch).size(), std::size_t{1});
+        QCOMPARE(trace::as<trace::ClientDisconnected>(*all<trace::ClientDisconnected>(batch).at(0))->connection.value,
+                 std::uint32_t{1});
+        QCOMPARE(batch.texts.size(), std::size_t{1});
+    }
+
+    void aNewStreamRepeatsLittle_data() {
+        QTest::addColumn<std::uint32_t>("committed");
+        QTest::newRow("all but the last three") << std::uint32_t{57};
+        QTest::newRow("nothing") << std::uint32_t{0};
+    }
+    /// The transactions together are far longer than a stream may be. Those that are not committed can be truncated.
+    void aNewStreamRepeatsLittle() {
+        QFETCH(std::uint32_t, committed);
+        constexpr std::size_t Size = 512 * 1024;
+        constexpr std::uint32_t Count = 60;
+        Recorder recorder(Self, trace::Setting{Membership::ofSize(3, 0)}, 10 * Size);
+        control::Collector collector({});
+        recorder.read(storage::recover(storage::Files{}).value());
+        std::size_t told = 0;
+        const auto persist = [&](std::uint64_t id, const zab::DurableOp& op) {
+            recorder.clock();
+            recorder.ordered({id, op});
+            recorder.durable(id);
+            const std::string sections = recorder.take();
+            told += sections.size();
+            QCOMPARE(feed(collector, Self, sections), QString());
+        };
+        for (std::uint32_t i = 1; i <= Count; ++i) {
+            tree::Txn large = *txn(i);
+            large.body = tree::SetDataTxn{"/", tree::Data(std::string(Size, 'x'))};
+            if (i <= committed) recorder.committed(large.zxid);
+            persist(i, zab::AppendTxn{std::make_shared<const tree::Txn>(large)});
+        }
+        persist(Count + 1, zab::TruncateLog{txn(57)->zxid});
+        QVERIFY(told < (committed > 0 ? 3 : 10) * Count * Size / 2);
+        const trace::Batch batch = collector.take(VirtualTime::never());
+        QCOMPARE(batch.txns.size(), std::size_t{Count});
+        QCOMPARE(trace::as<trace::Persisted>(*all<trace::Persisted>(batch).back())->txn.index, std::uint32_t{57});
+    }
+
+    /// Later records refer to a waiting vote by its seq in the stream. So no new stream begins before the vote has been
+    /// sent.
+    void aVoteThatWaitsKeepsItsStream() {
+        Recorder recorder(Self, trace::Setting{Membership::ofSize(3, 0)}, 1);
+        control::Collector collector({});
+        recorder.read(storage::recover(storage::Files{}).value());
+        recorder.clock();
+        const std::uint64_t vote = recorder.voted(Peer, {}, true);
+        pass(recorder, collector);
+        recorder.votesGoOver(Peer, control::LinkName::of(Peer, 40'000));
+        recorder.voteLeft(vote);
+        pass(recorder, collector);
+        const trace::Batch batch = collector.take(VirtualTime::never());
+        const auto sent = all<trace::MessageSent>(batch);
+        const auto released = all<trace::MessageReleased>(batch);
+        QCOMPARE(sent.size(), std::size_t{1});
+        QCOMPARE(released.size(), std::size_t{1});
+        QCOMPARE(trace::as<trace::MessageReleased>(*released[0])->sent, sent[0]->seq);
+    }
+
+    /// What a server does for a client has the client's request as its cause. Requests that arrive together cause
+    /// nothing of each other.
+    void aRequestIsACause() {
+        Recorder recorder(Self, trace::Setting{Membership::ofSize(3, 0)});
+        control::Collector collector({});
+        recorder.read(storage::recover(storage::Files{}).value());
+        recorder.clock();
+        for (int xid = 1; xid <= 2; ++xid) {
+            recorder.emitted({trace::ClientCall{ConnectionId{7}, SessionId{7}, xid, 5, {}}});
+            recorder.emitted({trace::Noted{}});
+        }
+        pass(recorder, collector);
+        const trace::Batch batch = collector.take(VirtualTime::never());
+        const auto calls = all<trace::ClientCall>(batch);
+        const auto effects = all<trace::Noted>(batch);
+        for (std::size_t i = 0; i < 2; ++i) {
+            QCOMPARE(calls[i]->cause, std::uint64_t{0});
+            QCOMPARE(effects[i]->cause, calls[i]->seq);
+        }
+    }
+
+    /// All pieces of a snapshot count as one message, because they arrive as one.
+    void snapshotsAreSentOnce() {
+        Recorder recorder(Self, trace::Setting{Membership::ofSize(3, 0)});
+        control::Collector collector({});
+        recorder.read(storage::recover(storage::Files{}).value());
+        recorder.clock();
+        recorder.opened(Peer, 5, control::LinkName::of(Peer, 40'000));
+        for (std::uint32_t piece = 1; piece <= 3; ++piece)
+            recorder.sent(Peer, 5, zab::SnapData{{}, piece});
+        recorder.sent(Peer, 6, zab::UpToDate{});  // no such connection
+        pass(recorder, collector);
+        QCOMPARE(all<trace::MessageSent>(collector.take(VirtualTime::never())).size(), std::size_t{1});
+    }
+};
+
+QTEST_APPLESS_MAIN(TstRecorder)
+
+}  // namespace tst_recorder
+
+#include "tst_recorder.moc"

@@ -1,0 +1,210 @@
+// Several servers for tests, without sockets or disks. Messages between them arrive in order, and a test can hold them
+// back.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/base/overload.h"
+#include "engine/zookeeper/codec/jute.h"
+#include "tests/engine/server/replica/lone_server.h"
+
+namespace qs::node {
+
+/// Servers 1 to `voters`, of which the last one leads, and observers behind them. Disk operations are durable at once.
+/// Of the timers, only those that end an election run out.
+class Ensemble {
+public:
+    /// `turn`: see ReplicaConfig. A client has its next turn at once, but chores wait for doChore().
+    explicit Ensemble(int voters, std::size_t turn = SIZE_MAX, int observers = 0)
+        : m_leader{static_cast<std::uint8_t>(voters)} {
+        for (int n = 1; n <= voters + observers; ++n) {
+            ReplicaConfig config = memberOf(voters, observers);
+            config.zab.self = NodeId{static_cast<std::uint8_t>(n)};
+            config.turn = turn;
+            m_servers.emplace(config.zab.self, Replica(config, {}, {}));
+        }
+        for (auto& [node, replica] : m_servers) {
+            Effects out;
+            replica.start(out);
+            take(node, out);
+        }
+        run();
+        QS_CHECK(at(leader()).peer().proposes());
+    }
+
+    NodeId leader() const { return m_leader; }
+    const Replica& at(NodeId node) const { return m_servers.at(node); }
+
+    /// From now on, what `from` sends to `to` waits until release().
+    void hold(NodeId from, NodeId to) { m_held.insert({from, to}); }
+    /// Delivers what was held back, and all that follows from it.
+    void release() {
+        m_held.clear();
+        run();
+    }
+    /// Delivers only what `from` has sent to `to`, and what follows from it.
+    void release(NodeId from, NodeId to) {
+        m_held.erase({from, to});
+        run();
+    }
+    /// Delivers the oldest message that is held back between the two, and what follows from it.
+    void releaseOne(NodeId from, NodeId to) {
+        deliver({from, to});
+        run();
+    }
+    /// Breaks the quorum connection of a follower, with everything under way on it. The follower finds the same leader
+    /// again.
+    void breakLink(NodeId follower) {
+        const std::uint32_t link = m_links.at(follower);
+        for (const auto& lane : {Lane{follower, leader()}, Lane{leader(), follower}})
+            std::erase_if(m_lanes[lane], [](const zab::Received& m) { return m.connection != 0; });
+        feed(leader(), zab::Input{zab::ConnectionDown{follower, link}});
+        feed(follower, zab::Input{zab::ConnectionDown{leader(), link}});
+        run();
+    }
+
+    /// Gives the server one turn for its chores. Returns false if it has none.
+    bool doChore(NodeId node) {
+        if (!at(node).hasChores()) return false;
+        feed(node, ClientTurn{});
+        run();
+        return true;
+    }
+
+    ConnectionId open(NodeId node) {
+        const ConnectionId id{++m_last};
+        m_at[id] = node;
+        feed(node, ClientOpened{id, true, "10.0.0.7", static_cast<std::uint16_t>(4000 + m_last)});
+        return id;
+    }
+    void send(ConnectionId id, const std::string& bytes) {
+        feed(m_at.at(id), ClientReceived{id, bytes});
+        run();
+    }
+    void ask(ConnectionId id, std::int32_t xid, const codec::Request& request) {
+        send(id, codec::encodeRequest(xid, request));
+    }
+    void create(ConnectionId id, std::int32_t xid, const std::string& path) {
+        ask(id, xid, tree::CreateRequest{path, tree::Data("x"), *tree::openAcl()});
+    }
+    /// Closes the connection from the client's side.
+    void leave(ConnectionId id) {
+        feed(m_at.at(id), ClientClosed{id});
+        run();
+    }
+    /// Opens a connection and a session on it, or resumes `session`.
+    ConnectionId client(NodeId node, SessionId session = {}) {
+        const ConnectionId id = open(node);
+        codec::ConnectRequest request;
+        request.timeoutMs = 10000;
+        request.session = session;
+        if (session) request.password = codec::sessionPassword(session);
+        send(id, codec::encodeConnectRequest(request));
+        return id;
+    }
+    /// The session that the answer to the connect request names; none before that answer or after an expiry.
+    SessionId session(ConnectionId id) {
+        codec::FrameReader frames;
+        frames.feed(m_sent[id]);
+        const auto first = frames.next();
+        return first ? codec::decodeConnectResponse(*first).value().session : SessionId{};
+    }
+    /// The answers on the connection as text: "XID ERROR", with the path for a create that succeeded.
+    std::vector<std::string> answers(ConnectionId id) {
+        codec::FrameReader frames;
+        frames.feed(m_sent[id]);
+        frames.next();
+        std::vector<std::string> out;
+        while (const auto payload = frames.next()) {
+            codec::Reader r(*payload);
+            std::string text = std::to_string(r.i32());
+            r.i64();
+            text += ' ' + std::to_string(r.i32());
+            if (r.remaining() > 0) text += ' ' + r.string();
+            out.push_back(text);
+        }
+        return out;
+    }
+    bool closed(ConnectionId id) const { return m_closed.contains(id); }
+
+private:
+    using Lane = std::pair<NodeId, NodeId>;
+
+    void feed(NodeId node, const Input& input) {
+        Effects out;
+        m_servers.at(node).step(input, {}, out);
+        const std::vector<ConnectionId> waiting = at(node).turnsOver();
+        take(node, out);
+        for (const ConnectionId id : waiting)
+            feed(node, ClientTurn{id});
+    }
+    void deliver(Lane lane) {
+        const zab::Received next = std::move(m_lanes.at(lane).front());
+        m_lanes.at(lane).pop_front();
+        feed(lane.second, zab::Input{next});
+    }
+    /// Delivers messages until none is left but those held back. A timer runs out when nothing else happens.
+    void run() {
+        for (bool moved = true; moved;) {
+            moved = false;
+            for (auto& [lane, messages] : m_lanes) {
+                if (messages.empty() || m_held.contains(lane)) continue;
+                deliver(lane);
+                moved = true;
+            }
+            if (moved || m_timers.empty()) continue;
+            const auto [node, timer] = *m_timers.begin();
+            m_timers.erase(m_timers.begin());
+            feed(node, zab::Input{zab::TimerFired{timer}});
+            moved = true;
+        }
+    }
+    void dial(NodeId from, NodeId to) {
+        if (!m_servers.at(to).acceptsLearners()) return feed(from, zab::Input{zab::ConnectionDown{to, 0}});
+        m_links[from] = ++m_lastLink;
+        feed(to, zab::Input{zab::ConnectionUp{from, m_lastLink}});
+        feed(from, zab::Input{zab::ConnectionUp{to, m_links.at(from)}});
+    }
+    void take(NodeId node, const Effects& effects) {
+        for (const Effect& effect : effects) {
+            std::visit(overload{
+                           [&](const zab::Send& e) {
+                               m_lanes[{node, e.to}].push_back(zab::Received{node, e.connection, e.message});
+                           },
+                           [&](const zab::Persist& e) { feed(node, zab::Input{zab::Persisted{e.id}}); },
+                           [&](const zab::SetTimer& e) {
+                               const bool observerAsks = e.timer == TimerKind::Notification && node > leader();
+                               if (e.timer == TimerKind::FinalizeWait || e.timer == TimerKind::Redial || observerAsks)
+                                   m_timers.insert({node, e.timer});
+                           },
+                           [&](const zab::CancelTimer& e) {
+                               m_timers.erase({node, e.timer});
+                           },
+                           [&](const zab::Dial& e) { dial(node, e.peer); },
+                           [&](const ClientSend& e) { m_sent[e.connection] += e.bytes; },
+                           [&](const ClientClose& e) { m_closed.insert(e.connection); },
+                           [](const auto&) {},
+                       },
+                       effect);
+        }
+    }
+
+    NodeId m_leader;
+    std::map<NodeId, Replica> m_servers;
+    std::map<Lane, std::deque<zab::Received>> m_lanes;
+    std::set<Lane> m_held;
+    std::set<std::pair<NodeId, TimerKind>> m_timers;
+    std::map<NodeId, std::uint32_t> m_links;  ///< number of each learner's last quorum connection
+    std::uint32_t m_lastLink = 0;
+    std::uint32_t m_last = 0;
+    std::map<ConnectionId, NodeId> m_at;
+    std::map<ConnectionId, std::string> m_sent;
+    std::set<ConnectionId> m_closed;
+};
+
+}  // namespace qs::node

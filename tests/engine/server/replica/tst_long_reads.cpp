@@ -1,0 +1,330 @@
+// Tests of the reads whose work grows with the tree.
+#include <QTest>
+
+#include "engine/base/rng.h"
+#include "tests/engine/server/replica/lone_server.h"
+
+Q_DECLARE_METATYPE(qs::codec::Request)
+
+namespace tst_long_reads {
+
+using namespace qs;
+using namespace qs::node;
+
+namespace {
+
+constexpr std::size_t Turn = 1024;
+constexpr int Children = 1000;
+constexpr int InOneStep = 8 * Turn / LookAtZnode;  ///< most znodes that a step looks at
+const codec::GetChildrenRequest watchedList{"/p", true};
+
+tree::CreateRequest create(const std::string& path, tree::CreateMode mode = tree::CreateMode::Persistent) {
+    return {path, tree::Data(path), *tree::openAcl(), static_cast<std::int32_t>(mode)};
+}
+
+/// A server with the znodes /p/1000 to /p/1999, and below each an ephemeral of `reader`.
+struct Listed : Server {
+    ConnectionId reader = client(10000);
+    ConnectionId writer = client(10000);
+
+    explicit Listed(std::size_t turn = Turn, trace::Level traced = trace::Level::Off,
+                    std::size_t maxFrame = codec::MaxFrame)
+        : Server([=] {
+              ReplicaConfig config = standalone();
+              config.turn = turn;
+              config.traced = traced;
+              config.maxFrame = maxFrame;
+              return config;
+          }()) {
+        write(create("/p"));
+        for (int i = Children; i < 2 * Children; ++i) {
+            write(create("/p/" + std::to_string(i)));
+            write(create("/p/" + std::to_string(i) + "/e", tree::CreateMode::Ephemeral), reader);
+        }
+    }
+
+    /// Returns right after the step that commits the write.
+    void write(const codec::Request& request, ConnectionId id = {}) {
+        const std::size_t before = logged().size();
+        feed(ClientTurn{id ? id : writer});
+        ask(id ? id : writer, 1, request);
+        while (logged().size() == before) {
+            feed(ClientTurn{});
+            feed(ClientTurn{id ? id : writer});
+        }
+    }
+    /// Lets `reader` begin a read, even if its frame takes a whole turn.
+    void begin(const codec::Request& read) {
+        ask(reader, 2, read);
+        feed(ClientTurn{reader});
+    }
+    /// Gives turns to the chores and to the client until all is answered. Returns the number of rounds.
+    int finish(ConnectionId id) {
+        int turns = 0;
+        do {
+            feed(ClientTurn{});
+            feed(ClientTurn{id});
+            ++turns;
+        } while (replica().hasChores() || !replica().turnsOver().empty());
+        return turns;
+    }
+    /// The payload of the last frame that the client has got.
+    std::string last(ConnectionId id) {
+        codec::FrameReader frames(codec::MaxAnswer);
+        frames.feed(received(id));
+        std::string out;
+        while (auto payload = frames.next())
+            out = std::move(*payload);
+        return out;
+    }
+};
+
+}  // namespace
+
+class TestLongReads : public QObject {
+    Q_OBJECT
+
+private slots:
+    void aLongReadTakesTurnsAndSeesTheTreeOfItsBeginning_data() {
+        QTest::addColumn<codec::Request>("read");
+        codec::MultiReadRequest lists{{codec::GetDataRequest{"/p"}, codec::GetChildrenRequest{"/p"},
+                                       codec::GetChildrenRequest{"/none"}, codec::GetChildrenRequest{"/p"},
+                                       codec::GetDataRequest{"/p/1999"}}};
+        QTest::newRow("getChildren") << codec::Request{watchedList};
+        QTest::newRow("getChildren2") << codec::Request{codec::GetChildrenRequest{"/p", false, true}};
+        QTest::newRow("getAllChildrenNumber") << codec::Request{codec::GetAllChildrenNumberRequest{"/p"}};
+        QTest::newRow("getEphemerals") << codec::Request{codec::GetEphemeralsRequest{"/p/1"}};
+        QTest::newRow("multiRead of lists") << codec::Request{lists};
+        QTest::newRow("multiRead of data")
+            << codec::Request{codec::MultiReadRequest{{1000, codec::GetDataRequest{"/p/1999"}}}};
+    }
+    void aLongReadTakesTurnsAndSeesTheTreeOfItsBeginning() {
+        QFETCH(codec::Request, read);
+        Listed inTurns;
+        Listed atOnce(SIZE_MAX);
+        for (Listed* server : {&inTurns, &atOnce}) {
+            server->finish(server->reader);
+            server->ask(server->reader, 1, codec::AddWatchRequest{"/p/1999", 0});
+            server->finish(server->reader);
+            server->begin(read);
+            server->write(tree::DeleteRequest{"/p/1999/e"});
+            server->write(tree::DeleteRequest{"/p/1999"});
+            server->ask(server->reader, 3, codec::ExistsRequest{"/p/1999"});
+        }
+        QVERIFY(inTurns.replica().awaitsChores(inTurns.reader));
+        QVERIFY(inTurns.finish(inTurns.reader) >= Children / InOneStep - 1);
+        QVERIFY(inTurns.received(inTurns.reader) == atOnce.received(atOnce.reader));
+        QCOMPARE(inTurns.word("srvr"), atOnce.word("srvr"));
+    }
+
+    /// The expected frames come from the encoder of whole replies, which the golden bytes test.
+    void theAnswersAreThoseOfTheCodec() {
+        Listed server;
+        const tree::Tree tree = server.replica().tree();
+        const auto check = [&](const codec::Request& read, codec::Opcode opcode, const codec::ReplyBody& body) {
+            server.finish(server.reader);
+            server.ask(server.reader, 7, read);
+            server.finish(server.reader);
+            const std::string frame = codec::encodeReply({7, tree.lastZxid()}, static_cast<std::int32_t>(opcode), body);
+            return server.last(server.reader) == frame.substr(codec::LengthSize);
+        };
+        codec::ReplyBody body;
+        body.children = tree.children("/p");
+        body.stat = tree::statOf(*tree.find("/p"));
+        body.data = tree::Data("/p");
+        body.number = 2 * Children;
+        QVERIFY(check(watchedList, codec::Opcode::GetChildren, body));
+        QVERIFY(check(codec::GetChildrenRequest{"/p", false, true}, codec::Opcode::GetChildren2, body));
+        QVERIFY(check(codec::GetAllChildrenNumberRequest{"/p"}, codec::Opcode::GetAllChildrenNumber, body));
+        codec::ReplyBody results;
+        results.parts = {{8, tree::ErrorCode::Ok, false, body},
+                         {4, tree::ErrorCode::NoNode, true, {}},
+                         {4, tree::ErrorCode::Ok, false, body}};
+        QVERIFY(
+            check(codec::MultiReadRequest{{watchedList, codec::GetDataRequest{"/none"}, codec::GetDataRequest{"/p"}}},
+                  codec::Opcode::MultiRead, results));
+        body.children.clear();
+        for (int i = 1200; i < 1300; ++i)
+            body.children.push_back("/p/" + std::to_string(i) + "/e");
+        QVERIFY(check(codec::GetEphemeralsRequest{"/p/12"}, codec::Opcode::GetEphemerals, body));
+    }
+
+    void theLongPathOfAParentIsWorkForEachChild() {
+        Listed server;
+        const std::string parent = "/" + std::string(16'000, 'x');
+        server.write(create(parent));
+        for (char name = 'a'; name <= 'z'; ++name)
+            server.write(create(parent + "/" + name));
+        server.finish(server.reader);
+        server.begin(codec::GetChildrenRequest{parent});
+        QVERIFY(server.finish(server.reader) >= 5);
+    }
+
+    void aLongAnswerLeavesInPieces() {
+        Listed server;
+        server.write(tree::SetDataRequest{"/p", tree::Data(std::string(4 * Turn, 'x'))});
+        server.finish(server.reader);
+        const std::size_t before = server.received(server.reader).size();
+        server.begin(codec::MultiReadRequest{{100, codec::GetDataRequest{"/p"}}});
+        while (server.replica().hasChores()) {
+            const std::size_t size = server.received(server.reader).size();
+            server.feed(ClientTurn{});
+            QVERIFY(server.received(server.reader).size() - size < 20 * Turn);
+        }
+        QVERIFY(server.received(server.reader).size() - before > 400 * Turn);
+    }
+
+    void aListThatProvesTooLongIsRefused() {
+        Listed server(Turn, trace::Level::Off, 200);
+        server.finish(server.reader);
+        server.ask(server.reader, 2, watchedList);
+        QVERIFY(server.finish(server.reader) > 1);
+        const codec::ReplyHeader header{2, server.replica().tree().lastZxid(), tree::ErrorCode::MarshallingError};
+        QCOMPARE(server.last(server.reader), codec::encodeReply(header, 8, {}).substr(codec::LengthSize));
+    }
+
+    /// The second read begins after the write, so it sees the new child and its watch has not fired.
+    void oneAnswerIsMadeAtATime() {
+        Listed server;
+        const ConnectionId second = server.client(10000);
+        server.finish(server.reader);
+        server.ask(server.reader, 2, watchedList);
+        server.ask(second, 2, watchedList);
+        server.write(create("/p/new"));
+        server.finish(second);
+        QCOMPARE(codec::decodeReplyHeader(server.last(server.reader))->xid, -1);
+        QCOMPARE(codec::decodeReplyBody(server.last(second), 8)->children.back(), std::string("new"));
+        server.write(create("/p/newer"));
+        QCOMPARE(codec::decodeReplyHeader(server.last(second))->xid, -1);
+    }
+
+    void theReadsOfClientsThatHaveLeftAreDropped() {
+        Listed server;
+        const ConnectionId second = server.client(10000);
+        server.finish(server.reader);
+        for (const ConnectionId id : {server.reader, second})
+            server.ask(id, 2, codec::GetChildrenRequest{"/p"});
+        for (const ConnectionId id : {second, server.reader})
+            server.feed(ClientClosed{id});
+        QVERIFY(!server.replica().hasChores());
+        QCOMPARE(server.replica().outstanding(), std::size_t{0});
+    }
+
+    void manyEventsBehindALongReadHoldBackCommits() {
+        Listed server;
+        const std::string path = "/" + std::string(10'000, 'x');
+        server.write(create(path));
+        server.finish(server.reader);
+        server.ask(server.reader, 1, codec::AddWatchRequest{path, 0});
+        server.finish(server.reader);
+        server.begin(codec::MultiReadRequest{{100, watchedList}});
+        const std::size_t before = server.received(server.reader).size();
+        std::size_t writes = 0;
+        for (; !server.replica().preparesCommit() && writes < 1000; ++writes)
+            server.write(tree::SetDataRequest{path, {}});
+        QVERIFY(writes > 400 && writes < 450);
+        server.finish(server.reader);
+        QVERIFY(server.received(server.reader).size() - before > writes * path.size());
+        QVERIFY(!server.closed(server.reader));
+    }
+
+    void listsOfLongNamesBetweenTwoWritesAreAnswered_data() {
+        QTest::addColumn<bool>("grows");
+        QTest::newRow("the second write waits") << false;
+        QTest::newRow("the names come while it is under way") << true;
+    }
+    void listsOfLongNamesBetweenTwoWritesAreAnswered() {
+        QFETCH(bool, grows);
+        Listed server(16 * Turn);
+        server.write(create("/long"));
+        server.finish(server.reader);
+        server.holdDisk(grows);
+        for (char name = 'a'; name <= 'z'; ++name)
+            server.write(create("/long/" + std::string(10'000, name)));
+        server.holdDisk(true);
+        server.ask(server.reader, 1, tree::SetDataRequest{"/", {}});
+        for (int i = 0; i < 7; ++i)
+            server.ask(server.reader, 2, codec::GetChildrenRequest{"/long"});
+        server.ask(server.reader, 3, tree::SetDataRequest{"/", {}});
+        server.feed(ClientTurn{server.reader});
+        server.holdDisk(false);
+        QCOMPARE(server.replica().outstanding() == 0, grows);
+        server.finish(server.reader);
+        QCOMPARE(codec::decodeReplyHeader(server.last(server.reader))->xid, 3);
+    }
+
+    void aShorterReadPassesLongerOnesThatWait() {
+        Listed server;
+        server.finish(server.reader);
+        std::vector<ConnectionId> crowd;
+        const codec::MultiReadRequest lists{{10, watchedList}};
+        for (int i = 0; i < 20; ++i) {
+            server.ask(crowd.emplace_back(server.client(10000)), 1, lists);
+            server.finish(crowd.back());
+        }
+        for (const ConnectionId id : crowd)
+            server.ask(id, 2, lists);
+        server.ask(server.reader, 2, watchedList);
+        while (server.replica().awaitsChores(server.reader))
+            server.feed(ClientTurn{});
+        QVERIFY(server.replica().outstanding() >= 18);
+    }
+
+    void aReadThatTheTraceRecordsIsAnsweredAtOnce() {
+        Listed server(Turn, trace::Level::Protocol);
+        server.finish(server.reader);
+        server.ask(server.reader, 2, watchedList);
+        codec::ReplyBody body;
+        body.children = server.replica().tree().children("/p");
+        QCOMPARE(server.traced<trace::ClientReturn>().back().content, codec::contentHash(8, body));
+    }
+
+    /// Each client keeps the number of children by its lists and its events, whose order must tell the truth: a list
+    /// contains the changes of all events before it, and of none behind it.
+    void listsAndEventsComeInTheOrderOfTheLog() {
+        for (std::uint64_t seed = 1; seed <= 30; ++seed) {
+            Rng random(seed);
+            Listed server;
+            std::vector<ConnectionId> clients;
+            for (int i = 0; i < 5; ++i)
+                server.ask(clients.emplace_back(server.client(10000)), 0, codec::AddWatchRequest{"/p", 1});
+            const auto child = create("/p/n", tree::CreateMode::PersistentSequential);
+            int lists = 0;
+            for (int i = 0; i < 300; ++i) {
+                const ConnectionId who = clients[random.below(clients.size())];
+                const std::uint64_t what = random.below(20);
+                if (what == 0) server.ask(who, 2, codec::GetChildrenRequest{"/p"}), ++lists;
+                if (what == 1) server.ask(who, 1, child);
+                if (what == 2) server.write(tree::MultiRequest{{random.below(30), child}});
+                if (what > 2) server.feed(ClientTurn{what < 10 ? who : ConnectionId{}});
+            }
+            for (std::size_t i = 0; i < 100; ++i)  // a commit hides the turnsOver() of the step before
+                server.finish(clients[i % clients.size()]);
+            for (const ConnectionId id : clients)
+                lists -= trueLists(server.received(id));
+            QVERIFY2(lists == 0, qPrintable(QString::number(seed)));
+        }
+    }
+
+private:
+    /// Number of the answers with xid 2 that list a child for each event before them, and those of the beginning.
+    static int trueLists(const std::string& received) {
+        codec::FrameReader frames(codec::MaxAnswer);
+        frames.feed(received);
+        frames.next();  // the answer to the connect request
+        std::size_t children = Children;
+        int out = 0;
+        while (const auto payload = frames.next()) {
+            const std::int32_t xid = codec::decodeReplyHeader(*payload)->xid;
+            if (xid == -1) ++children;
+            if (xid == 2 && codec::decodeReplyBody(*payload, 8)->children.size() == children) ++out;
+        }
+        return out;
+    }
+};
+
+QTEST_APPLESS_MAIN(TestLongReads)
+
+}  // namespace tst_long_reads
+
+#include "tst_long_reads.moc"

@@ -1,0 +1,126 @@
+// Tests of the sessions that a leader expires, and of what the trace says about the rights of their clients.
+#include <QTest>
+
+#include "engine/zookeeper/codec/snapshot.h"
+#include "engine/zookeeper/tree/content_hash.h"
+#include "tests/engine/server/replica/lone_server.h"
+
+namespace tst_sessions {
+
+using namespace qs;
+using namespace qs::node;
+
+class TestSessions : public QObject {
+    Q_OBJECT
+private slots:
+    /// As in ZooKeeper, a silent session ends less than a tick after its timeout, at a multiple of a tick
+    /// (zookeeper-protocol.md 7.2). The tick is 500 ms.
+    void aSilentSessionEndsWithinATick() {
+        for (const std::int64_t start : {0, 1, 100, 499, 500}) {
+            Server server(memberOf(1), VirtualTime::ofMs(start));
+            server.passUntil(5001);
+            server.client(4000);
+            server.passUntil(9499);
+            QCOMPARE(server.traced<trace::SessionExpired>().size(), std::size_t{0});
+            server.passUntil(9500);
+            QCOMPARE(server.traced<trace::SessionExpired>().size(), std::size_t{1});
+        }
+    }
+
+    /// The process stood still for 3 s, and clients sent their pings to other servers meanwhile.
+    void theTimeInWhichALeaderStoodStillDoesNotCount() {
+        Server server;
+        server.passUntil(5001);
+        server.client(1000);
+        const auto expired = [&server] { return server.traced<trace::SessionExpired>().size(); };
+        server.at(8300);
+        server.feed(zab::Input{zab::TimerFired{TimerKind::SessionTick}});
+        QCOMPARE(expired(), std::size_t{0});
+        server.passUntil(8800);  // the other servers have a tick in which to report them
+        QCOMPARE(expired(), std::size_t{0});
+        server.passUntil(10500);
+        QCOMPARE(expired(), std::size_t{1});
+    }
+
+    /// Without TTL znodes, server 255 gives its sessions ids that would else stand for a time to live.
+    void ephemeralsOfServer255EndWithTheirSession() {
+        ReplicaConfig config = standalone();
+        config.rules.extendedTypes = false;
+        config.zab.self = NodeId{NodeId::Max};
+        config.zab.membership = {};
+        config.zab.membership.voters.insert(config.zab.self);
+        Server server(config);
+        const ConnectionId client = server.client(4000);
+        server.ask(client, 1, tree::CreateRequest{"/e", tree::Data("x"), *tree::openAcl(), 1});
+        const tree::Tree& tree = server.replica().tree();
+        QVERIFY(tree.find("/e"));
+        const SessionId session = tree.find("/e")->owner;
+        QVERIFY(tree::statOf(*tree.find("/e")).ephemeralOwner == session);
+        const auto restored = codec::decodeSnapshot(codec::encodeSnapshot(tree), tree.lastZxid(), false);
+        QCOMPARE(restored->ephemeralsOf(session), std::vector<std::string>{"/e"});
+        server.passUntil(9000);
+        QVERIFY(!server.replica().tree().find("/e"));
+    }
+
+    /// The client is told that its write is done, so the znode must live on for its whole time.
+    void aWriteUnderWayKeepsAZnodeWithATimeToLive() {
+        Server server;
+        const ConnectionId client = server.client(40000);
+        server.ask(client, 1,
+                   tree::CreateRequest{"/t", tree::Data("x"), *tree::openAcl(), 5, tree::CreateForm::CreateTtl, 1000});
+        QVERIFY(server.replica().tree().find("/t"));
+        server.at(5000);
+        server.holdDisk(true);
+        server.ask(client, 2, tree::SetDataRequest{"/t", tree::Data("y")});
+        server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
+        server.holdDisk(false);
+        QVERIFY(server.replica().tree().find("/t"));
+    }
+
+    /// Its clock is an hour ahead of that of the leader before it.
+    void aNewLeaderGivesAZnodeItsWholeTimeToLive() {
+        auto txn = std::make_shared<tree::Txn>();
+        txn->zxid = Zxid::of(Epoch{1}, 1);
+        txn->timeMs = Midnight - 3'600'000;
+        txn->body = tree::CreateTxn{"/t", tree::Data("x"), tree::openAcl(), tree::ZnodeKind::Ttl, 1, 5000};
+        zab::DurableState disk;
+        disk.acceptedEpoch = disk.currentEpoch = Epoch{1};
+        disk.history.append(txn);
+        Server server(standalone(), {}, disk);
+        for (const std::int64_t ms : {1, 5000, 5001}) {
+            server.at(ms);
+            server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
+            QCOMPARE(server.replica().tree().find("/t") != nullptr, ms <= 5000);
+        }
+    }
+
+    void theTraceNamesTheSuperuser() {
+        ReplicaConfig config = standalone();
+        config.superDigest = tree::digestIdentity("super:secret");
+        Server server(config);
+        const ConnectionId client = server.client(4000);
+        for (const char* who : {"ann:secret", "super:secret"})
+            server.ask(client, codec::XidAuth, codec::AuthRequest{0, "digest", tree::Data(who)});
+        const auto proved = server.traced<trace::Authenticated>();
+        QCOMPARE(proved.size(), std::size_t{2});
+        QCOMPARE(proved[0].identity, tree::identityHash("digest", tree::digestIdentity("ann:secret")));
+        QCOMPARE(proved[1].identity, tree::identityHash(tree::SuperScheme, ""));
+    }
+
+    void withoutAccessControlEverybodyIsTheSuperuser() {
+        ReplicaConfig config = standalone();
+        config.rules.skipAcl = true;
+        Server server(config);
+        const ConnectionId client = server.open();
+        const auto proved = server.traced<trace::Authenticated>();
+        QCOMPARE(proved.size(), std::size_t{1});
+        QVERIFY(proved[0].connection == client);
+        QCOMPARE(proved[0].identity, tree::identityHash(tree::SuperScheme, ""));
+    }
+};
+
+QTEST_APPLESS_MAIN(TestSessions)
+
+}  // namespace tst_sessions
+
+#include "tst_sessions.moc"

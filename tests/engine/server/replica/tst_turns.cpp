@@ -1,0 +1,703 @@
+// Tests of the work and the memory that one client can cost in one step of a replica.
+#include <QTest>
+
+#include "engine/base/rng.h"
+#include "tests/engine/server/replica/ensemble.h"
+
+namespace tst_turns {
+
+using namespace qs;
+using namespace qs::node;
+
+namespace {
+
+constexpr std::size_t Turn = 64 * 1024;
+constexpr std::size_t Large = 80 * 1024;  ///< size of the znode /large, in bytes; more than a turn
+
+/// A server with turns, the znode /large, and two clients.
+struct Turns {
+    Server server;
+    ConnectionId greedy;
+    ConnectionId other;
+
+    explicit Turns(std::size_t maxFrame = codec::MaxFrame)
+        : server([maxFrame] {
+              ReplicaConfig config = standalone();
+              config.turn = Turn;
+              config.maxFrame = maxFrame;
+              return config;
+          }()),
+          greedy(server.client(10000)),
+          other(server.client(10000)) {
+        server.ask(other, 1, tree::CreateRequest{"/large", tree::Data(std::string(Large, 'x')), *tree::openAcl()});
+        goOn(other);
+    }
+
+    void goOn(ConnectionId client) { server.feed(ClientTurn{client}); }
+    /// Lets the server do all its chores, and returns the number of turns.
+    int doChores() {
+        int turns = 0;
+        for (; server.replica().hasChores(); ++turns)
+            goOn({});
+        return turns;
+    }
+    /// A multi that creates the znodes /0, /1 and so on.
+    static tree::MultiRequest creates(int count, tree::CreateMode mode = tree::CreateMode::Persistent) {
+        tree::MultiRequest out;
+        for (int i = 0; i < count; ++i)
+            out.parts.emplace_back(
+                tree::CreateRequest{"/" + std::to_string(i), {}, *tree::openAcl(), static_cast<std::int32_t>(mode)});
+        return out;
+    }
+    /// Sends `count` equal requests in one packet, with xids from 1.
+    void ask(int count, const codec::Request& request) {
+        std::string packet;
+        for (int xid = 1; xid <= count; ++xid)
+            packet += codec::encodeRequest(xid, request);
+        server.send(greedy, packet);
+    }
+    /// Headers of all answers that the client has got.
+    std::vector<codec::ReplyHeader> answers(ConnectionId client) {
+        codec::FrameReader frames(codec::MaxAnswer);
+        frames.feed(server.received(client));
+        frames.next();  // the answer to the connect request
+        std::vector<codec::ReplyHeader> out;
+        while (const auto payload = frames.next())
+            out.push_back(codec::decodeReplyHeader(*payload).value());
+        return out;
+    }
+    std::size_t answered(ConnectionId client) { return answers(client).size(); }
+};
+
+tree::MultiRequest sequentials(std::uint64_t count, bool ephemeral) {
+    const auto mode = ephemeral ? tree::CreateMode::EphemeralSequential : tree::CreateMode::PersistentSequential;
+    return {{count, tree::CreateRequest{"/n", {}, *tree::openAcl(), static_cast<std::int32_t>(mode)}}};
+}
+
+}  // namespace
+
+class TestTurns : public QObject {
+    Q_OBJECT
+
+private slots:
+    void largeAnswersAreMadeOneByOne() {
+        Turns t;
+        t.ask(50, codec::GetDataRequest{"/large"});
+        QCOMPARE(t.answered(t.greedy), std::size_t{1});
+        QCOMPARE(t.server.replica().turnsOver(), std::vector<ConnectionId>{t.greedy});
+        t.server.ask(t.other, 2, codec::ExistsRequest{"/large"});
+        QCOMPARE(t.answered(t.other), std::size_t{2});
+        for (std::size_t turn = 2; turn <= 50; ++turn) {
+            t.goOn(t.greedy);
+            QCOMPARE(t.answered(t.greedy), turn);
+        }
+        std::int32_t xid = 0;
+        for (const codec::ReplyHeader& each : t.answers(t.greedy))
+            QCOMPARE(each.xid, ++xid);
+    }
+
+    void smallRequestsAreWork() {
+        Turns t;
+        t.ask(1000, codec::ExistsRequest{"/"});
+        const std::size_t first = t.answered(t.greedy);
+        QVERIFY2(first > 10 && first <= Turn / 512, qPrintable(QString::number(first)));
+    }
+
+    void lookingAtZnodesIsWork() {
+        Turns t;
+        t.server.ask(t.other, 2, Turns::creates(2000));
+        t.doChores();
+        t.ask(10, codec::GetChildrenRequest{"/"});
+        QCOMPARE(t.answered(t.greedy), std::size_t{1});
+    }
+
+    /// The end of a write lets the reads behind it go on, but not beyond the turn of their client.
+    void readsBehindAWriteWaitForTheirTurn() {
+        Turns t;
+        t.server.holdDisk(true);
+        std::string packet = codec::encodeRequest(1, tree::SetDataRequest{"/", tree::Data("x")});
+        for (int xid = 2; xid <= 40; ++xid)
+            packet += codec::encodeRequest(xid, codec::GetDataRequest{"/large"});
+        t.server.send(t.greedy, packet);
+        QCOMPARE(t.answered(t.greedy), std::size_t{0});
+        t.server.holdDisk(false);
+        QCOMPARE(t.answered(t.greedy), std::size_t{2});
+        t.server.ask(t.other, 2, tree::SetDataRequest{"/", tree::Data("y")});
+        QCOMPARE(t.answered(t.greedy), std::size_t{2});
+        t.goOn(t.greedy);
+        QCOMPARE(t.answered(t.greedy), std::size_t{3});
+    }
+
+    void anAnswerThatNamesAZnodeTooOftenIsRefused_data() {
+        QTest::addColumn<int>("times");
+        QTest::addColumn<int>("error");
+        QTest::newRow("the most") << 16 << 0;
+        QTest::newRow("more") << 17 << static_cast<int>(tree::ErrorCode::MarshallingError);
+    }
+    void anAnswerThatNamesAZnodeTooOftenIsRefused() {
+        QFETCH(int, times);
+        QFETCH(int, error);
+        Turns t(Large + 512);
+        const std::vector<codec::MultiReadRequest::Part> parts(static_cast<std::size_t>(times),
+                                                               codec::GetDataRequest{"/large"});
+        t.ask(1, codec::MultiReadRequest{parts});
+        QCOMPARE(t.answered(t.greedy), std::size_t{1});
+        QCOMPARE(static_cast<int>(t.answers(t.greedy).front().error), error);
+    }
+
+    void anAnswerWithTooLongNamesIsRefused_data() {
+        QTest::addColumn<int>("children");
+        QTest::addColumn<int>("error");
+        QTest::newRow("the most") << 82 << 0;
+        QTest::newRow("more") << 83 << static_cast<int>(tree::ErrorCode::MarshallingError);
+    }
+    void anAnswerWithTooLongNamesIsRefused() {
+        QFETCH(int, children);
+        QFETCH(int, error);
+        Turns t(Large + 512);
+        const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::Ephemeral);
+        t.server.ask(t.other, 2, tree::DeleteRequest{"/large"});
+        for (int i = 0; i < children; ++i) {
+            const std::string path = "/" + std::to_string(100 + i) + std::string(16'000, 'x');
+            t.server.ask(t.greedy, 100 + i, tree::CreateRequest{path, {}, *tree::openAcl(), ephemeral});
+            t.goOn(t.greedy);
+        }
+        const std::vector<codec::Request> lists{codec::GetChildrenRequest{"/"}, codec::GetEphemeralsRequest{"/"},
+                                                codec::MultiReadRequest{{codec::GetChildrenRequest{"/"}}}};
+        for (const codec::Request& each : lists) {
+            t.server.ask(t.greedy, 1, each);
+            t.goOn(t.greedy);
+            QCOMPARE(static_cast<int>(t.answers(t.greedy).back().error), error);
+        }
+    }
+
+    void anAnswerWithTooManyShortNamesIsRefused() {
+        Turns t(Large + 512);
+        t.server.ask(t.other, 2, Turns::creates(1000));
+        t.doChores();
+        t.ask(1, codec::MultiReadRequest{{100, codec::GetChildrenRequest{"/"}}});
+        QVERIFY(t.answers(t.greedy).back().error == tree::ErrorCode::MarshallingError);
+    }
+
+    void ephemeralsThatAreLeftOutAreNotLookedAt() {
+        Turns t;
+        const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::Ephemeral);
+        for (char name = 'a'; name < 'f'; ++name)
+            t.server.ask(t.greedy, 1,
+                         tree::CreateRequest{"/" + std::string(16'000, name), {}, *tree::openAcl(), ephemeral});
+        t.ask(10, codec::GetEphemeralsRequest{"/none"});
+        QCOMPARE(t.answered(t.greedy), std::size_t{5 + 10});
+    }
+
+    void shortWritesCountAsWhatTheyBecome() {
+        const std::vector<tree::Acl> mine{{31, "auth", ""}};
+        const tree::MultiRequest creates{{tree::CreateRequest{"/a", {}, mine}, tree::CreateRequest{"/b", {}, mine},
+                                          tree::CreateRequest{"/c", {}, mine}}};
+        for (const codec::Request& write :
+             std::vector<codec::Request>{creates, tree::SetAclRequest{"/", {3, mine.front()}},
+                                         tree::CreateRequest{tree::statsPath("/"), {}, *tree::openAcl()}}) {
+            Turns t;
+            t.server.ask(t.greedy, codec::XidAuth,
+                         codec::AuthRequest{0, "digest", tree::Data(std::string(20'000, 'u') + ":secret")});
+            t.server.holdDisk(true);
+            t.ask(10, write);
+            const Replica& replica = t.server.replica();
+            QCOMPARE(replica.outstanding(), std::size_t{1});
+            QVERIFY(replica.outstandingBytes() > Turn);
+            t.doChores();
+            t.server.holdDisk(false);
+            QCOMPARE(replica.outstandingBytes(), std::size_t{0});
+            t.server.holdDisk(true);
+            t.goOn(t.greedy);
+            t.server.feed(ClientClosed{t.greedy});
+            QCOMPARE(replica.outstandingBytes(), std::size_t{0});
+        }
+    }
+
+    /// Those under way may have 8 MB.
+    void largeWritesWaitForRoomInTheirOrder() {
+        Turns t;
+        std::vector<ConnectionId> crowd;
+        for (int i = 0; i < 30; ++i)
+            crowd.push_back(t.server.client(10000));
+        t.server.holdDisk(true);
+        for (const ConnectionId id : crowd)
+            t.server.ask(id, static_cast<std::int32_t>(id.value),
+                         tree::SetDataRequest{"/", tree::Data(std::string(1'000'000, 'x'))});
+        t.server.ask(t.other, 2, tree::SetDataRequest{"/", {}});
+        t.ask(1, codec::ExistsRequest{std::string(100'000, '/')});
+        t.goOn(t.greedy);
+        QCOMPARE(t.answered(t.greedy), std::size_t{1});
+        QCOMPARE(t.server.replica().outstanding(), std::size_t{9 + 1});
+        QVERIFY(!t.server.replica().hasChores() && t.server.replica().awaitsChores(crowd.back()));
+        t.server.feed(ClientClosed{crowd[20]});
+        const std::size_t first = t.server.logged().size();
+        t.server.holdDisk(false);
+        QCOMPARE(t.doChores(), 20);
+        QVERIFY(std::is_sorted(t.server.logged().begin() + static_cast<std::ptrdiff_t>(first), t.server.logged().end(),
+                               [](const auto& a, const auto& b) { return a->cxid < b->cxid; }));
+        QCOMPARE(t.answered(crowd.back()), std::size_t{1});
+    }
+
+    /// It is validated, applied to the leader's own tree, and applied in advance of its commit.
+    void aLongWriteTakesTurnsAndNobodySeesAPartOfIt() {
+        Turns t;
+        t.server.holdDisk(true);
+        t.ask(1, Turns::creates(2560));
+        QVERIFY(t.server.replica().delaysWrites() && !t.server.replica().preparesCommit());
+        int turns = 0;
+        for (; t.server.replica().hasChores(); ++turns) {
+            t.server.ask(t.other, 2, codec::ExistsRequest{"/0"});
+            QVERIFY(t.answers(t.other).back().error == tree::ErrorCode::NoNode);
+            t.goOn({});
+        }
+        QCOMPARE(turns, 30);
+        QCOMPARE(t.answered(t.greedy), std::size_t{0});
+        t.server.holdDisk(false);
+        QCOMPARE(t.answered(t.greedy), std::size_t{1});
+        QVERIFY(t.server.replica().tree().find("/2559"));
+    }
+
+    void theEndOfASessionWithManyEphemeralsTakesTurns() {
+        Turns t;
+        const std::size_t before = t.server.replica().tree().size();
+        t.ask(1, Turns::creates(2560, tree::CreateMode::Ephemeral));
+        t.doChores();
+        t.goOn(t.greedy);
+        t.server.holdDisk(true);
+        t.ask(1, tree::CloseSessionRequest{});
+        QVERIFY(t.doChores() >= 20);
+        QCOMPARE(t.server.replica().tree().size(), before + 2560);
+        t.server.holdDisk(false);
+        QCOMPARE(t.server.replica().tree().size(), before);
+    }
+
+    /// A turn has 256 changes, of which a path of 16,000 bytes takes 126.
+    void longPathsAreMoreWork() {
+        Turns t;
+        const std::size_t before = t.server.replica().tree().size();
+        const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::EphemeralSequential);
+        for (int i = 0; i < 5; ++i) {
+            t.ask(1, tree::MultiRequest{
+                         {30, tree::CreateRequest{"/" + std::string(16'000, 'x'), {}, *tree::openAcl(), ephemeral}}});
+            t.goOn(t.greedy);
+            QVERIFY(t.doChores() >= 2 * 10);
+            t.goOn(t.greedy);
+        }
+        t.ask(1, tree::CloseSessionRequest{});
+        QVERIFY(t.doChores() >= 50);
+        QCOMPARE(t.server.replica().tree().size(), before);
+    }
+
+    void theUsageOfANewQuotaIsCountedInTurns() {
+        Turns t;
+        t.server.ask(t.other, 2, Turns::creates(18'000));
+        t.goOn(t.other);
+        t.doChores();
+        t.server.holdDisk(true);
+        t.ask(1, tree::CreateRequest{tree::statsPath("/"), {}, *tree::openAcl()});
+        t.goOn(t.greedy);
+        QVERIFY(t.doChores() >= 1 + 2 * 3);
+        t.server.holdDisk(false);
+        const tree::Tree& tree = t.server.replica().tree();
+        QCOMPARE(tree.quotaUsage("/").count, static_cast<std::int64_t>(tree.size()));
+    }
+
+    void anObserverAppliesALongTransactionInTurns() {
+        Ensemble e(3, 1024, 1);
+        const NodeId observer{4};
+        const ConnectionId greedy = e.client(observer);
+        const std::size_t before = e.at(observer).tree().size();
+        const auto takesTurns = [&](const codec::Request& write, std::size_t sizeUntilThen) {
+            e.ask(greedy, 1, write);
+            while (e.doChore(e.leader())) {
+            }
+            int turns = 0;
+            for (; e.at(observer).tree().size() == sizeUntilThen && e.at(observer).preparesCommit(); ++turns)
+                e.doChore(observer);
+            QVERIFY(turns >= 10);
+            QCOMPARE(e.at(observer).tree().digest(), e.at(e.leader()).tree().digest());
+        };
+        takesTurns(sequentials(40, true), before);
+        takesTurns(tree::CloseSessionRequest{}, before + 40);
+        QCOMPARE(e.answers(greedy).size(), std::size_t{2});
+    }
+
+    void noPacketOvertakesALongTransactionAtAnObserver() {
+        Ensemble e(3, 1024, 1);
+        const ConnectionId reader = e.client(NodeId{4});
+        e.ask(e.client(e.leader()), 1, sequentials(40, false));
+        while (e.doChore(e.leader())) {
+        }
+        e.ask(reader, 1, codec::SyncRequest{"/"});
+        QCOMPARE(e.answers(reader).size(), std::size_t{1});
+        QCOMPARE(e.at(NodeId{4}).tree().digest(), e.at(e.leader()).tree().digest());
+    }
+
+    void nothingOvertakesALongWrite_data() {
+        QTest::addColumn<int>("what");
+        QTest::newRow("a write") << 0;
+        QTest::newRow("a sync") << 1;
+        QTest::newRow("the end of its session") << 2;
+        QTest::newRow("a scan") << 3;
+    }
+    void nothingOvertakesALongWrite() {
+        QFETCH(int, what);
+        Turns t;
+        const std::size_t before = t.server.logged().size();
+        t.ask(1, Turns::creates(2000));
+        if (what == 0) t.server.ask(t.other, 2, tree::CreateRequest{"/0", {}, *tree::openAcl()});
+        if (what == 1) t.server.ask(t.other, 2, codec::SyncRequest{"/"});
+        if (what == 2) t.server.feed(ExpireSession{t.server.logged().front()->session});
+        if (what == 3) t.server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
+        QCOMPARE(t.answered(t.other), std::size_t{1});
+        t.doChores();
+        QVERIFY(std::holds_alternative<tree::MultiTxn>(t.server.logged().at(before)->body));
+        QVERIFY(what != 0 || t.answers(t.other).back().error == tree::ErrorCode::NodeExists);
+        QCOMPARE(t.answered(t.other), std::size_t{what < 2 ? 2U : 1U});
+    }
+
+    /// A turn has four changes. Chores are done in any order, commits come in the middle of them, and links break.
+    void anEnsembleWithTurnsEndsWithTheTreeOfItsLog() {
+        for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+            Rng random(seed);
+            Ensemble e(3, 1024, 1);
+            const auto anyNode = [&] { return NodeId{static_cast<std::uint8_t>(1 + random.below(4))}; };
+            std::vector<ConnectionId> clients{e.client(e.leader())};
+            for (std::int32_t xid = 1; xid <= 150; ++xid) {
+                const ConnectionId who = clients[random.below(clients.size())];
+                const std::uint64_t what = random.below(20);
+                if (what < 2) clients.push_back(e.client(anyNode(), what == 0 ? SessionId{} : e.session(who)));
+                if (what == 2) e.ask(who, xid, tree::CloseSessionRequest{});
+                if (what == 3) e.ask(who, xid, codec::SyncRequest{"/"});
+                if (what == 4) e.hold(NodeId{1}, e.leader()), e.hold(NodeId{2}, e.leader());
+                if (what == 5 || what == 6) e.release();
+                if (what == 7 && random.chance(1, 3))
+                    e.release(), e.breakLink(random.chance(1, 2) ? NodeId{1} : NodeId{4});
+                if (what >= 8 && what < 12) e.ask(who, xid, sequentials(random.below(20), random.chance(1, 2)));
+                if (what >= 12) e.doChore(anyNode());
+            }
+            e.release();
+            while (e.doChore(NodeId{1}) || e.doChore(NodeId{2}) || e.doChore(NodeId{3}) || e.doChore(NodeId{4})) {
+            }
+            const zab::History& history = e.at(e.leader()).peer().core().history();
+            tree::Tree plain = history.base().tree;
+            for (std::size_t i = 0; i < history.log().size(); ++i) {
+                const tree::Txn& txn = *history.log()[i];
+                for (const tree::Outcome& part : plain.apply(txn).parts)
+                    QVERIFY(part.code == tree::ErrorCode::Ok);
+                QVERIFY(txn.treeDigest == 0 || txn.treeDigest == plain.digest());
+            }
+            for (const NodeId node : {NodeId{1}, NodeId{2}, NodeId{3}, NodeId{4}}) {
+                QCOMPARE(e.at(node).tree().digest(), plain.digest());
+                QCOMPARE(e.at(node).outstanding(), std::size_t{0});
+            }
+        }
+    }
+
+    void aReadDoesNotSeeALaterWriteOfItsConnection_data() {
+        QTest::addColumn<int>("reads");
+        QTest::newRow("more than a turn") << 3;
+        QTest::newRow("so many that the write waits") << 40;
+    }
+    void aReadDoesNotSeeALaterWriteOfItsConnection() {
+        QFETCH(int, reads);
+        Turns t;
+        t.server.holdDisk(true);
+        t.server.ask(t.greedy, 1, tree::SetDataRequest{"/", tree::Data("x")});
+        for (int i = 0; i < reads; ++i)
+            t.server.ask(t.greedy, 2, codec::GetDataRequest{"/large"});
+        t.server.ask(t.greedy, 3, tree::DeleteRequest{"/large"});
+        t.server.ask(t.greedy, 4, codec::SyncRequest{"/"});
+        t.server.holdDisk(false);
+        QVERIFY(t.answered(t.greedy) < 10);
+        for (int i = 0; i < reads; ++i)
+            t.goOn(t.greedy);
+        QCOMPARE(t.answered(t.greedy), static_cast<std::size_t>(reads + 3));
+        for (const codec::ReplyHeader& each : t.answers(t.greedy))
+            QVERIFY(each.error == tree::ErrorCode::Ok);
+    }
+
+    void readsThatHaveGrownBeforeAWriteEndTheConnection() {
+        Turns t;
+        t.server.holdDisk(true);
+        t.server.ask(t.greedy, 1, tree::SetDataRequest{"/", tree::Data(std::string(1'000'000, 'x'))});
+        t.goOn(t.greedy);
+        for (int i = 0; i < 500; ++i)
+            t.server.ask(t.greedy, 2, codec::GetDataRequest{"/"});
+        t.server.ask(t.greedy, 3, tree::DeleteRequest{"/large"});
+        t.server.holdDisk(false);
+        QVERIFY(t.server.closed(t.greedy));
+        QVERIFY(t.answered(t.greedy) < 20);
+    }
+
+    /// The sync has its outcome before the reads have their turns.
+    void readsBeforeASyncTakeTurnsAndZxidsDoNotFall() {
+        Turns t;
+        t.server.holdDisk(true);
+        t.server.ask(t.greedy, 1, tree::SetDataRequest{"/", tree::Data("x")});
+        for (int i = 0; i < 4; ++i)
+            t.server.ask(t.greedy, 2, codec::GetDataRequest{"/large"});
+        t.server.ask(t.greedy, 3, codec::SyncRequest{"/"});
+        t.server.holdDisk(false);
+        QCOMPARE(t.answered(t.greedy), std::size_t{2});
+        t.server.ask(t.other, 2, tree::SetDataRequest{"/", {}});
+        for (int i = 0; i < 4; ++i)
+            t.goOn(t.greedy);
+        const auto answers = t.answers(t.greedy);
+        QCOMPARE(answers.back().xid, 3);
+        QVERIFY(std::ranges::is_sorted(answers, {}, &codec::ReplyHeader::zxid));
+    }
+
+    void largeSyncsBehindReadsTakeNoRoomOfWrites() {
+        Turns t;
+        for (int i = 0; i < 10; ++i) {
+            const ConnectionId deaf = t.server.client(10000);
+            t.server.holdDisk(true);
+            t.server.ask(deaf, 1, tree::SetDataRequest{"/", {}});
+            for (int read = 0; read < 3; ++read)
+                t.server.ask(deaf, 2, codec::GetDataRequest{"/large"});
+            t.server.ask(deaf, 3, codec::SyncRequest{std::string(1'000'000, '/')});
+            t.server.holdDisk(false);
+        }
+        t.server.ask(t.other, 2, tree::SetDataRequest{"/", tree::Data(std::string(Large, 'x'))});
+        QCOMPARE(t.answered(t.other), std::size_t{2});
+    }
+
+    void readsThatGrowWhileAWriteIsHeldAreEstimatedAnew() {
+        Turns t;
+        t.server.holdDisk(true);
+        t.server.ask(t.greedy, 1, tree::SetDataRequest{"/", {}});
+        for (int i = 0; i < 8; ++i)
+            t.server.ask(t.greedy, 2, codec::GetDataRequest{"/large"});
+        t.server.ask(t.greedy, 3, tree::SetDataRequest{"/", {}});
+        for (int i = 0; i < 20; ++i)
+            t.server.ask(t.greedy, 4, codec::GetDataRequest{"/zookeeper"});
+        t.server.ask(t.greedy, 5, tree::SetDataRequest{"/", {}});
+        t.server.holdDisk(false);
+        t.server.ask(t.other, 2, tree::SetDataRequest{"/zookeeper", tree::Data(std::string(1'000'000, 'x'))});
+        for (int i = 0; i < 40; ++i)
+            t.goOn(t.greedy);
+        QCOMPARE(t.answered(t.greedy), std::size_t{31});
+    }
+
+    /// A turn of 1 KB leaves room for 128 KB of them.
+    void theWritesThatClosedConnectionsLeaveHaveALimit() {
+        Ensemble e(3, 1024);
+        const NodeId follower{1};
+        std::vector<ConnectionId> clients;
+        for (int i = 0; i < 4; ++i)
+            clients.push_back(e.client(follower));
+        e.create(clients[3], 1, "/known");
+        e.hold(follower, e.leader());
+        for (const ConnectionId id : {clients[0], clients[1]}) {
+            e.ask(id, 1, tree::SetDataRequest{"/", tree::Data(std::string(100'000, 'x'))});
+            e.leave(id);
+        }
+        e.create(clients[2], 1, "/new");
+        e.create(clients[3], 2, "/small");
+        QVERIFY(e.at(follower).awaitsChores(clients[2]) && !e.at(follower).awaitsChores(clients[3]));
+        QVERIFY(!e.at(follower).hasChores());
+        e.release();
+        while (e.doChore(follower) || e.doChore(e.leader())) {
+        }
+        QCOMPARE(e.answers(clients[2]), std::vector<std::string>{"1 0 /new"});
+    }
+
+    void aShortWriteWaitsForOneLongWriteAtMost() {
+        Ensemble e(3, 1024);
+        const ConnectionId greedy = e.client(e.leader());
+        const ConnectionId other = e.client(NodeId{1});
+        for (std::int32_t xid = 1; xid <= 5; ++xid)
+            e.ask(greedy, xid, sequentials(20, false));
+        e.create(other, 1, "/short");
+        e.create(greedy, 6, "/own");
+        while (e.doChore(e.leader())) {
+        }
+        const tree::Tree& tree = e.at(e.leader()).tree();
+        QVERIFY(tree.find("/n0000000021")->czxid > tree.find("/short")->czxid);
+        QVERIFY(tree.find("/n0000000100")->czxid < tree.find("/own")->czxid);
+    }
+
+    void theQueuedWritesOfAClientThatHasLeftAreDropped() {
+        Ensemble e(3, 1024);
+        const ConnectionId greedy = e.client(e.leader());
+        const std::size_t before = e.at(e.leader()).tree().size();
+        for (std::int32_t xid = 1; xid <= 5; ++xid)
+            e.ask(greedy, xid, sequentials(20, false));
+        e.leave(greedy);
+        while (e.doChore(e.leader())) {
+        }
+        QCOMPARE(e.at(e.leader()).tree().size(), before + 20);
+    }
+
+    /// The client has tried a follower first, whose REVALIDATE waits.
+    void aSessionThatMovesToTheLeaderStaysThere() {
+        Ensemble e(3, 1024);
+        const ConnectionId greedy = e.client(e.leader());
+        const SessionId session = e.session(e.client(NodeId{2}));
+        e.ask(greedy, 1, sequentials(20, false));
+        e.create(e.client(NodeId{1}, session), 1, "/old");
+        const ConnectionId last = e.client(e.leader(), session);
+        e.create(last, 1, "/new");
+        while (e.doChore(e.leader())) {
+        }
+        QCOMPARE(e.answers(last), std::vector<std::string>{"1 0 /new"});
+    }
+
+    void aQueuedRequestIsLostWithItsLink() {
+        Ensemble e(3, 1024);
+        const ConnectionId atLeader = e.client(e.leader());
+        const ConnectionId atFollower = e.client(NodeId{1});
+        e.ask(atLeader, 1, sequentials(20, false));
+        e.create(atFollower, 1, "/late");
+        e.breakLink(NodeId{1});
+        while (e.doChore(e.leader())) {
+        }
+        QCOMPARE(e.at(e.leader()).outstanding(), std::size_t{0});
+        QVERIFY(!e.at(e.leader()).tree().find("/late"));
+    }
+
+    /// A znode that changes before its watch is restored has its event all the same.
+    void watchesAreRestoredAndFreedInTurns() {
+        Turns t;
+        codec::SetWatchesRequest all;
+        for (int i = 0; i < 5000; ++i)
+            all.exist.push_back("/" + std::to_string(i));
+        t.ask(1, all);
+        t.server.ask(t.other, 2, tree::CreateRequest{"/4999", {}, *tree::openAcl()});
+        int turns = 0;
+        for (; t.answered(t.greedy) < 2; ++turns)
+            t.goOn(t.greedy);
+        QVERIFY(turns > 20);
+        QCOMPARE(t.answers(t.greedy).front().xid, -1);
+        QCOMPARE(t.server.word("wchs"), std::string("1 connections watching 4999 paths\nTotal watches:4999\n"));
+        t.server.feed(ClientClosed{t.greedy});
+        QVERIFY(t.doChores() > 20);
+        QCOMPARE(t.server.word("wchs"), std::string("0 connections watching 0 paths\nTotal watches:0\n"));
+    }
+
+    /// The chores get no turn.
+    void theWatchesOfClientsThatComeAndGoDoNotPileUp() {
+        Turns t;
+        codec::SetWatchesRequest all;
+        for (int i = 0; i < 1000; ++i)
+            all.exist.push_back("/" + std::to_string(i));
+        for (int i = 0; i < 20; ++i) {
+            const ConnectionId id = t.server.client(10000);
+            t.server.ask(id, 1, all);
+            while (t.answered(id) == 0)
+                t.goOn(id);
+            t.server.feed(ClientClosed{id});
+        }
+        const std::string summary = t.server.word("wchs");
+        QVERIFY(std::stoi(summary.substr(summary.rfind(':') + 1)) <= 1000);
+    }
+
+    void watchesHaveALimitInBytes() {
+        ReplicaConfig config = standalone();
+        config.traced = trace::Level::Off;
+        Server server(config);
+        const ConnectionId greedy = server.client(10000);
+        const ConnectionId modest = server.client(10000);
+        int asked = 0;
+        while (!server.closed(greedy) && ++asked < 200) {
+            server.ask(greedy, 1,
+                       codec::ExistsRequest{"/" + std::to_string(asked) + std::string(1'000'000, 'x'), true});
+            server.ask(modest, 1, codec::ExistsRequest{"/" + std::to_string(asked), true});
+        }
+        QVERIFY(asked > 100 && server.closed(greedy) && !server.closed(modest));
+    }
+
+    void containersAreScannedInTurns() {
+        Turns t;
+        t.server.ask(t.other, 2, Turns::creates(2000, tree::CreateMode::Container));
+        t.doChores();
+        t.server.ask(
+            t.greedy, 1,
+            tree::MultiRequest{{tree::CreateRequest{"/999/a", {}, *tree::openAcl()}, tree::DeleteRequest{"/999/a"}}});
+        t.server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
+        QVERIFY(t.server.replica().tree().find("/999"));
+        QVERIFY(t.doChores() > 10);
+        QVERIFY(!t.server.replica().tree().find("/999"));
+        QVERIFY(t.server.replica().tree().find("/998"));
+    }
+
+    void sessionsExpireInTurns() {
+        Turns t;
+        for (int i = 0; i < 2000; ++i)
+            t.server.client(10000);
+        t.server.passUntil(12000);
+        QVERIFY(t.server.replica().tree().sessions().size() > 1000 && t.server.replica().hasChores());
+        t.doChores();
+        QCOMPARE(t.server.replica().tree().sessions().size(), std::size_t{0});
+    }
+
+    void theEventsOfALongWriteLeaveTogetherAndBeforeItsAnswer() {
+        Turns t;
+        t.server.ask(t.greedy, 1, codec::AddWatchRequest{"/", 1});
+        const std::size_t before = t.server.sends();
+        t.server.ask(t.greedy, 2, Turns::creates(2000));
+        t.doChores();
+        t.goOn(t.greedy);
+        QCOMPARE(t.server.sends(), before + 2);
+        QCOMPARE(t.answered(t.greedy), std::size_t{2002});
+        QCOMPARE(t.answers(t.greedy).back().xid, 2);
+    }
+
+    void eventsOfOneStepAreLimited_data() {
+        QTest::addColumn<int>("nameSize");
+        QTest::addColumn<int>("watchers");
+        QTest::addColumn<int>("changes");
+        QTest::addColumn<bool>("closed");
+        QTest::newRow("short names") << 1 << 100 << 5000 << true;
+        QTest::newRow("long names") << 16'000 << 50 << 100 << true;
+        QTest::newRow("a crowd with few events each") << 16'000 << 300 << 10 << false;
+    }
+    /// One answer of the disk commits all changes. A client with one event among the last of them gets it.
+    void eventsOfOneStepAreLimited() {
+        QFETCH(int, nameSize);
+        QFETCH(int, watchers);
+        QFETCH(int, changes);
+        ReplicaConfig config = standalone();
+        config.traced = trace::Level::Off;
+        Server server(config);
+        const ConnectionId writer = server.client(10000);
+        const std::string path = "/" + std::string(static_cast<std::size_t>(nameSize), 'x');
+        server.ask(writer, 1, tree::CreateRequest{path, {}, *tree::openAcl()});
+        server.ask(writer, 2, codec::AddWatchRequest{"/", 0});
+        ConnectionId watcher;
+        for (int i = 0; i < watchers; ++i)
+            server.ask(watcher = server.client(10000), 1, codec::AddWatchRequest{path, 0});
+        server.holdDisk(true);
+        for (int i = 0; i < changes; ++i)
+            server.ask(writer, 3 + i, tree::SetDataRequest{path, {}});
+        server.ask(writer, 3 + changes, tree::SetDataRequest{"/", {}});
+        server.holdDisk(false);
+        QTEST(server.closed(watcher), "closed");
+        QVERIFY(!server.closed(writer));
+    }
+
+    /// A learner sends all identities of a client with each of its writes, and the leader refuses packets that are too
+    /// long.
+    void identitiesOfAClientAreLimited() {
+        Turns t;
+        const auto authenticate = [&t](std::size_t size, char name) {
+            t.server.ask(t.greedy, codec::XidAuth,
+                         codec::AuthRequest{0, "digest", tree::Data(std::string(size, name) + ":secret")});
+            t.goOn(t.greedy);
+        };
+        authenticate(30'000, 'a');
+        authenticate(30'000, 'b');
+        QVERIFY(!t.server.closed(t.greedy));
+        authenticate(30'000, 'c');
+        QVERIFY(t.server.closed(t.greedy));
+        QVERIFY(t.answers(t.greedy).back().error == tree::ErrorCode::AuthFailed);
+    }
+};
+
+QTEST_APPLESS_MAIN(TestTurns)
+
+}  // namespace tst_turns
+
+#include "tst_turns.moc"

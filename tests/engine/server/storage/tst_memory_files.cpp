@@ -1,0 +1,96 @@
+// Tests of MemoryFiles: what a loss of power may take.
+#include <QTest>
+#include <set>
+
+#include "engine/server/storage/memory_files.h"
+
+namespace tst_memory_files {
+
+using namespace qs;
+using namespace qs::storage;
+
+namespace {
+
+constexpr std::uint64_t Seeds = 40;  ///< enough for every outcome of a few changes to occur
+
+/// Number of seeds with which `name` is there after a loss of power.
+std::uint64_t survivals(const MemoryFiles& files, const std::string& name) {
+    std::uint64_t out = 0;
+    for (std::uint64_t seed = 1; seed <= Seeds; ++seed) {
+        MemoryFiles after = files;
+        Rng rng(seed);
+        after.losePower(rng);
+        out += after.read().contains(name);
+    }
+    return out;
+}
+
+}  // namespace
+
+class TestMemoryFiles : public QObject {
+    Q_OBJECT
+private slots:
+    /// Only the removal itself is durable. The other changes of the directory may still be lost.
+    void aVanishedFileTakesNoOtherWithIt() {
+        MemoryFiles files;
+        files.carryOut(Create{"old"});
+        files.carryOut(SyncDirectory{});
+        files.carryOut(Create{"new"});
+        files.carryOut(Remove{"old"});
+        files.carryOut(Create{"gone"});
+        files.vanish("gone");
+        QVERIFY(!files.read().contains("gone"));
+        QCOMPARE(survivals(files, "gone"), std::uint64_t{0});
+        for (const char* name : {"new", "old"}) {
+            const std::uint64_t count = survivals(files, name);
+            QVERIFY2(count > 0 && count < Seeds, name);
+        }
+    }
+
+    /// Of a write that was not synced, each sector may be on the disk or not, in any order. What was synced stays.
+    void aLossOfPowerTakesAnySectors() {
+        constexpr std::size_t Sector = 512;
+        constexpr std::size_t Before = 100;
+        MemoryFiles files;
+        files.carryOut(Create{"log"});
+        files.carryOut(SyncDirectory{});
+        files.carryOut(Append{"log", std::string(Before, 'a')});
+        files.carryOut(Fsync{"log"});
+        files.carryOut(Append{"log", std::string(4 * Sector - Before, 'b')});
+        std::set<std::string> seen;  // for each outcome a letter a sector: its last byte
+        for (std::uint64_t seed = 1; seed <= 10 * Seeds; ++seed) {
+            MemoryFiles after = files;
+            Rng rng(seed);
+            after.losePower(rng);
+            std::string log = after.read().at("log");
+            QVERIFY(log.starts_with(std::string(Before, 'a')));
+            log.resize(4 * Sector);
+            std::string sectors;
+            for (std::size_t end = Sector; end <= log.size(); end += Sector)
+                sectors += log[end - 1] == 'b' ? 'b' : '-';
+            seen.insert(sectors);
+        }
+        for (const char* outcome : {"----", "b---", "bbb-", "bbbb", "-bbb", "b-bb", "bb-b", "--b-"})
+            QVERIFY2(seen.contains(outcome), outcome);
+    }
+
+    /// The rename may be lost. The file does not come back under its earlier name then, nor does the one that it has
+    /// replaced.
+    void aVanishedFileHasNoEarlierName() {
+        MemoryFiles files;
+        files.carryOut(Create{"log"});
+        files.carryOut(Create{"log.new"});
+        files.carryOut(SyncDirectory{});
+        files.carryOut(Rename{"log.new", "log"});
+        files.vanish("log");
+        QVERIFY(files.read().empty());
+        QCOMPARE(survivals(files, "log"), std::uint64_t{0});
+        QCOMPARE(survivals(files, "log.new"), std::uint64_t{0});
+    }
+};
+
+QTEST_APPLESS_MAIN(TestMemoryFiles)
+
+}  // namespace tst_memory_files
+
+#include "tst_memory_files.moc"

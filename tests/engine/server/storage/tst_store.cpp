@@ -1,0 +1,785 @@
+// Tests the guarantee of the store. Whenever a process or a machine dies, recovery finds the state after one of the
+// ordered operations, and no operation that was reported durable is missing. The repairs that recovery orders may be
+// cut short in turn.
+#include <libdeflate.h>
+
+#include <QTest>
+#include <numeric>
+#include <set>
+
+#include "engine/server/storage/memory_files.h"
+#include "engine/server/storage/recover.h"
+#include "engine/zookeeper/codec/snapshot.h"
+#include "engine/zookeeper/codec/txn_log.h"
+
+namespace tst_store {
+
+using namespace qs;
+
+namespace {
+
+using zab::DurableState;
+
+tree::Tree replayed(const DurableState& state) {
+    tree::Tree tree = state.history.base().tree;
+    for (std::size_t i = 0; i < state.history.log().size(); ++i)
+        tree.apply(*state.history.log()[i]);
+    return tree;
+}
+
+/// Describes a state. Two states with the same description are equal, although their histories may begin with different
+/// snapshots.
+QString summary(const DurableState& state) {
+    const tree::Tree tree = replayed(state);
+    const tree::TxnPtr last = state.history.last();
+    return QString("accepted %1 current %2 last %3 content %4 tree %5 sessions %6 znodes %7 id %8 %9 %10")
+        .arg(state.acceptedEpoch.value)
+        .arg(state.currentEpoch.value)
+        .arg(QString::fromStdString(toString(state.history.lastZxid())))
+        .arg(last ? tree::contentHash(*last) : 0)
+        .arg(tree.digest())
+        .arg(tree.sessions().size())
+        .arg(tree.size())
+        .arg(state.id.value)
+        .arg(state.id.proposedIn.value)
+        .arg(state.id.agreed);
+}
+
+void advance(DurableState& state, const zab::DurableOp& op) {
+    if (const auto* a = std::get_if<zab::AppendTxn>(&op)) state.history.append(a->txn);
+    if (const auto* t = std::get_if<zab::TruncateLog>(&op)) state.history.truncate(t->zxid);
+    if (const auto* s = std::get_if<zab::SaveSnapshot>(&op)) state.history.reset(s->snapshot);
+    if (const auto* e = std::get_if<zab::SaveAcceptedEpoch>(&op)) state.acceptedEpoch = e->epoch;
+    if (const auto* e = std::get_if<zab::SaveCurrentEpoch>(&op)) state.currentEpoch = e->epoch;
+    if (const auto* e = std::get_if<zab::SaveEnsembleId>(&op)) state.id = e->id;
+}
+
+std::string gzipped(const std::string& file) {
+    libdeflate_compressor* const work = libdeflate_alloc_compressor(6);
+    std::string out(libdeflate_gzip_compress_bound(work, file.size()), '\0');
+    out.resize(libdeflate_gzip_compress(work, file.data(), file.size(), out.data(), out.size()));
+    libdeflate_free_compressor(work);
+    return out;
+}
+
+storage::Files afterRepairs(const storage::Files& files, const storage::Steps& repairs) {
+    storage::MemoryFiles disk;
+    for (const auto& [name, bytes] : files) {
+        disk.carryOut(storage::Create{name});
+        disk.carryOut(storage::Append{name, bytes});
+    }
+    for (const storage::Step& step : repairs)
+        disk.carryOut(step.op);
+    return disk.read();
+}
+
+/// Orders random operations as a peer might, and keeps the state after each.
+class Peer {
+public:
+    explicit Peer(std::uint64_t seed) : m_rng(seed) {}
+
+    /// Begins anew with the state that a restarted process has found on its disk.
+    void restart(const DurableState& found) {
+        states = {found};
+        // The peer never truncates below m_floor, because the store guarantees truncations only down to the base
+        // snapshot.
+        m_floor = found.history.base().zxid();
+    }
+    zab::Persist next() {
+        zab::Persist persist{states.size(), invent()};
+        states.push_back(states.back());
+        advance(states.back(), persist.op);
+        return persist;
+    }
+    zab::Snapshot snapshotNow() {
+        const DurableState& now = states.back();
+        m_floor = now.history.lastZxid();
+        return {replayed(now), now.history.last()};
+    }
+    Rng& rng() { return m_rng; }
+
+    std::vector<DurableState> states{DurableState{}};  ///< [n]: state after the persist with id n
+
+private:
+    zab::DurableOp invent() {
+        const DurableState& now = states.back();
+        const Zxid last = now.history.lastZxid();
+        const std::uint64_t dice = m_rng.below(20);
+        if (now.acceptedEpoch.value == 0 || dice == 0)
+            return zab::SaveAcceptedEpoch{Epoch{now.acceptedEpoch.value + 1}};
+        if (dice == 1 && now.currentEpoch < now.acceptedEpoch) return zab::SaveCurrentEpoch{now.acceptedEpoch};
+        if (dice <= 3 && last > m_floor) {
+            const std::uint64_t back = m_rng.below(4);
+            return zab::TruncateLog{std::max(m_floor, Zxid{last.value > back ? last.value - back : 0})};
+        }
+        if (dice == 4) return zab::SaveSnapshot{installed(now)};
+        if (dice == 5) {
+            const std::uint64_t value = ~m_rng.below(1000);
+            return zab::SaveEnsembleId{{value, now.acceptedEpoch, value % 2 == 0}};
+        }
+        return zab::AppendTxn{txnAfter(last, now.acceptedEpoch, replayed(now))};
+    }
+    zab::SnapshotPtr installed(const DurableState& now) {
+        zab::Snapshot snapshot{replayed(now), now.history.last()};
+        for (std::uint64_t n = m_rng.below(4); n > 0; --n) {
+            const auto txn = txnAfter(snapshot.zxid(), now.acceptedEpoch, snapshot.tree);
+            snapshot.tree.apply(*txn);
+            snapshot.last = txn;
+        }
+        m_floor = snapshot.zxid();
+        return std::make_shared<const zab::Snapshot>(std::move(snapshot));
+    }
+    tree::TxnPtr txnAfter(Zxid last, Epoch epoch, tree::Tree tree) {
+        tree::Txn txn;
+        txn.session = SessionId{7};
+        txn.cxid = static_cast<std::int32_t>(m_rng.below(1000));
+        txn.zxid = last.epoch() == epoch ? Zxid{last.value + 1} : Zxid::of(epoch, 1);
+        txn.timeMs = 1767225600000 + static_cast<std::int64_t>(m_rng.below(100000));
+        txn.body = invent(tree);
+        tree.apply(txn);
+        if (!std::holds_alternative<tree::ErrorTxn>(txn.body)) txn.treeDigest = tree.digest();
+        return std::make_shared<const tree::Txn>(txn);
+    }
+    tree::TxnBody invent(const tree::Tree& tree) {
+        const std::string path = "/n" + std::to_string(m_rng.below(8));
+        const tree::Data data = tree::Data(std::string(m_rng.below(40), 'x'));
+        const tree::Znode* znode = tree.find(path);
+        switch (m_rng.below(6)) {
+            case 0:
+                return tree::ErrorTxn{tree::ErrorCode::NoNode};
+            case 1:
+                return tree::CreateSessionTxn{static_cast<std::int32_t>(m_rng.between(1000, 9000))};
+            case 2:
+                if (!znode) break;
+                return tree::DeleteTxn{path};
+            default:
+                if (!znode) break;
+                return tree::SetDataTxn{path, data, znode->version + 1};
+        }
+        if (znode) return tree::ErrorTxn{tree::ErrorCode::NodeExists};
+        tree::CreateTxn create{path, data, tree::openAcl(), tree::ZnodeKind::Persistent, 0, 0};
+        create.parentCversion = tree.find("/")->cversion + 1;
+        if (m_rng.chance(1, 3)) create.kind = tree::ZnodeKind::Ephemeral;
+        return create;
+    }
+
+    Rng m_rng;
+    Zxid m_floor;
+};
+
+/// A machine with one directory. It dies after a given number of file operations.
+class Machine {
+public:
+    explicit Machine(Rng rng) : m_rng(rng) {}
+
+    /// Lets the machine carry out this number of file operations before it dies.
+    void dieAfter(std::uint64_t operations) { m_left = operations; }
+    bool dead() const { return m_left == 0; }
+    /// Carries out the steps until the machine dies. Returns the highest id reported durable; 0: none.
+    std::uint64_t carryOut(const storage::Steps& steps) {
+        std::uint64_t durable = 0;
+        for (const storage::Step& step : steps) {
+            if (dead()) break;
+            --m_left;
+            m_files.carryOut(step.op);
+            if (step.durable != 0) durable = step.durable;
+        }
+        return durable;
+    }
+    void losePower() { m_files.losePower(m_rng); }
+    storage::Files read() const { return m_files.read(); }
+
+private:
+    storage::MemoryFiles m_files;
+    Rng m_rng;
+    std::uint64_t m_left = 0;
+};
+
+constexpr std::uint64_t Ever = ~std::uint64_t{0};
+constexpr std::size_t Sector = 512;  ///< bytes that a disk writes completely or not at all
+
+/// A directory in memory that notes how its files are read.
+class Counted : public storage::Folder {
+public:
+    explicit Counted(storage::Files files) : m_files(std::move(files)) {}
+    Result<std::vector<std::string>> names() const override {
+        std::vector<std::string> out;
+        for (const auto& [name, bytes] : m_files)
+            out.push_back(name);
+        return out;
+    }
+    Result<std::size_t> read(const std::string& name, std::uint64_t offset, std::span<char> into) const override {
+        if (name == bad) return Error{name, "the disk says no"};
+        wasRead.insert(name);
+        largest = std::max(largest, into.size());
+        const std::string& bytes = m_files.at(name);
+        return bytes.copy(into.data(), into.size(), std::min<std::uint64_t>(offset, bytes.size()));
+    }
+
+    std::string bad;
+    mutable std::set<std::string> wasRead;
+    mutable std::size_t largest = 0;  ///< size of the largest read in bytes
+
+private:
+    storage::Files m_files;
+};
+
+}  // namespace
+
+class TestStore : public QObject {
+    Q_OBJECT
+
+private slots:
+    void aNewDirectoryIsANewReplica() {
+        const auto found = storage::recover({});
+        QVERIFY(found.ok());
+        QCOMPARE(summary(found->state), summary(DurableState{}));
+    }
+
+    void whateverDiesTheStateIsOneBehindAnOperation() {
+        int crashes = 0;
+        for (std::uint64_t seed = 1; seed <= Seeds; ++seed) {
+            Peer peer(seed);
+            Machine machine(peer.rng().fork());
+            std::uint64_t durable = 0;  // last durable id, an index into peer.states
+            for (int life = 0; life < 6; ++life) {
+                auto found = start(peer, machine, durable, seed);
+                if (!found) return;
+                peer.restart(found->state);
+                machine.dieAfter(1 + peer.rng().below(60));
+                durable = live(peer, machine, found->store);
+                ++crashes;
+                if (peer.rng().chance(1, 2)) machine.losePower();
+            }
+        }
+        QCOMPARE(crashes, static_cast<int>(Seeds) * 6);
+    }
+
+    void aHoleInTheLogIsRefused() {
+        const auto found = storage::recover(directoryWithLog({1, 2, 4}));
+        QVERIFY(!found.ok());
+        QCOMPARE(found.error().message(), std::string("log.100000001, byte 114: a hole in the log: 1:4 follows 1:2"));
+    }
+
+    void aMissingLogIsRefused_data() {
+        QTest::addColumn<std::string>("missing");
+        QTest::addColumn<std::string>("next");
+        QTest::addColumn<bool>("apache");
+        for (const bool apache : {false, true}) {
+            const char* const from = apache ? "Apache's " : "";
+            QTest::addRow("%sfirst", from) << std::string("log.100000001") << std::string("log.200000001") << apache;
+            QTest::addRow("%ssecond", from) << std::string("log.200000001") << std::string("log.300000001") << apache;
+        }
+    }
+    /// Each epoch has a log of its own, as after a restart, so the zxids alone do not tell that one is missing.
+    void aMissingLogIsRefused() {
+        QFETCH(const std::string, missing);
+        QFETCH(const std::string, next);
+        QFETCH(const bool, apache);
+        storage::Files files = directoryWithLives({{{1, 1}, {1, 2}}, {{2, 1}, {2, 2}}, {{3, 1}, {3, 2}}});
+        if (apache) files = asApache(std::move(files));
+        QVERIFY(storage::recover(files).ok());
+        files.erase(missing);
+        const auto found = storage::recover(files);
+        QVERIFY(!found.ok());
+        QVERIFY2(found.error().message().starts_with(next + ", byte 16: "), found.error().message().c_str());
+    }
+
+    void anOlderSnapshotAndTheLogsReplaceADamagedOne() {
+        storage::Files files = directoryWithLives({{{1, 1}, {1, 2}, {1, 3}}, {{2, 1}}});
+        const auto all = storage::recover(files);
+        QVERIFY(all.ok());
+        const std::string snapshot = snapshotOf(all->state, 3);
+        files["snapshot.100000003"] = snapshot;
+        QVERIFY(!storage::recover(files)->replaced);
+        for (const std::size_t size : {std::size_t{0}, std::size_t{10}, snapshot.size() / 2, snapshot.size() - 1}) {
+            files["snapshot.100000003"] = snapshot.substr(0, size);
+            const auto found = storage::recover(files);
+            QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
+            QCOMPARE(summary(found->state), summary(all->state));
+            QVERIFY(found->replaced && found->replaced->message().starts_with("snapshot.100000003, byte "));
+            QVERIFY(!afterRepairs(files, found->repairs).contains("snapshot.100000003"));
+        }
+    }
+
+    /// A damaged snapshot is refused if the logs may lack something that it held.
+    void nothingReplacesWhatTheLogsLack() {
+        const auto isRefused = [](const storage::Files& files, const std::string& snapshot) {
+            const auto found = storage::recover(files);
+            return !found && found.error().message().starts_with(snapshot + ", byte ");
+        };
+        storage::Files files = asApache(directoryWithLives({{{1, 1}, {1, 2}}, {{2, 1}, {2, 2}}, {{3, 1}}}));
+        const auto all = storage::recover(files);
+        QVERIFY(all.ok());
+        files["snapshot.200000002"] = snapshotOf(all->state, 4).substr(0, 50);
+        QVERIFY(storage::recover(files).ok());
+        storage::Files gap = withoutDigests(files);
+        gap.erase("log.200000001");
+        QVERIFY(isRefused(gap, "snapshot.200000002"));
+        gap.erase("snapshot.200000002");  // without it nothing tells that a log is missing
+        QVERIFY(storage::recover(gap).ok());
+        storage::Files shorter = files;
+        shorter.erase("log.300000001");
+        QVERIFY(storage::recover(shorter).ok());
+        shorter["snapshot.200000003"] = "ZKSN";
+        QVERIFY(isRefused(shorter, "snapshot.200000003"));
+        files.erase("snapshot.0");
+        QVERIFY(isRefused(files, "snapshot.200000002"));
+    }
+
+    /// ZooKeeper compresses its snapshots if it is told to.
+    void aCompressedSnapshotIsRead() {
+        storage::Files files = directoryWithLives({{{1, 1}, {1, 2}, {1, 3}}, {{2, 1}}});
+        const auto all = storage::recover(files);
+        QVERIFY(all.ok());
+        const std::string snapshot = snapshotOf(all->state, 3);
+        const std::string packed = files["snapshot.100000003.gz"] = gzipped(snapshot);
+        files.erase("snapshot.0");
+        const auto found = storage::recover(files);
+        QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
+        QCOMPARE(summary(found->state), summary(all->state));
+        storage::Files later = afterRepairs(files, found->repairs);
+        QVERIFY(later["snapshot.100000003"] == snapshot);
+        QVERIFY(later["snapshot.100000003.gz"] == packed);
+        for (const std::size_t size : {std::size_t{0}, std::size_t{20}, packed.size() / 2, packed.size() - 1}) {
+            files["snapshot.100000003.gz"] = packed.substr(0, size);
+            QCOMPARE(storage::recover(files).error().message(),
+                     std::string("snapshot.100000003.gz: not a whole gzip file"));
+        }
+    }
+
+    void anotherCompressionIsNotPassedOver() {
+        storage::Files files = directoryWithLog({1, 2, 3});
+        files["snapshot.100000002.snappy"] = "";
+        QVERIFY(storage::recover(files)->replaced);
+        QVERIFY(afterRepairs(files, storage::recover(files)->repairs).contains("snapshot.100000002.snappy"));
+        for (const char* missing : {"snapshot.0", "log.100000001"}) {
+            files.erase(missing);
+            const auto found = storage::recover(files);
+            QVERIFY(!found.ok());
+            QCOMPARE(found.error().message(),
+                     std::string("snapshot.100000002.snappy: this compression cannot be read"));
+        }
+    }
+
+    void logsAlone() {
+        const auto read = [](const storage::Files& files) {
+            return storage::recover(Counted(files), storage::Keep{}, tree::Tree(), storage::LogsAlone::Read);
+        };
+        storage::Files files = directoryWithLives({{{1, 1}, {1, 2}}, {{2, 1}}});
+        const auto all = storage::recover(files);
+        files.erase("snapshot.0");
+        QCOMPARE(storage::recover(files).error().message(),
+                 std::string("log.100000001: there is a log but no snapshot to begin with"));
+        for (const storage::Files& each : {files, withoutDigests(files)}) {
+            const auto found = read(each);
+            QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
+            QCOMPARE(replayed(found->state).digest(), replayed(all->state).digest());
+            QVERIFY(storage::recover(afterRepairs(each, found->repairs)).ok());
+        }
+        files.erase("log.100000001");
+        QVERIFY(!read(files).ok());
+        QCOMPARE(read(withoutDigests(files)).error().message(),
+                 std::string("log.200000001, byte 16: a log is missing: 2:1 follows 0:0"));
+    }
+
+    void aZxidThatIsUsedUpIsNoHole_data() {
+        QTest::addColumn<std::vector<std::vector<Place>>>("lives");
+        using Lives = std::vector<std::vector<Place>>;
+        QTest::newRow("within a log") << Lives{{{1, 1}, {1, 2}, {1, 4}}};
+        QTest::newRow("between two") << Lives{{{1, 1}, {1, 2}}, {{1, 4}, {1, 5}}};
+        QTest::newRow("at the begin of an epoch") << Lives{{{1, 1}, {1, 2}}, {{2, 3}, {2, 4}}};
+    }
+    /// A leader of ZooKeeper's uses up a zxid for a multi that it cannot read, and proposes nothing.
+    void aZxidThatIsUsedUpIsNoHole() {
+        QFETCH(const std::vector<std::vector<Place>>, lives);
+        const storage::Files files = directoryWithLives(lives);
+        for (const storage::Files& each : {files, asApache(files)}) {
+            const auto found = storage::recover(each);
+            QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
+            QCOMPARE(found->sinceSnapshot, lives.front().size() + (lives.size() > 1 ? lives.back().size() : 0));
+        }
+    }
+
+    /// The third record is gone without a trace. The digests behind it tell that it was there.
+    void aRecordThatWasThereIsMissed() {
+        storage::Files files = directoryWithLives({{{1, 1}, {1, 2}, {1, 3}, {1, 4}, {1, 5}}});
+        std::string& log = files.at("log.100000001");
+        const std::size_t record = (log.size() - codec::LogHeaderBytes) / 5;
+        log.erase(codec::LogHeaderBytes + 2 * record, record);
+        const auto found = storage::recover(files);
+        QVERIFY(!found.ok());
+        QVERIFY(found.error().message().ends_with("a hole in the log: 1:4 follows 1:2"));
+    }
+
+    void aTornRecordInAnOlderLog_data() {
+        QTest::addColumn<Place>("next");
+        QTest::newRow("its zxid is used again") << Place{1, 3};
+        QTest::newRow("a new epoch") << Place{2, 1};
+    }
+    /// ZooKeeper leaves a torn record where it is, and goes on in a new file. The last whole record of that log must
+    /// not be mistaken for one when it rots.
+    void aTornRecordInAnOlderLog() {
+        QFETCH(const Place, next);
+        storage::Files files = asApache(directoryWithLives({{{1, 1}, {1, 2}}, {next}}));
+        std::string& log = files.at("log.100000001");
+        const std::string whole = log;
+        log += log.substr(codec::LogHeaderBytes, 40) + std::string(100, '\0');
+        const auto found = storage::recover(files);
+        QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
+        QCOMPARE(found->sinceSnapshot, std::size_t{3});
+        const storage::Files repaired = afterRepairs(files, found->repairs);
+        QVERIFY(repaired.at("log.100000001") == whole);
+        log = whole;
+        log[log.size() - 20] = 'x';
+        const auto rotten = storage::recover(files);
+        QVERIFY(!rotten.ok());
+        QVERIFY2(rotten.error().message().ends_with("wrong checksum"), rotten.error().message().c_str());
+    }
+
+    void aWriteMayLoseAnySector_data() {
+        QTest::addColumn<std::vector<std::uint32_t>>("writes");
+        QTest::newRow("the first of its log") << std::vector<std::uint32_t>{40};
+        QTest::newRow("the second") << std::vector<std::uint32_t>{3, 40};
+    }
+    /// Power fails in a write of several sectors: any of them may be on the disk, whatever is missing before it.
+    void aWriteMayLoseAnySector() {
+        QFETCH(const std::vector<std::uint32_t>, writes);
+        const Written all = directoryWithWrites(writes);
+        const std::size_t begin = all.ends.size() > 1 ? all.ends.front() : 0;
+        const std::uint32_t acknowledged = writes.size() > 1 ? writes.front() : 0;
+        const std::uint32_t sectors = all.sectorsFrom(begin);
+        QVERIFY(sectors > 5);
+        for (std::uint32_t lost = 1; lost < 1U << sectors; ++lost) {
+            const auto found = storage::recover(all.without(lost, begin, all.ends.back()));
+            QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
+            QVERIFY(found->state.history.log().size() >= acknowledged);
+            QVERIFY(found->state.history.log().size() < acknowledged + writes.back());
+        }
+    }
+
+    /// A later write tells that the one before was synced, so that its missing sectors are damage.
+    void aSectorThatWasSyncedIsMissed() {
+        const Written all = directoryWithWrites({3, 40, 5});
+        const std::uint32_t sectors = all.sectorsFrom(all.ends[0]);
+        for (std::uint32_t lost = 1; lost < 1U << (sectors - 1); ++lost)
+            QVERIFY(!storage::recover(all.without(lost, all.ends[0], all.ends[1])).ok());
+    }
+
+    void rotInTheLastWriteIsRefused() {
+        const Written all = directoryWithWrites({3, 40});
+        const std::size_t lastRecord = (all.ends[1] - all.ends[0]) / 40 + 1;
+        for (std::size_t at = all.ends[0]; at < all.ends[1] - lastRecord; ++at) {
+            storage::Files rotten = all.files;
+            char& byte = rotten.at("log.100000001")[at];
+            byte = static_cast<char>(byte ^ 4);
+            QVERIFY2(!storage::recover(rotten).ok(), qPrintable(QString("byte %1 changed").arg(at)));
+        }
+    }
+
+    void whatIsNotKeptIsInTheTree() {
+        const storage::Files files = directoryWithLog({1, 2, 3, 4, 5, 6, 7, 8, 9});
+        const auto all = storage::recover(files);
+        const auto some = storage::recover(Counted(files), storage::Keep{2});
+        QVERIFY(all.ok() && some.ok());
+        const zab::History& history = some->state.history;
+        QVERIFY(history.log().size() >= 2 && history.log().size() < 4);
+        QVERIFY(history.lastZxid() == all->state.history.lastZxid());
+        QVERIFY(history.log()[0]->zxid.counter() == history.base().zxid().counter() + 1);
+        QVERIFY(history.base().tree.lastZxid() == history.base().zxid());
+        QVERIFY(some->state.readAgainFrom == Zxid{});
+        QCOMPARE(some->sinceSnapshot, std::size_t{9});
+    }
+
+    /// Recovery must not load whole files: together they may be much larger than the memory of a replica.
+    void filesAreReadInPieces() {
+        constexpr std::uint32_t Many = 5000;
+        std::vector<std::uint32_t> counters(Many);
+        std::iota(counters.begin(), counters.end(), 1);
+        const storage::Files files = directoryWithLog(counters);
+        const Counted folder(files);
+        const auto found = storage::recover(folder, storage::Keep{});
+        QVERIFY(found.ok());
+        QCOMPARE(found->state.history.log().size(), std::size_t{Many});
+        QCOMPARE(folder.wasRead, (std::set<std::string>{"acceptedEpoch", "log.100000001", "snapshot.0"}));
+        QVERIFY(folder.largest < files.at("log.100000001").size() / 3);
+    }
+
+    void aFileThatCannotBeReadIsNamed() {
+        Counted folder(directoryWithLog({1, 2, 3}));
+        for (const std::string bad : {"snapshot.0", "log.100000001", "acceptedEpoch"}) {
+            folder.bad = bad;
+            const auto found = storage::recover(folder, storage::Keep{});
+            QVERIFY(!found.ok());
+            QCOMPARE(found.error().message(), bad + ": the disk says no");
+        }
+    }
+
+    /// A look at the disk of a member, by a client that writes nothing, changes none of the member's files.
+    void aStandaloneServerLeavesTheFilesOfAMember() {
+        const storage::Files before = directoryWithLives({{{1, 1}, {1, 2}}});
+        storage::MemoryFiles disk;
+        for (const auto& [name, bytes] : before) {
+            disk.carryOut(storage::Create{name});
+            disk.carryOut(storage::Append{name, bytes});
+        }
+        storage::Recovered found = storage::recover(before).value();
+        found.store.serveAlone(true);
+        tree::Tree tree = replayed(found.state);
+        std::uint64_t id = 0;
+        const auto order = [&](const zab::DurableOp& op) {
+            const zab::Persist persist{++id, op};
+            const storage::Steps steps = found.store.write({&persist, 1});
+            for (const storage::Step& step : steps)
+                disk.carryOut(step.op);
+            QCOMPARE(steps.back().durable, id);
+        };
+        const auto append = [&](std::uint32_t counter, tree::TxnBody body) {
+            tree::Txn txn;
+            txn.session = SessionId{7};
+            txn.zxid = Zxid::of(Epoch{2}, counter);
+            txn.body = std::move(body);
+            tree.apply(txn);
+            order(zab::AppendTxn{std::make_shared<const tree::Txn>(txn)});
+        };
+        order(zab::SaveAcceptedEpoch{Epoch{2}});
+        order(zab::SaveCurrentEpoch{Epoch{2}});
+        append(1, tree::CreateSessionTxn{4000});
+        append(2, tree::ErrorTxn{tree::ErrorCode::NoNode});
+        QVERIFY(found.store.roll({tree, nullptr}).empty());
+        storage::Files after = disk.read();
+        QCOMPARE(after.extract("aloneEpoch").mapped(), std::string("2"));
+        QVERIFY(after == before);
+        append(3, tree::SetDataTxn{"/1:1", nullptr, 1});
+        after = disk.read();
+        QCOMPARE(after.at("acceptedEpoch"), before.at("acceptedEpoch"));
+        QVERIFY(!after.contains("currentEpoch"));
+        const auto again = storage::recover(after);
+        QVERIFY2(again.ok(), again ? "" : again.error().message().c_str());
+        QVERIFY(again->state.history.lastZxid() == Zxid::of(Epoch{2}, 3));
+        QCOMPARE(replayed(again->state).digest(), tree.digest());
+        QCOMPARE(again->state.acceptedEpoch.value, 2U);
+        QCOMPARE(again->aloneEpoch.value, 2U);
+    }
+
+    void twoThingsUnderWayAreRefused() {
+        storage::Files files = directoryWithLog({1, 2, 3});
+        files["truncate.100000002"] = "";
+        QVERIFY(storage::recover(files).ok());
+        files["truncate.100000001"] = "";
+        const auto found = storage::recover(files);
+        QVERIFY(!found.ok());
+        QCOMPARE(found.error().message(), std::string("truncate.100000002: it stands beside truncate.100000001, and "
+                                                      "only one can be under way"));
+    }
+
+    /// The zxid in the name of the log is below that of its first record. A truncation to the zxid in the name leaves
+    /// no record, so recovery removes the file. Found by the fuzz target fuzz_disk.
+    void aTruncationMayLeaveNothingOfALog() {
+        storage::Files files = directoryWithLog({2, 3});
+        auto log = files.extract("log.100000002");
+        log.key() = "log.100000001";
+        files.insert(std::move(log));
+        files["truncate.100000001"] = "";
+        const auto found = storage::recover(files);
+        QVERIFY(found.ok());
+        QVERIFY(found->state.history.lastZxid() == Zxid{});
+        const storage::Files repaired = afterRepairs(files, found->repairs);
+        QVERIFY(!repaired.contains("log.100000001"));
+        const auto again = storage::recover(repaired);
+        QVERIFY(again.ok() && !again->unfinished);
+        QVERIFY(again->state.history.lastZxid() == Zxid{});
+    }
+
+    void damageBeforeTheLastRecordIsRefusedAndNamed() {
+        const storage::Files files = directoryWithLog({1, 2, 3});
+        const std::string& log = files.at("log.100000001");
+        QCOMPARE(log.size(), codec::LogHeaderBytes + 3 * 49);
+        for (std::size_t byte = 0; byte < log.size() - 49; ++byte) {
+            storage::Files broken = files;
+            broken["log.100000001"][byte] = static_cast<char>(log[byte] ^ 1);
+            const auto found = storage::recover(broken);
+            QVERIFY2(!found.ok(), qPrintable(QString("byte %1 changed, and nobody noticed").arg(byte)));
+            QVERIFY(found.error().message().starts_with("log.100000001, byte "));
+        }
+    }
+
+private:
+    static constexpr std::uint64_t Seeds = 400;
+
+    /// Returns the files of a store that has logged transactions of epoch 1 with these counters.
+    static storage::Files directoryWithLog(const std::vector<std::uint32_t>& counters) {
+        Machine machine(Rng(1));
+        machine.dieAfter(Ever);
+        storage::Recovered found = storage::recover({}).value();
+        machine.carryOut(found.repairs);
+        const auto order = [&](const zab::DurableOp& op) {
+            const zab::Persist persist{1, op};
+            machine.carryOut(found.store.write({&persist, 1}));
+        };
+        order(zab::SaveAcceptedEpoch{Epoch{1}});
+        for (const std::uint32_t counter : counters) {
+            tree::Txn txn;
+            txn.zxid = Zxid::of(Epoch{1}, counter);
+            txn.body = tree::ErrorTxn{tree::ErrorCode::NoNode};
+            order(zab::AppendTxn{std::make_shared<const tree::Txn>(txn)});
+        }
+        return machine.read();
+    }
+
+    struct Place {
+        std::uint32_t epoch = 0;
+        std::uint32_t counter = 0;
+    };
+    /// Returns the files of a server that has logged a znode at each of these places. It starts anew for each list, so
+    /// that each has a log file of its own.
+    static storage::Files directoryWithLives(const std::vector<std::vector<Place>>& lives) {
+        Machine machine(Rng(1));
+        machine.dieAfter(Ever);
+        tree::Tree tree;
+        for (const std::vector<Place>& life : lives) {
+            storage::Recovered found = storage::recover(machine.read()).value();
+            machine.carryOut(found.repairs);
+            std::vector<zab::Persist> persists{{1, zab::SaveAcceptedEpoch{Epoch{life.front().epoch}}}};
+            for (const Place& at : life)
+                persists.push_back({1, zab::AppendTxn{created(tree, Zxid::of(Epoch{at.epoch}, at.counter))}});
+            for (const zab::Persist& persist : persists)
+                machine.carryOut(found.store.write({&persist, 1}));
+        }
+        return machine.read();
+    }
+    struct Written {
+        storage::Files files;
+        std::vector<std::size_t> ends;  ///< offset in the log behind each write
+
+        /// Number of sectors from that offset to the end of the log.
+        std::uint32_t sectorsFrom(std::size_t begin) const {
+            return static_cast<std::uint32_t>((ends.back() + Sector - 1) / Sector - begin / Sector);
+        }
+        /// The files as if the disk had never written some sectors of the log between two offsets. Bit n of `lost`
+        /// stands for the n-th sector from `begin` on.
+        storage::Files without(std::uint32_t lost, std::size_t begin, std::size_t end) const {
+            storage::Files out = files;
+            std::string& log = out.at("log.100000001");
+            for (std::size_t at = begin; at < end; at = at / Sector * Sector + Sector, lost >>= 1) {
+                const std::size_t next = std::min(at / Sector * Sector + Sector, end);
+                if ((lost & 1U) != 0) std::fill(log.begin() + at, log.begin() + next, '\0');
+            }
+            return out;
+        }
+    };
+    /// Logs a znode each time, with that many in each write.
+    static Written directoryWithWrites(const std::vector<std::uint32_t>& writes) {
+        Machine machine(Rng(1));
+        machine.dieAfter(Ever);
+        storage::Recovered found = storage::recover({}).value();
+        machine.carryOut(found.repairs);
+        const zab::Persist epoch{1, zab::SaveAcceptedEpoch{Epoch{1}}};
+        machine.carryOut(found.store.write({&epoch, 1}));
+        tree::Tree tree;
+        Zxid last = Zxid::of(Epoch{1}, 0);
+        Written out;
+        for (const std::uint32_t count : writes) {
+            std::vector<zab::Persist> persists;
+            for (std::uint32_t i = 0; i < count; ++i)
+                persists.push_back({1, zab::AppendTxn{created(tree, Zxid{++last.value})}});
+            machine.carryOut(found.store.write(persists));
+            out.files = machine.read();
+            out.ends.push_back(out.files.at("log.100000001").size());
+        }
+        return out;
+    }
+    /// Creates a znode in `tree` and returns the transaction.
+    static tree::TxnPtr created(tree::Tree& tree, Zxid zxid) {
+        tree::Txn txn;
+        txn.zxid = zxid;
+        txn.body = tree::CreateTxn{"/" + toString(zxid), nullptr, tree::openAcl(), {}, tree.find("/")->cversion + 1, 0};
+        tree.apply(txn);
+        txn.treeDigest = tree.digest();
+        return std::make_shared<const tree::Txn>(txn);
+    }
+    /// The same logs as ZooKeeper writes them: their headers do not name the transaction before.
+    static storage::Files asApache(storage::Files files) {
+        for (auto& [name, bytes] : files)
+            if (name.starts_with("log.")) bytes.replace(0, codec::LogHeaderBytes, codec::logHeader());
+        return files;
+    }
+
+    /// The same logs as ZooKeeper before 3.6 writes them: the transactions have no digests either.
+    static storage::Files withoutDigests(storage::Files files) {
+        for (auto& [name, bytes] : files) {
+            if (!name.starts_with("log.")) continue;
+            const codec::LogContent content = codec::readLog(bytes, false).value();
+            bytes = codec::logHeader();
+            for (const codec::LogRecord& record : content.records) {
+                tree::Txn txn = *record.txn;
+                txn.treeDigest = 0;
+                bytes += codec::logRecord(txn);
+            }
+        }
+        return files;
+    }
+    /// The snapshot file of the tree after the first `count` transactions of the log.
+    static std::string snapshotOf(const DurableState& state, std::size_t count) {
+        tree::Tree tree = state.history.base().tree;
+        for (std::size_t i = 0; i < count; ++i)
+            tree.apply(*state.history.log()[i]);
+        return codec::encodeSnapshot(tree);
+    }
+
+    /// Recovers the store, and cuts the repairs short up to three times. The recovered state must be one of the peer's
+    /// states from index `durable` on, and must be the same after the repairs. Returns nullopt after a failure.
+    static std::optional<storage::Recovered> start(const Peer& peer, Machine& machine, std::uint64_t durable,
+                                                   std::uint64_t seed) {
+        Rng rng(seed * 77 + durable);
+        for (int attempt = 0;; ++attempt) {
+            auto found = storage::recover(machine.read());
+            const QString where = QString("seed %1").arg(seed);
+            if (!found.ok()) {
+                QTest::qFail(qPrintable(where + ": " + QString::fromStdString(found.error().message())), __FILE__,
+                             __LINE__);
+                return std::nullopt;
+            }
+            if (!isOneOf(peer, durable, found->state)) {
+                QTest::qFail(qPrintable(where + ": found " + summary(found->state) + ", durable was " +
+                                        summary(peer.states[durable])),
+                             __FILE__, __LINE__);
+                return std::nullopt;
+            }
+            const bool cutShort = attempt < 3 && rng.chance(1, 2);
+            machine.dieAfter(cutShort ? 1 + rng.below(found->repairs.size()) : Ever);
+            machine.carryOut(found->repairs);
+            if (rng.chance(1, 2)) machine.losePower();
+            if (cutShort) continue;
+            const auto again = storage::recover(machine.read());
+            if (!again.ok() || summary(again->state) != summary(found->state)) {
+                QTest::qFail(qPrintable(where + ": repaired, and still lost something"), __FILE__, __LINE__);
+                return std::nullopt;
+            }
+            return std::move(found).value();
+        }
+    }
+    static bool isOneOf(const Peer& peer, std::uint64_t durable, const DurableState& state) {
+        for (std::size_t i = durable; i < peer.states.size(); ++i)
+            if (summary(peer.states[i]) == summary(state)) return true;
+        return false;
+    }
+    /// Orders operations until the machine dies. Returns the last id reported durable.
+    static std::uint64_t live(Peer& peer, Machine& machine, storage::Store& store) {
+        std::uint64_t durable = 0;
+        while (!machine.dead()) {
+            std::vector<zab::Persist> batch;
+            for (std::uint64_t n = 1 + peer.rng().below(5); n > 0; --n)
+                batch.push_back(peer.next());
+            durable = std::max(durable, machine.carryOut(store.write(batch)));
+            if (!machine.dead() && peer.rng().chance(1, 4)) machine.carryOut(store.roll(peer.snapshotNow()));
+        }
+        return durable;
+    }
+};
+
+QTEST_APPLESS_MAIN(TestStore)
+
+}  // namespace tst_store
+
+#include "tst_store.moc"

@@ -1,0 +1,179 @@
+// The verdict that no order explains the reads, on small random histories of a few clients, compared with a search
+// through all orders.
+#include <QTest>
+
+#include "engine/base/rng.h"
+#include "engine/simulation/compare/any_order.h"
+#include "engine/simulation/compare/linearizable.h"
+#include "engine/simulation/compare/meters.h"
+#include "engine/simulation/compare/workload.h"
+#include "engine/zookeeper/tree/txn.h"
+
+namespace tst_any_order {
+
+using namespace qs;
+using namespace qs::compare;
+
+constexpr int Runs = 100'000;
+
+using Client = std::pair<NodeId, bool>;
+using Values = std::map<std::uint32_t, std::string>;
+
+/// Whether the operations that are left can follow in some order that agrees with that of each client.
+bool searchFrom(const std::map<Client, History>& clients, const std::map<Client, std::size_t>& done,
+                const Values& values) {
+    bool allDone = true;
+    for (const auto& [client, operations] : clients) {
+        const std::size_t place = done.at(client);
+        if (place == operations.size()) continue;
+        allDone = false;
+        const Operation& next = operations[place];
+        const auto value = values.find(next.key);
+        if (!next.isWrite && next.value != (value == values.end() ? FirstValue : value->second)) continue;
+        auto doneNext = done;
+        ++doneNext[client];
+        Values valuesNext = values;
+        if (next.isWrite) valuesNext[next.key] = next.value;
+        if (searchFrom(clients, doneNext, valuesNext)) return true;
+    }
+    return allDone;
+}
+
+bool isSequential(const History& history) {
+    std::map<Client, History> clients;
+    std::map<Client, std::size_t> done;
+    for (const Operation& op : history) {
+        clients[{op.node, op.isWrite}].push_back(op);
+        done[{op.node, op.isWrite}] = 0;
+    }
+    return searchFrom(clients, done, {});
+}
+
+/// The lineage of a store in which the greater value is the later write.
+Lineage lineageOf(const History& history) {
+    trace::Batch batch;
+    const auto keep = [&batch](std::uint32_t key, const std::string& value) {
+        const auto number = static_cast<std::uint32_t>(batch.txns.size() + 1);
+        tree::Txn txn;
+        txn.zxid = Zxid::of(Epoch{1}, number);
+        txn.timeMs = std::stoi(value);
+        txn.body = tree::SetDataTxn{pathOf(key), tree::Data(value)};
+        batch.txns.push_back({std::make_shared<const tree::Txn>(txn), {}});
+        batch.records.push_back({number, {}, 0, NodeId{1}, trace::VersionKept{trace::TxnRef{number}, {}}});
+    };
+    for (const std::uint32_t key : {0U, 1U})
+        keep(key, FirstValue);
+    for (const Operation& op : history)
+        if (op.isWrite) keep(op.key, op.value);
+    trace::Tables tables;
+    tables.append({}, batch.txns);
+    Lineage out;
+    out.take(batch, tables);
+    return out;
+}
+
+/// Whether some client sees a smaller value of a register after a greater one.
+bool goesBack(const History& history) {
+    for (auto later = history.begin(); later != history.end(); ++later)
+        for (auto op = history.begin(); op != later; ++op)
+            if (op->node == later->node && op->isWrite == later->isWrite && op->key == later->key &&
+                std::stoi(op->value) > std::stoi(later->value))
+                return true;
+    return false;
+}
+
+/// Requires: no two operations overlap, so that real time allows one order only.
+bool isLinearizable(const History& history) {
+    Values values{{0, FirstValue}, {1, FirstValue}};
+    for (const Operation& op : history) {
+        if (op.isWrite) values[op.key] = op.value;
+        if (values[op.key] != op.value) return false;
+    }
+    return true;
+}
+
+class TestAnyOrder : public QObject {
+    Q_OBJECT
+
+    /// Two writers and two readers of two registers. All writes are done.
+    static History anyHistory(Rng& rng) {
+        History out;
+        const std::int64_t writes = rng.between(2, 4);
+        for (std::int64_t i = 1; i <= writes + 6; ++i) {
+            Operation op;
+            op.isWrite = i <= writes;
+            op.node = NodeId{static_cast<std::uint16_t>(rng.between(1, 2))};
+            op.key = static_cast<std::uint32_t>(rng.below(2));
+            op.value = std::to_string(i);
+            op.outcome = Outcome::Ok;
+            if (!op.isWrite) {  // the first value, or that of some write
+                const auto shown = static_cast<std::size_t>(rng.between(0, writes));
+                if (shown > 0) op.key = out[shown - 1].key;
+                op.value = shown > 0 ? out[shown - 1].value : FirstValue;
+            }
+            out.push_back(op);
+        }
+        return out;
+    }
+
+private slots:
+    void deniesOnlyWhatNoOrderExplains() {
+        Rng rng(5);
+        int inexplicable = 0;
+        int denied = 0;
+        for (int run = 0; run < Runs; ++run) {
+            const History history = anyHistory(rng);
+            const bool isDenied = noOrderExplains(history);
+            const bool isExplained = isSequential(history);
+            QVERIFY(!(isDenied && isExplained));
+            QCOMPARE(someOrderExplains(history), std::optional(isExplained));
+            inexplicable += isExplained ? 0 : 1;
+            denied += isDenied ? 1 : 0;
+        }
+        QVERIFY(inexplicable > Runs / 10 && inexplicable < Runs * 9 / 10);
+        QVERIFY2(denied * 10 > inexplicable * 9, qPrintable(QStringLiteral("%1 of %2").arg(denied).arg(inexplicable)));
+    }
+
+    /// The verdict of the meter, which also knows the order that the system gave the writes.
+    void noVerdictContradictsASearch() {
+        Rng rng(6);
+        std::map<Consistency, int> verdicts;
+        for (int run = 0; run < Runs; ++run) {
+            History history = anyHistory(rng);
+            for (Operation& op : history)
+                op.asked = VirtualTime{rng.between(0, 1000)};
+            std::ranges::stable_sort(history, {}, &Operation::asked);
+            VirtualTime now;
+            for (Operation& op : history)
+                op.asked = op.ended = now = now + VirtualTime{1};
+            const Consistency verdict = consistencyOf(history, lineageOf(history));
+            ++verdicts[verdict];
+            QCOMPARE(verdict == Consistency::Linearizable, isLinearizable(history));
+            if (verdict >= Consistency::Sequential) QVERIFY(isSequential(history));
+            if (verdict == Consistency::PerSession) QVERIFY(!isSequential(history));
+            if (verdict != Consistency::Linearizable) QCOMPARE(verdict == Consistency::None, goesBack(history));
+        }
+        QVERIFY(!verdicts.contains(Consistency::Undecided));  // not of so short a history
+        QCOMPARE(verdicts.size(), std::size_t{4});
+        for (const auto& [verdict, count] : verdicts)
+            qInfo("%s: %d", toString(verdict).data(), count);
+    }
+
+    void aValueThatNobodyWroteIsInexplicable() {
+        Operation read;
+        read.outcome = Outcome::Ok;
+        read.value = "7";
+        QVERIFY(noOrderExplains({read}));
+        Operation write = read;
+        write.isWrite = true;
+        write.outcome = Outcome::Unknown;
+        QVERIFY(!noOrderExplains({write, read}));
+        QVERIFY(*someOrderExplains({read, write}) && !*someOrderExplains({read}));
+    }
+};
+
+QTEST_APPLESS_MAIN(TestAnyOrder)
+
+}  // namespace tst_any_order
+
+#include "tst_any_order.moc"

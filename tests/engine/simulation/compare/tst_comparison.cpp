@@ -1,0 +1,511 @@
+// The supplied comparison: a cut of two servers from three, under the same load. It shows what ZAB and the AP store
+// each give up, and each of the two runs as it would alone.
+#include <QFile>
+#include <QTest>
+
+#include "engine/simulation/compare/breach.h"
+#include "engine/simulation/compare/comparison.h"
+#include "engine/simulation/scenario/runner.h"
+#include "engine/trace/stream/stream_writer.h"
+
+namespace tst_comparison {
+
+using namespace qs;
+using namespace qs::compare;
+
+constexpr VirtualTime CutAt = VirtualTime::ofMs(8000);
+constexpr VirtualTime HealedAt = VirtualTime::ofMs(20000);
+
+Plan planOf(const char* name) {
+    QFile file(QStringLiteral(QS_SOURCE_DIR "/resources/comparisons/%1.comparison").arg(name));
+    if (!file.open(QIODevice::ReadOnly)) qFatal("%s cannot be read", qPrintable(file.fileName()));
+    const auto plan = parsePlan(file.readAll().toStdString(), name);
+    if (!plan) qFatal("%s", plan.error().message().c_str());
+    return *plan;
+}
+
+/// Runs ZAB and a store with the given settings on five nodes for 16 s. `script` has the faults.
+Comparison played(const QString& script, const QString& store = {}, const QString& load = "rate=10/s keys=2") {
+    const QString text =
+        "system zab replicas=5\nsystem eventual replicas=5 " + store + "\nload " + load + "\n" + script + "\nat 16s\n";
+    const auto plan = parsePlan(text.toStdString(), "f");
+    if (!plan) qFatal("%s", plan.error().message().c_str());
+    Comparison out(*plan);
+    out.runUntil(plan->end);
+    return out;
+}
+
+bool isMinority(NodeId node) {
+    return node.value <= 2;
+}
+
+class TestComparison : public QObject {
+    Q_OBJECT
+
+    std::optional<Comparison> m_comparison;
+    const System& zab() const { return m_comparison->systems()[0]; }
+    const System& store() const { return m_comparison->systems()[1]; }
+
+private slots:
+    void initTestCase() {
+        const Plan plan = planOf("one_cut_two_answers");
+        QVERIFY(plan.systems[0].lab.protocol == Protocol::Zab && plan.systems[1].lab.protocol == Protocol::Eventual);
+        m_comparison.emplace(plan);
+        m_comparison->runUntil(plan.end);
+        for (const System& system : m_comparison->systems()) {
+            QVERIFY(system.refusals().empty());
+            for (const trace::CheckStatus& check : system.checks())
+                QVERIFY2(check.violations == 0, check.id.data());
+        }
+    }
+
+    void zabAnswersWhereItHasAQuorum() {
+        int writes = 0;
+        for (const Operation& op : zab().history()) {
+            if (!op.isWrite || op.asked < CutAt || op.asked >= HealedAt) continue;
+            ++writes;
+            QCOMPARE(op.outcome == Outcome::Ok, !isMinority(op.node));
+        }
+        QVERIFY(writes > 200);
+    }
+
+    void theStoreAnswersEverything() {
+        for (const Operation& op : store().history())
+            QVERIFY(op.outcome == Outcome::Ok);
+        const Availability all = availabilityOf(store().history(), m_comparison->plan().load.deadline, {}, HealedAt);
+        QCOMPARE(all.together.answered, all.together.due);
+        QVERIFY(all.together.due > 1000);
+    }
+
+    void zabLosesNothingThatItConfirmed() {
+        QCOMPARE(lostIn(zab().history(), zab().lineage(), zab().cuts()).count(), 0U);
+        QCOMPARE(zab().atRisk(), 0U);
+    }
+
+    /// What is at risk is read from the disks before the cut ends. What is lost is counted afterwards, from what the
+    /// clients were told and from the writes that replaced theirs.
+    void theStoreLosesWhatWasAtRisk() {
+        const Lost lost = lostIn(store().history(), store().lineage(), store().cuts());
+        QVERIFY(store().atRisk() > 0);
+        QCOMPARE(lost.toOtherSide, store().atRisk());
+        QCOMPARE(lost.toNothing, 0U);
+        QVERIFY(store().lab().converged());
+    }
+
+    /// The same number from the clients alone. Each server is asked for each register after the load, before the cut
+    /// ends and long after it: the values that are gone were lost.
+    void clientsMissWhatWasLost_data() {
+        QTest::addColumn<QString>("cut");
+        QTest::newRow("in two") << "cut 1,2<->3,4,5";
+        QTest::newRow("in three") << "cut 1,2<->3,4,5; cut 3,4<->5";
+    }
+    void clientsMissWhatWasLost() {
+        QFETCH(QString, cut);
+        Plan plan = planOf("one_cut_two_answers");
+        plan.systems.erase(plan.systems.begin());
+        plan.script.clear();
+        for (const QString& command : cut.split("; "))
+            plan.script.push_back({CutAt, command.toStdString()});
+        constexpr int Servers = 5;
+        const auto askAll = [&](VirtualTime at) {
+            for (std::uint16_t n = 1; n <= Servers; ++n) {
+                for (int key = 0; key < plan.load.keys; ++key) {
+                    Operation read;
+                    read.node = NodeId{n};
+                    read.key = static_cast<std::uint32_t>(key);
+                    plan.script.push_back(
+                        {at, "client reader" + std::to_string(n) + ": get " + pathOf(read.key), read});
+                }
+            }
+        };
+        const VirtualTime before = VirtualTime::ofMs(19000);
+        const VirtualTime after = VirtualTime::ofMs(30000);
+        askAll(before);
+        plan.script.push_back({HealedAt, "heal all"});
+        askAll(after);
+        Comparison comparison(plan);
+        comparison.runUntil(VirtualTime::ofMs(31000));
+        const System& system = comparison.systems().front();
+        QVERIFY(system.refusals().empty());
+        Writes seen;
+        for (const Operation& op : system.history())
+            if (op.asked == before) seen.emplace(op.key, op.value);
+        for (const Operation& op : system.history())
+            if (op.asked == after) seen.erase({op.key, op.value});
+        QVERIFY(!seen.empty());
+        QCOMPARE(system.atRisk(), seen.size());
+        QCOMPARE(lostIn(system.history(), system.lineage(), system.cuts()).toOtherSide, seen.size());
+    }
+
+    void countsWritesThatZabLosesWithItsDisks_data() {
+        QTest::addColumn<QString>("script");
+        QTest::addColumn<int>("sinceMs");  // the acknowledged writes from then until 8 s are lost
+        QTest::newRow("all disks") << "at 8s kill all\ndisk all wipe\nrestart all" << 0;
+        QTest::newRow("one disk of a bare quorum")
+            << "at 5s kill 1,2\nat 8s kill 3,4,5\ndisk 3 wipe\nrestart 1,2,3" << 5000;
+        QTest::newRow("one disk of five") << "at 8s kill 5\ndisk 5 wipe\nrestart 5" << 8000;
+    }
+    void countsWritesThatZabLosesWithItsDisks() {
+        QFETCH(QString, script);
+        QFETCH(int, sinceMs);
+        const Comparison comparison = played(script, {}, "rate=4/s until=7500ms");
+        const System& system = comparison.systems()[0];
+        const auto expected = std::ranges::count_if(system.history(), [&](const Operation& op) {
+            return op.isWrite && op.outcome == Outcome::Ok && op.ended.ms() > sinceMs;
+        });
+        QCOMPARE(lostIn(system.history(), system.lineage(), system.cuts()).toNothing,
+                 static_cast<std::size_t>(expected));
+    }
+
+    void clockSkewPutsAllLaterWritesOfASideAtRisk() {
+        const Comparison comparison =
+            played("at 4s skew 1 20s\ncut 1<->2,3,4,5\nat 4150ms kill 1\nat 12s restart 1\nheal all", {},
+                   "rate=10/s keys=1 until=10s");
+        const System& system = comparison.systems()[1];
+        const Lost lost = lostIn(system.history(), system.lineage(), system.cuts());
+        QVERIFY(lost.toOtherSide > 50);
+        QCOMPARE(system.atRisk(), lost.toOtherSide);
+    }
+
+    void aReadThatFindsNoRegisterIsStale() {
+        const Comparison comparison = played("at 8s kill all\ndisk all wipe\nrestart all");
+        const History& history = comparison.systems()[1].history();
+        const std::vector<VirtualTime> ages = agesOfReads(history);
+        int empty = 0;
+        for (std::size_t i = 0; i < history.size(); ++i) {
+            if (history[i].isWrite || history[i].outcome != Outcome::Ok || !history[i].value.empty()) continue;
+            ++empty;
+            QVERIFY(ages[i] > VirtualTime{});
+        }
+        QVERIFY(empty > 0);
+    }
+
+    void aReadThatReturnsTheLastWriteAsASiblingIsFresh() {
+        const auto op = [](bool isWrite, const char* value, int ms, std::vector<std::string> beside = {}) {
+            return Operation{
+                NodeId{1},  isWrite, 0, value, std::move(beside), VirtualTime::ofMs(ms), VirtualTime::ofMs(ms + 1),
+                Outcome::Ok};
+        };
+        QCOMPARE(oldReadsIn({op(true, "1", 10), op(true, "2", 20), op(false, "1", 30, {"2"})}).count, 0U);
+        QCOMPARE(oldReadsIn({op(true, "1", 10), op(true, "2", 20), op(false, "1", 30)}).count, 1U);
+    }
+
+    /// GRAMMAR.md describes this case.
+    void overlappingQuorumsMissWritesUnderClockSkew() {
+        const auto staleReads = [](const QString& skew) {
+            const Comparison comparison =
+                played("at 4s delay all->2 500ms\n" + skew, "r=3 w=3", "rate=20/s reads=90% keys=4");
+            return oldReadsIn(comparison.systems()[1].history()).count;
+        };
+        QCOMPARE(staleReads({}), 0U);
+        QVERIFY(staleReads("skew 1 5s") > 0);
+    }
+
+    void anObserverHasADistance() {
+        const auto plan = parsePlan("system zab replicas=2 observers=1\nsystem eventual replicas=3\nat 4s\n", "f");
+        Comparison comparison(*plan);
+        comparison.runUntil(plan->end);
+        QCOMPARE(servedBy(comparison.systems()[0]).size(), 3U);
+    }
+
+    void verdictsNameWhatWasGivenUp() {
+        QVERIFY(consistencyOf(zab().history(), zab().lineage()) == Consistency::Sequential);
+        // No client both reads and writes, so some order may still explain what each of them saw.
+        QVERIFY(consistencyOf(store().history(), store().lineage()) == Consistency::Undecided);
+        QVERIFY(oldReadsIn(store().history()).count > 0);
+        QVERIFY(latencyOf(store().history(), true).median < latencyOf(zab().history(), true).median);
+    }
+
+    void eachRunsAsItWouldAlone() {
+        for (System& system : m_comparison->systems()) {
+            std::string together;
+            trace::StreamWriter(together, system.lab().setting()).write(system.takeBatch());
+            const scenario::Outcome alone = scenario::run(system.alone());
+            QVERIFY(!alone.failure);
+            QVERIFY(alone.trace == together);
+        }
+    }
+
+    /// As if the comparison had gone no further.
+    void aRunAloneCanEndEarlier() {
+        const VirtualTime end = VirtualTime::ofMs(9990);
+        Comparison half(m_comparison->plan());
+        half.runUntil(end);
+        for (std::size_t i = 0; i < half.systems().size(); ++i)
+            QCOMPARE(scenario::format(m_comparison->systems()[i].alone(end)),
+                     scenario::format(half.systems()[i].alone()));
+    }
+
+    /// A plan with everything that was done to it can be saved, and gives the same run.
+    void aPlanIsTheSameAsText() {
+        Comparison comparison(planOf("by_hand"));
+        comparison.runUntil(VirtualTime::ofMs(5000));
+        comparison.add({VirtualTime::ofMs(5000), "cut 1,2<->3,4,5"});
+        comparison.add({VirtualTime::ofMs(7000), "heal all"});
+        comparison.add({VirtualTime::ofMs(9000), "kill 1"});
+        comparison.runUntil(VirtualTime::ofMs(8000));
+        comparison.dropLater();
+        comparison.runUntil(VirtualTime::ofMs(9990));  // between two requests
+        Plan plan = comparison.plan();
+        QCOMPARE(plan.script.size(), std::size_t{2});
+        plan.end = comparison.now();
+        const auto read = parsePlan(format(plan), "f");
+        QVERIFY(read.ok());
+        QCOMPARE(format(*read), format(plan));
+        Comparison again(*read);
+        again.runUntil(read->end);
+        for (std::size_t i = 0; i < plan.systems.size(); ++i) {
+            QVERIFY(again.systems()[i].history().size() > 100);
+            const auto traceOf = [&](Comparison& of) {
+                std::string out;
+                trace::StreamWriter(out, of.systems()[i].lab().setting()).write(of.systems()[i].takeBatch());
+                return out;
+            };
+            QVERIFY(traceOf(again) == traceOf(comparison));
+        }
+    }
+
+    /// Two of five servers may be far away at no cost for the others. With a third one, every write has to wait.
+    void aWriteTakesTheWayToAQuorum() {
+        Plan plan = planOf("no_fault_still_a_price");
+        plan.script = {{VirtualTime::ofMs(4000), "delay 1,2<->3,4,5 90ms"},
+                       {VirtualTime::ofMs(8000), "delay 3<->4,5 90ms"}};
+        Comparison comparison(plan);
+        comparison.runUntil(VirtualTime::ofMs(12000));
+        const auto writeAt = [&](std::size_t system, int node, int distanceMs) {
+            for (const Served& served : servedBy(comparison.systems()[system]))
+                if (served.node.value == node && served.distance == VirtualTime::ofMs(distanceMs))
+                    return static_cast<int>(served.writes.median.ms());
+            return -1;
+        };
+        const int leader = comparison.systems()[0].lab().leader().value;
+        QCOMPARE(leader, 5);
+        QVERIFY(writeAt(0, leader, 20) < 40);
+        QVERIFY(writeAt(0, leader, 200) >= 200);
+        QVERIFY(writeAt(0, 1, 200) >= 200);
+        for (const int node : {1, 5})
+            QVERIFY(writeAt(1, node, 200) < 20);
+    }
+
+    /// A sync before each read makes it wait for the leader: nothing old is read, each read takes longer, and the small
+    /// side of a cut answers none from the moment that it is cut off.
+    void aSyncMakesReadsFresh() {
+        Plan plan = planOf("one_cut_two_answers");
+        plan.systems[1] = plan.systems[0];
+        plan.systems[1].syncsReads = true;
+        const auto read = parsePlan(format(plan), "f");
+        QVERIFY(read.ok() && !read->systems[0].syncsReads && read->systems[1].syncsReads);
+        Comparison comparison(*read);
+        comparison.runUntil(read->end);
+        const System& plain = comparison.systems()[0];
+        System& synced = comparison.systems()[1];
+        QVERIFY(synced.refusals().empty());
+        QVERIFY(oldReadsIn(plain.history()).count > 0);
+        QCOMPARE(oldReadsIn(synced.history()).count, 0U);
+        QVERIFY(consistencyOf(synced.history(), synced.lineage()) == Consistency::Linearizable);
+        QVERIFY(latencyOf(synced.history(), false).median >=
+                latencyOf(plain.history(), false).median + VirtualTime::ofMs(10));
+        int lateReads = 0;
+        for (std::size_t i = 0; i < plain.history().size(); ++i) {
+            const Operation& op = synced.history()[i];
+            if (op.isWrite || !isMinority(op.node) || op.asked < CutAt ||
+                op.asked >= HealedAt - VirtualTime::ofMs(3000))
+                continue;
+            QVERIFY(op.outcome != Outcome::Ok || op.ended >= HealedAt);
+            if (plain.history()[i].outcome == Outcome::Ok) ++lateReads;
+        }
+        QVERIFY(lateReads > 0);
+        std::string together;
+        trace::StreamWriter(together, synced.lab().setting()).write(synced.takeBatch());
+        QVERIFY(scenario::run(synced.alone()).trace == together);
+    }
+
+    /// The servers of the small side become read-only, and take no session of the ensemble: the readers there open
+    /// sessions of their own.
+    void aReadOnlyServerAnswersReads() {
+        Plan plan = planOf("one_cut_two_answers");
+        plan.systems[1] = plan.systems[0];
+        plan.systems[1].lab.readOnly = true;
+        plan.load.until = VirtualTime::never();
+        Comparison comparison(plan);
+        comparison.runUntil(plan.end);
+        System& system = comparison.systems()[1];
+        QVERIFY2(!system.firstFinding(), system.firstFinding() ? system.firstFinding()->text.english.c_str() : "");
+        QVERIFY(system.refusals().empty());
+        const VirtualTime isReadOnly = CutAt + VirtualTime::ofMs(5000);
+        int reads = 0;
+        for (const Operation& op : system.history()) {
+            const bool isCut = op.asked >= isReadOnly && op.asked < HealedAt - plan.load.deadline;
+            if (isCut) QCOMPARE(op.outcome == Outcome::Ok, !op.isWrite || !isMinority(op.node));
+            if (isCut && isMinority(op.node) && !op.isWrite) ++reads;
+            const bool isHealed = op.asked >= HealedAt + VirtualTime::ofMs(3000);
+            if (isHealed && op.asked < plan.end - plan.load.deadline) QVERIFY(op.outcome == Outcome::Ok);
+        }
+        QVERIFY(reads > 100);
+        QVERIFY(oldReadsIn(system.history()).count > oldReadsIn(comparison.systems()[0].history()).count);
+        QCOMPARE(lostIn(system.history(), system.lineage(), system.cuts()).count(), 0U);
+        std::string together;
+        trace::StreamWriter(together, system.lab().setting()).write(system.takeBatch());
+        QVERIFY(scenario::run(system.alone()).trace == together);
+    }
+
+    /// A leader without a quorum shows what it could not commit, once it is read-only. That is newer than what its
+    /// clients had seen, so nobody goes back.
+    void aWriteThatIsNotCommittedIsNoStepBack() {
+        Plan plan = planOf("one_cut_two_answers");
+        plan.systems[0].lab.readOnly = true;
+        plan.load.until = VirtualTime::never();
+        plan.script = {{CutAt, "cut 1,2<->3,4,5"}, {CutAt, "cut 3,4<->5"}};
+        Comparison comparison(plan);
+        comparison.runUntil(HealedAt);
+        const System& system = comparison.systems()[0];
+        QVERIFY(std::ranges::any_of(system.history(), [&](const Operation& op) {
+            return !op.isWrite && op.outcome == Outcome::Ok && !system.lineage().find(pathOf(op.key), op.value);
+        }));
+        QVERIFY(consistencyOf(system.history(), system.lineage()) == Consistency::Undecided);
+        QVERIFY(stepBackIn(system.history(), system.lineage()).empty());
+    }
+
+    /// A leader that is cut off and becomes read-only shows its last writes, which were never confirmed. They get old
+    /// while the other side takes new ones.
+    void whatWasNeverConfirmedGetsOld() {
+        Plan plan = planOf("one_cut_two_answers");
+        plan.systems[0].lab.readOnly = true;
+        plan.load.until = VirtualTime::never();
+        plan.script = {{CutAt, "cut 4,5<->1,2,3"}};
+        Comparison comparison(plan);
+        comparison.runUntil(HealedAt);
+        const System& system = comparison.systems()[0];
+        const std::vector<VirtualTime> ages = agesOfReads(system.history());
+        int reads = 0;
+        int old = 0;
+        for (std::size_t i = 0; i < ages.size(); ++i) {
+            const Operation& op = system.history()[i];
+            if (op.isWrite || op.outcome != Outcome::Ok || system.lineage().find(pathOf(op.key), op.value)) continue;
+            ++reads;
+            old += ages[i] > VirtualTime{} ? 1 : 0;
+        }
+        QVERIFY(reads > 50);
+        QVERIFY2(old * 10 > reads * 8, qPrintable(QStringLiteral("%1 of %2").arg(old).arg(reads)));
+    }
+
+    /// While there is no leader for a moment, the clients keep their sessions, as those of servers that never are
+    /// read-only do.
+    void anElectionEndsNoSession() {
+        Plan plan = planOf("one_cut_two_answers");
+        plan.systems[1] = plan.systems[0];
+        plan.systems[1].lab.readOnly = true;
+        plan.load.until = VirtualTime::never();
+        plan.script = {{CutAt, "kill leader"}, {CutAt + VirtualTime::ofMs(3000), "restart all"}};
+        Comparison comparison(plan);
+        comparison.runUntil(HealedAt);
+        const auto sessionsOf = [&comparison](std::size_t system) {
+            std::vector<SessionId> out;
+            for (const trace::Record& record : comparison.systems()[system].takeBatch().records)
+                if (const auto* opened = trace::as<trace::SessionOpened>(record); opened && !opened->resumed)
+                    out.push_back(opened->session);
+            return out;
+        };
+        const std::vector<SessionId> sessions = sessionsOf(1);
+        QCOMPARE(sessions.size(), std::size_t{11});  // a reader and a writer at each server, and the first client
+        QVERIFY(sessions == sessionsOf(0));
+    }
+
+    /// Where two servers take part in each request, a server that is alone answers nothing, and both sides of 3 | 2
+    /// answer.
+    void twoTakePartInEachRequest() {
+        Plan plan = planOf("one_cut_two_answers");
+        plan.systems[1].lab.eventual.rules = {2, 2};
+        plan.script = {{VirtualTime::ofMs(5000), "cut 1,2<->3,4,5"}, {VirtualTime::ofMs(9000), "cut 1<->2"}};
+        const auto read = parsePlan(format(plan), "f");
+        QVERIFY(read.ok());
+        Comparison comparison(*read);
+        comparison.runUntil(VirtualTime::ofMs(8900));
+        const System& system = comparison.systems()[1];
+        QVERIFY(system.atRisk() > 0);
+        comparison.runUntil(VirtualTime::ofMs(14000));
+        QVERIFY(!system.firstFinding());
+        int refused = 0;
+        for (const Operation& op : system.history()) {
+            if (op.asked >= VirtualTime::ofMs(8000) && op.asked < VirtualTime::ofMs(9000)) continue;  // some wait still
+            if (op.asked >= VirtualTime::ofMs(12000)) continue;
+            const bool isAlone = isMinority(op.node) && op.asked >= VirtualTime::ofMs(9000);
+            QCOMPARE(op.outcome == Outcome::Ok, !isAlone);
+            refused += isAlone ? 1 : 0;
+        }
+        QVERIFY(refused > 50);
+    }
+
+    /// Clients that read before they write lose nothing to a cut: they find the values of both sides, and replace them.
+    void siblingsLoseNothing() {
+        Plan plan = planOf("one_cut_two_answers");
+        plan.systems[1].lab.eventual.rules.keepsSiblings = true;
+        const auto read = parsePlan(format(plan), "f");
+        QVERIFY(read.ok());
+        Comparison comparison(*read);
+        comparison.runUntil(read->end);
+        System& system = comparison.systems()[1];
+        QVERIFY2(!system.firstFinding(), system.firstFinding() ? system.firstFinding()->text.english.c_str() : "");
+        QVERIFY(system.refusals().empty());
+        const Availability all = availabilityOf(system.history(), read->load.deadline, {}, HealedAt);
+        QCOMPARE(all.together.answered, all.together.due);
+        QCOMPARE(system.atRisk(), 0U);
+        QCOMPARE(lostIn(system.history(), system.lineage(), system.cuts()).count(), 0U);
+        QVERIFY(system.lineage().settled() > 0);
+        QVERIFY(std::ranges::any_of(system.history(), [](const Operation& op) { return !op.beside.empty(); }));
+        QVERIFY(system.lab().converged());
+        std::string together;
+        trace::StreamWriter(together, system.lab().setting()).write(system.takeBatch());
+        QVERIFY(scenario::run(system.alone()).trace == together);
+    }
+
+    void aBadPlanNamesItsLine_data() {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("error");
+        const QString two = QStringLiteral("system zab\nsystem eventual\n");
+        QTest::newRow("one system") << "system zab\nat 1s\n"
+                                    << "f: a comparison has two to four lines that begin with system";
+        QTest::newRow("sizes") << "system zab\nsystem eventual replicas=5\nat 1s\n"
+                               << "f: all systems have the same number of nodes";
+        QTest::newRow("paxos")
+            << "system paxos\n" + two + "at 1s\n"
+            << "f:1:13: Paxos chooses one value and serves no clients: compare zab and eventual, found "
+               "the end of the line";
+        QTest::newRow("read") << "system zab read=fast replicas=3\nsystem zab\nat 1s\n"
+                              << "f:1:12: read takes sync, found \"read=fast\"";
+        QTest::newRow("no sync") << "system zab\nsystem eventual replicas=3 read=sync\nat 1s\n"
+                                 << "f:2:28: only zab has a sync that a read can wait for";
+        QTest::newRow("load") << two + "load size=3\nat 1s\n"
+                              << "f:3:6: expected rate=, reads=, keys=, deadline=, from= or until=, found \"size=3\"";
+        QTest::newRow("waits") << two + "expect leader\n"
+                               << "f:3: a comparison has commands, times and texts alone: no system waits for another";
+        QTest::newRow("branch") << two + "branch one\n  at 3s kill 1\n"
+                                << "f:3:1: a comparison has no branches: each system has one future";
+        QTest::newRow("ensemble") << two + "ensemble zab replicas=9\nat 1s\n"
+                                  << "f:3:1: a comparison has systems in place of an ensemble";
+        QTest::newRow("loads") << two + "load rate=5/s\nload rate=6/s\nat 1s\n"
+                               << "f:4:1: a comparison has one load";
+        QTest::newRow("no load") << two + "load from=5s until=4s\nat 9s\n"
+                                 << "f:3:1: the load ends before it begins";
+        const char* tooMany =
+            ": the comparison exceeds the limit of 200000 requests and commands; lower the rate or shorten the load";
+        QTest::newRow("too many requests") << two + "load rate=1000/s\nat 9s\nat 86400s\n" << QString("f:5") + tooMany;
+        QTest::newRow("too many commands")
+            << two + QString("repeat 10000 heal all\n").repeated(30) << QString("f:23") + tooMany;
+        QTest::newRow("back") << two + "at 2s\nat 1s\n"
+                              << "f:4: this time is before that of the step above";
+    }
+    void aBadPlanNamesItsLine() {
+        QFETCH(QString, text);
+        QFETCH(QString, error);
+        const auto plan = parsePlan(text.toStdString(), "f");
+        QVERIFY(!plan.ok());
+        QCOMPARE(QString::fromStdString(plan.error().message()), error);
+    }
+};
+
+QTEST_APPLESS_MAIN(TestComparison)
+
+}  // namespace tst_comparison
+
+#include "tst_comparison.moc"

@@ -1,0 +1,145 @@
+// The verdict on small random histories of a register, compared with a search through all orders of their operations.
+#include <QTest>
+#include <algorithm>
+#include <numeric>
+
+#include "engine/base/rng.h"
+#include "engine/simulation/compare/breach.h"
+#include "engine/simulation/compare/linearizable.h"
+#include "engine/simulation/compare/meters.h"
+
+namespace tst_linearizable {
+
+using namespace qs;
+using namespace qs::compare;
+
+Operation op(bool isWrite, const std::string& value, std::int64_t asked, std::int64_t ended,
+             Outcome outcome = Outcome::Ok) {
+    Operation out;
+    out.isWrite = isWrite;
+    out.value = value;
+    out.asked = VirtualTime{asked};
+    out.ended = outcome == Outcome::Open ? VirtualTime::never() : VirtualTime{ended};
+    out.outcome = outcome;
+    return out;
+}
+
+/// Whether the operations can follow each other in some order that agrees with real time, so that each read returns the
+/// last write before it. A write of unknown outcome may be left out, and may come long after its end.
+bool searchFrom(const History& history, std::uint32_t done, const std::string& value) {
+    const auto has = [&](std::size_t i) { return (done >> i & 1U) != 0; };
+    const auto endOf = [&](const Operation& o) { return o.outcome == Outcome::Ok ? o.ended : VirtualTime::never(); };
+    bool allDone = true;
+    for (std::size_t i = 0; i < history.size(); ++i)
+        allDone = allDone && (has(i) || history[i].outcome != Outcome::Ok);
+    if (allDone) return true;
+    for (std::size_t i = 0; i < history.size(); ++i) {
+        const Operation& next = history[i];
+        if (has(i) || (!next.isWrite && next.value != value)) continue;
+        bool mayBeNext = true;
+        for (std::size_t j = 0; j < history.size(); ++j)
+            mayBeNext = mayBeNext && (has(j) || j == i || endOf(history[j]) >= next.asked);
+        if (mayBeNext && searchFrom(history, done | 1U << i, next.isWrite ? next.value : value)) return true;
+    }
+    return false;
+}
+
+class TestLinearizable : public QObject {
+    Q_OBJECT
+
+    static History anyHistory(Rng& rng) {
+        History out;
+        const auto writes = static_cast<int>(rng.between(1, 4));
+        const auto reads = static_cast<int>(rng.between(1, 4));
+        for (int i = 1; i <= writes + reads; ++i) {
+            const bool isWrite = i <= writes;
+            const std::int64_t asked = rng.between(0, 12);
+            const std::int64_t ended = asked + rng.between(0, 6);
+            const std::string value = std::to_string(isWrite ? i : static_cast<int>(rng.between(0, writes)));
+            const bool isUnknown = isWrite && rng.chance(1, 5);
+            out.push_back(op(isWrite, value, asked, ended, isUnknown ? Outcome::Unknown : Outcome::Ok));
+        }
+        std::ranges::stable_sort(out, {}, &Operation::asked);
+        return out;
+    }
+
+private slots:
+    void agreesWithASearch() {
+        Rng rng(11);
+        int yes = 0;
+        constexpr int Runs = 100'000;
+        for (int run = 0; run < Runs; ++run) {
+            const History history = anyHistory(rng);
+            const bool found = searchFrom(history, 0, FirstValue);
+            yes += found ? 1 : 0;
+            if (found) QCOMPARE(oldReadsIn(history).count, 0U);
+            if (found == !contradictionIn(history)) continue;
+            QString text;
+            for (const Operation& o : history)
+                text += QStringLiteral("%1 %2 %3..%4%5; ")
+                            .arg(o.isWrite ? "write" : "read", QString::fromStdString(o.value))
+                            .arg(o.asked.us)
+                            .arg(o.ended.us)
+                            .arg(o.outcome == Outcome::Ok ? "" : " unknown");
+            QFAIL(qPrintable(text + (found ? "is linearizable" : "is not linearizable")));
+        }
+        QVERIFY(yes > Runs / 20 && yes < Runs * 19 / 20);
+    }
+
+    /// The few operations that are shown as a proof prove it by themselves.
+    void aBreachIsSmallAndBreaksThePromise() {
+        Rng rng(12);
+        int broken = 0;
+        for (int run = 0; run < 20'000; ++run) {
+            const History history = anyHistory(rng);
+            const History breach = breachOf(history);
+            QCOMPARE(breach.empty(), !contradictionIn(history));
+            if (breach.empty()) continue;
+            ++broken;
+            QVERIFY(breach.size() <= 4);
+            QVERIFY(contradictionIn(breach));
+            QVERIFY(std::ranges::is_sorted(breach, {}, &Operation::asked));
+        }
+        QVERIFY(broken > 1000);
+    }
+
+    void anOldReadStandsBehindTheWriteThatItMissed() {
+        const History history{op(true, "1", 0, 2),  op(false, "1", 3, 4),   op(true, "2", 5, 7),
+                              op(false, "2", 8, 9), op(false, "1", 10, 11), op(false, "2", 12, 13)};
+        QStringList shown;
+        for (const Operation& o : breachOf(history))
+            shown << QString::fromStdString((o.isWrite ? "write " : "read ") + o.value);
+        QCOMPARE(shown, (QStringList{"write 1", "write 2", "read 1"}));
+    }
+
+    /// A leader that was cut off shows its last write, which nobody has confirmed, while the other side goes on. The
+    /// proof ends with that answer, and not with a right one.
+    void aValueThatWasNeverConfirmedGetsOld() {
+        const History history{op(true, "1", 0, 5, Outcome::Unknown),
+                              op(true, "2", 5, 7),
+                              op(false, "1", 8, 9),
+                              op(false, "2", 10, 11),
+                              op(true, "3", 12, 13),
+                              op(false, "1", 15, 16)};
+        const OldReads old = oldReadsIn(history);
+        QCOMPARE(old.count, 1U);
+        QCOMPARE(old.oldest.us, 2);
+        QStringList shown;
+        for (const Operation& o : breachOf(history))
+            shown << QString::fromStdString((o.isWrite ? "write " : "read ") + o.value);
+        QCOMPARE(shown, (QStringList{"read 1", "write 3", "read 1"}));
+    }
+
+    void aRefusedWriteMustNotBeSeen() {
+        const History seen{op(true, "1", 0, 5, Outcome::Withdrawn), op(false, "1", 6, 7)};
+        QVERIFY(contradictionIn(seen));
+        const History unseen{op(true, "1", 0, 5, Outcome::Withdrawn), op(false, "0", 6, 7)};
+        QVERIFY(!contradictionIn(unseen));
+    }
+};
+
+QTEST_APPLESS_MAIN(TestLinearizable)
+
+}  // namespace tst_linearizable
+
+#include "tst_linearizable.moc"

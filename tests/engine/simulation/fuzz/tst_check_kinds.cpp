@@ -1,0 +1,54 @@
+// Tests Check::kinds() on the traces of whole runs: a check that gets all records has the same result as one that gets
+// only the kinds of records that kinds() names.
+#include <QTest>
+
+#include "engine/invariants/committed_tree.h"
+#include "engine/simulation/fuzz/swarm.h"
+#include "engine/simulation/scenario/runner.h"
+
+namespace tst_check_kinds {
+
+using namespace qs;
+
+class TestCheckKinds : public QObject {
+    Q_OBJECT
+private slots:
+    void nothingElseMatters_data() {
+        QTest::addColumn<int>("replicas");
+        QTest::addColumn<quint64>("seed");
+        for (const int replicas : {3, 5})
+            for (quint64 seed = 1; seed <= 4; ++seed)
+                QTest::addRow("seed %llu of %d", seed, replicas) << replicas << seed;
+    }
+    void nothingElseMatters() {
+        QFETCH(int, replicas);
+        QFETCH(quint64, seed);
+        const auto parsed = scenario::parse(campaign::runSeed({seed, replicas}).scenario, "seed");
+        QVERIFY(parsed.ok());
+        scenario::Runner runner(*parsed);
+        runner.run();
+        const trace::Batch batch = runner.takeBatch();
+        QVERIFY(batch.records.size() > 1000);
+
+        const trace::Setting setting = runner.lab().setting();
+        for (const auto& check : check::checksFor(setting, check::Shared(setting))) {
+            const auto choosy = check->clone();
+            check->share(check::Shared(setting));
+            choosy->share(check::Shared(setting));
+            for (const trace::Record& r : batch.records) {
+                check->observe(r, runner.lab().tables());
+                if (check->kinds().contains(r.event.index())) choosy->observe(r, runner.lab().tables());
+            }
+            const std::string id(check->status().id);
+            QVERIFY2(check->status().evaluated == choosy->status().evaluated, id.c_str());
+            QVERIFY2(check->status().premiseTrue == choosy->status().premiseTrue, id.c_str());
+            QVERIFY2(check->status().violations == choosy->status().violations, id.c_str());
+        }
+    }
+};
+
+QTEST_APPLESS_MAIN(TestCheckKinds)
+
+}  // namespace tst_check_kinds
+
+#include "tst_check_kinds.moc"

@@ -1,0 +1,190 @@
+// Tests the coach of the game "make two values chosen" against a Lab that is played by hand: what it advises can be
+// done, and leads to the end, from any moment of a run.
+#include <QTest>
+#include <set>
+
+#include "engine/base/rng.h"
+#include "engine/simulation/model_check/paxos_coach.h"
+#include "engine/simulation/simulator/lab.h"
+
+namespace tst_paxos_game {
+
+using namespace qs;
+using namespace qs::explorer;
+
+namespace {
+
+/// A Lab in which no time passes: a message arrives when it is delivered.
+class Table {
+public:
+    explicit Table(ProtocolVariant variant, int acceptors = 3)
+        : m_lab(configOf(variant, acceptors)), coach(m_lab.config().paxos.rules) {
+        follow();
+    }
+
+    bool order(const std::string& text) {
+        const bool isDone = m_lab.execute(command::parse(text).value(), trace::CommandSource::User).ok();
+        m_lab.runUntil(m_lab.now());
+        m_lab.settle();
+        follow();
+        return isDone;
+    }
+    /// Does anything that a person may do.
+    void play(Rng& rng) {
+        static constexpr const char* Values[] = {"tea", "coffee", "cocoa"};
+        const std::string proposer = "P" + std::to_string(rng.between(1, 2));
+        const std::string acceptor = "A" + std::to_string(rng.between(1, m_lab.config().paxos.rules.acceptors.size()));
+        if (rng.chance(1, 12)) order("propose " + proposer + " " + Values[rng.below(3)]);
+        if (rng.chance(1, 40))
+            order((rng.chance(1, 2) ? "kill " : "restart ") + (rng.chance(1, 2) ? proposer : acceptor));
+        if (m_underWay.empty()) return;
+        const auto letter = std::next(m_underWay.begin(), static_cast<std::ptrdiff_t>(rng.below(m_underWay.size())));
+        order((rng.chance(1, 5) ? "drop " : "deliver ") + letter->second + " sent=" + std::to_string(letter->first));
+    }
+    const std::set<std::string>& chosen() const { return m_chosen; }
+
+private:
+    static sim::LabConfig configOf(ProtocolVariant variant, int acceptors) {
+        sim::LabConfig out;
+        out.protocol = Protocol::Paxos;
+        out.variant = variant;
+        out.paxos.rules = PaxosRules::apart(2, acceptors + (variant == ProtocolVariant::Half ? 1 : 0), 1);
+        out.paxos.rules.variant = variant;
+        out.paxos.backoff = Backoff::None;
+        return out;
+    }
+    void follow() {
+        for (const trace::Record& r : m_lab.takeBatch().records) {
+            coach.follow(r, m_lab.tables());
+            if (const auto* chosen = trace::as<trace::ValueChosen>(r))
+                m_chosen.insert(m_lab.tables().text(chosen->value));
+            if (const auto* sent = trace::as<trace::MessageSent>(r))
+                m_underWay[r.seq] = m_lab.tables().nameOf(r.node) + "->" + m_lab.tables().nameOf(sent->to);
+            if (const auto* received = trace::as<trace::MessageReceived>(r)) m_underWay.erase(received->sent);
+            if (const auto* dropped = trace::as<trace::MessageDropped>(r)) m_underWay.erase(dropped->sent);
+        }
+    }
+
+    sim::Lab m_lab;
+    std::set<std::string> m_chosen;
+    std::map<std::uint64_t, std::string> m_underWay;  ///< the link of each message, by its MessageSent record
+
+public:
+    PaxosCoach coach;
+};
+
+void addVariants() {
+    QTest::addColumn<ProtocolVariant>("variant");
+    QTest::addColumn<int>("moves");
+    // A ballot takes its proposal, and two each of PREPARE, PROMISE and ACCEPT.
+    QTest::newRow("notes") << ProtocolVariant::Notes << 14;
+    QTest::newRow("forgetful") << ProtocolVariant::Forgetful << 15;
+    QTest::newRow("half") << ProtocolVariant::Half << 14;
+}
+
+}  // namespace
+
+class TestPaxosGame : public QObject {
+    Q_OBJECT
+private slots:
+    /// Each advice is one move of a shortest way, so the way gets shorter by it.
+    void theWayIsShortestAndCanBePlayed_data() { addVariants(); }
+    void theWayIsShortestAndCanBePlayed() {
+        QFETCH(const ProtocolVariant, variant);
+        QFETCH(const int, moves);
+        Table table(variant);
+        int left = moves;
+        for (auto way = table.coach.way(); !way.empty(); way = table.coach.way()) {
+            QCOMPARE(int(way.size()), left);
+            QVERIFY2(table.order(way.front().command), way.front().command.c_str());
+            if (way.front().kind != PaxosMove::Kind::Crash) --left;  // a crash and the start after it are one move
+        }
+        QCOMPARE(left, 0);
+        QCOMPARE(table.chosen(), (std::set<std::string>{"tea", "coffee"}));
+    }
+
+    /// With a quorum of three the search has to leave out what leads nowhere.
+    void theWayIsFoundWithFiveAcceptors() {
+        Table table(ProtocolVariant::Notes, 5);
+        QCOMPARE(table.coach.way().size(), std::size_t{20});
+        QCOMPARE(Table(ProtocolVariant::Half, 5).coach.way().size(), std::size_t{20});
+    }
+
+    /// The search is right only if no event brings two chosen values nearer by more than one.
+    void noMoveIsWorthMoreThanOne_data() { addVariants(); }
+    void noMoveIsWorthMoreThanOne() {
+        QFETCH(const ProtocolVariant, variant);
+        PaxosRules rules = PaxosRules::apart(2, variant == ProtocolVariant::Half ? 4 : 3, 0);
+        rules.variant = variant;
+        int won = 0;
+        for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+            Rng rng(seed);
+            PaxosGame game(rules);
+            PaxosGame::State state = game.initial();
+            for (int i = 0; i < 60; ++i) {
+                const std::uint32_t left = game.leastLeft(state);
+                const bool isWon = game.violated(state).has_value();
+                QCOMPARE(left == 0, isWon);
+                won += isWon;
+                std::vector<PaxosGame::Event> events;
+                game.enabled(state, events);
+                if (events.empty() || isWon) break;
+                for (const PaxosGame::Event& event : events)
+                    QVERIFY(game.leastLeft(game.apply(state, event)) + 1 >= left);
+                state = game.apply(state, events[rng.below(events.size())]);
+            }
+        }
+        QVERIFY(won > 0);
+    }
+
+    void theWayLeadsToTheEndFromAnyMoment_data() { addVariants(); }
+    void theWayLeadsToTheEndFromAnyMoment() {
+        QFETCH(const ProtocolVariant, variant);
+        int lost = 0;  // with most mistakes a value can win so clearly that no second one can be chosen any more
+        for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+            Rng rng(seed);
+            Table table(variant);
+            for (std::uint64_t i = 0; i < 2 * seed; ++i)
+                table.play(rng);
+            auto way = table.coach.way();
+            if (way.empty() && table.chosen().size() < 2) ++lost;
+            for (int moves = 0; !way.empty(); way = table.coach.way()) {
+                QVERIFY2(table.order(way.front().command), (std::to_string(seed) + way.front().command).c_str());
+                QVERIFY(++moves < 60);
+                if (way.size() == 1 && way.front().kind != PaxosMove::Kind::Crash) QCOMPARE(table.chosen().size(), 2U);
+            }
+        }
+        if (variant == ProtocolVariant::Notes) QCOMPARE(lost, 0);
+        QVERIFY(lost < 8);
+    }
+
+    void theTraceTellsWholeMessages() {
+        const Ballot ballot = Ballot::of(2, NodeId{1});
+        const paxos::Proposal tea{Ballot::of(1, NodeId{2}), "tea"};
+        const std::vector<paxos::Message> all{paxos::Prepare{ballot},
+                                              paxos::Promise{ballot, tea, false},
+                                              paxos::Promise{ballot, {}, true},
+                                              paxos::Reject{tea.ballot, ballot},
+                                              paxos::Accept{tea},
+                                              paxos::Accepted{tea},
+                                              paxos::Accepted{},
+                                              paxos::Chosen{tea},
+                                              paxos::Ask{},
+                                              paxos::Ask{true}};
+        for (const paxos::Message& message : all) {
+            const trace::Emitted said = describe(message);
+            StateWords want;
+            paxos::appendState(message, want);
+            StateWords got;
+            paxos::appendState(
+                paxos::messageOf(std::get<trace::MessageSent>(said.event), said.text.value_or(Text()).english), got);
+            QCOMPARE(got.words(), want.words());
+        }
+    }
+};
+
+QTEST_APPLESS_MAIN(TestPaxosGame)
+
+}  // namespace tst_paxos_game
+
+#include "tst_paxos_game.moc"

@@ -1,0 +1,263 @@
+// Tests lessons: their form, what they wait for, and how a task is noticed.
+#include <QTest>
+
+#include "engine/simulation/scenario/runner.h"
+
+namespace tst_lesson {
+
+using namespace qs;
+using namespace qs::scenario;
+using Stage = LessonPlace::Stage;
+
+namespace {
+
+const std::string Begun = "expect leader as L\nexpect role 1,2 following\n";
+const std::string Question = "ask \"Q\"\n  right \"R\"\n  wrong \"W\" because \"B\"\n";
+
+std::string taskOf(const std::string& commands) {
+    return Begun + Question + "task \"T\"\n" + commands + "expect leader\nexplain \"E\"\nverify\n";
+}
+
+QString problemOf(const std::string& text) {
+    const auto parsed = parse(text, "f");
+    return parsed ? QString() : QString::fromStdString(parsed.error().message());
+}
+
+Runner taught(const std::string& text, std::size_t page = 1) {
+    const auto parsed = parse(text, "f");
+    if (!parsed) qFatal("%s", parsed.error().message().c_str());
+    Runner runner(*parsed);
+    runner.teach(page);
+    return runner;
+}
+
+/// Gives a command as the window does.
+void give(Runner& runner, const std::string& text) {
+    const auto command = command::parse(text);
+    const command::Command meant = withNumbers(*command, runner.lab());
+    const auto answer = runner.lab().execute(*command, trace::CommandSource::User);
+    if (!answer) qFatal("%s", answer.error().message().c_str());
+    runner.collect();
+    runner.noteDeed(meant);
+}
+
+}  // namespace
+
+class TestLesson : public QObject {
+    Q_OBJECT
+private slots:
+    void mistakesInTheFormAreNamed_data() {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("problem");
+        const auto add = [](const char* name, const std::string& text, const char* problem) {
+            QTest::newRow(name) << QString::fromStdString(text) << problem;
+        };
+        const std::string end = "expect leader\nexplain \"E\"\n";
+        add("no right choice", "ask \"Q\"\n  wrong \"A\" because \"B\"\n  wrong \"C\" because \"D\"\n" + end,
+            "f:1:1: expected 2 to 4 choices, indented below the question, one of them right");
+        add("one choice", "ask \"Q\"\n  right \"A\"\n" + end,
+            "f:1:1: expected 2 to 4 choices, indented below the question, one of them right");
+        add("no reason", "ask \"Q\"\n  right \"A\"\n  wrong \"B\"\n" + end,
+            "f:3:12: expected because, and why this is wrong, found the end of the line");
+        add("an empty reason", "ask \"Q\"\n  right \"A\"\n  wrong \"B\" because \"\"\n" + end,
+            "f:3:21: expected a reason in quotes, found an empty one");
+        add("another line below a question", "ask \"Q\"\n  kill 1\n",
+            "f:2:3: expected a choice: right TEXT, or wrong "
+            "TEXT because TEXT, found \"kill\"");
+        add("nothing shows the answer", Question + "kill 1\nexplain \"E\"\n",
+            "f:5:1: the run must show the answer: expected an `expect` between ask and explain");
+        add("no explanation", Question + "expect leader\n",
+            "f:1:1: this question has no explanation: expected explain after it");
+        add("two questions", Question + Question + end,
+            "f:4:1: the question before this one has no explanation: expected explain");
+        add("no question", end, "f:2:1: an explanation belongs to a question: expected ask before it");
+        add("task before its question", "task \"T\"\n  kill 1\n" + Question + end,
+            "f:1:1: a page has one task, after its question");
+        add("task without a command", Question + "task \"T\"\n" + end,
+            "f:4:1: expected the commands that do the task, indented below it");
+        add("a command that is none", Question + "task \"T\"\n  kil 1\n" + end, "f:5:3: ");
+        add("branches", Question + end + "branch \"B\"\n  kill 1\n", "f:1:1: a lesson has no branches");
+    }
+    void mistakesInTheFormAreNamed() {
+        QFETCH(QString, text);
+        QFETCH(QString, problem);
+        const QString found = problemOf(text.toStdString());
+        QVERIFY2(found.startsWith(problem) && !problem.isEmpty(), qPrintable(found));
+    }
+
+    void aPlainRunAnswersAndDoesTheTaskItself() {
+        const auto parsed = parse(taskOf("  kill 3\n"), "f");
+        const Outcome o = run(*parsed);
+        QVERIFY2(o.exitCode == 0, o.transcript.c_str());
+        for (const char* line : {"asks: Q", "right: R", "task: T", "explains: E"})
+            QVERIFY2(o.transcript.find(line) != std::string::npos, line);
+    }
+
+    void theLessonWaitsForItsPupil() {
+        Runner r = taught(taskOf("  kill L\n"));
+        const VirtualTime asked = r.lab().now();
+        QVERIFY(r.place().stage == Stage::Asked);
+        r.runUntil(asked + VirtualTime::ofMs(5000));
+        QVERIFY(r.lab().now() == asked);
+        r.goOn();
+        r.runUntil(asked + VirtualTime::ofMs(5000));
+        QVERIFY(r.place().stage == Stage::Task);
+        QVERIFY(r.place().task == std::vector<std::string>{"kill 3"});
+        r.goOn();  // a second click on Next does nothing here
+        QVERIFY(r.place().stage == Stage::Task);
+        QVERIFY(r.lab().now() == asked);
+        r.doTask();
+        QVERIFY(!r.lab().alive(NodeId{3}));
+        r.runUntil(asked + VirtualTime::ofMs(5000));
+        QVERIFY(r.place().stage == Stage::Explained);
+        r.goOn();
+        QVERIFY(r.place().stage == Stage::Over);
+        QVERIFY(r.finished());
+    }
+
+    void aTaskIsNoticedHoweverItIsDone_data() {
+        QTest::addColumn<QString>("task");
+        QTest::addColumn<QString>("given");
+        QTest::addColumn<bool>("done");
+        const auto add = [](const char* name, const char* task, const char* given, bool done) {
+            QTest::newRow(name) << task << given << done;
+        };
+        add("by role", "  kill L\n", "kill leader", true);
+        add("power off is a crash, too", "  kill 1\n", "poweroff 1", true);
+        add("another node", "  kill 1\n", "kill 2", false);
+        add("a cut link by link", "  cut 1<->all\n", "cut 1<->2|cut 1<->3", true);
+        add("half of a cut", "  cut 1<->all\n", "cut 1->all", false);
+        add("frozen", "  freeze 1\n", "freeze 1", true);
+        add("a client of another name", "  client amy at 1\n  client amy: create /hello \"a\"\n",
+            "client eve at 1|client eve: create /hello \"z\"", true);
+        add("a write elsewhere", "  client amy at 1\n  client amy: create /hello \"a\"\n",
+            "client eve at 2|client eve: create /hello \"z\"", false);
+        add("a client that may be elsewhere", "  client amy at 1\n  client amy: create /hello \"a\"\n",
+            "client eve at 1,2|client eve: create /hello \"z\"", false);
+        add("another path", "  client amy at 1\n  client amy: create /hello \"a\"\n",
+            "client eve at 1|client eve: create /other \"z\"", false);
+        add("a read is no write", "  client amy at 1\n  client amy: create /hello \"a\"\n",
+            "client eve at 1|client eve: get /hello", false);
+        add("a delay", "  delay 3->1 1s\n", "delay 3->1 1s", true);
+        add("a computer that led", "  poweroff leader\n", "poweroff leader", true);
+        add("any follower", "  kill any followers\n", "kill 2", true);
+    }
+    void aTaskIsNoticedHoweverItIsDone() {
+        QFETCH(QString, task);
+        QFETCH(QString, given);
+        QFETCH(bool, done);
+        Runner r = taught(taskOf(task.toStdString()));
+        r.goOn();
+        r.step();
+        QVERIFY(r.place().stage == Stage::Task);
+        for (const QString& command : given.split('|'))
+            give(r, command.toStdString());
+        QCOMPARE(r.place().stage == Stage::Playing, done);
+    }
+
+    void aTaskDoneBeforeTheGuessCounts() {
+        Runner r = taught(taskOf("  client amy at 1\n  client amy: create /hello \"a\"\n"));
+        give(r, "client eve at 1");
+        give(r, "client eve: create /hello \"b\"");
+        QVERIFY(r.place().stage == Stage::Asked);
+        r.goOn();
+        r.step();
+        QVERIFY(r.place().stage == Stage::Explained);  // the run needs no time to show the answer
+    }
+
+    void theHolderOfTheLockIsKnownByItsName() {
+        Runner r = taught("expect leader\nrecipe lock /l\nwait 2s\n" + Question +
+                          "task \"T\"\n  kill holder\nexpect leader\nexplain \"E\"\n");
+        const std::string holder = r.lab().lockHolder();
+        QVERIFY(!holder.empty());
+        r.goOn();
+        r.step();
+        QVERIFY(r.place().task == std::vector<std::string>{"kill client " + holder});
+        give(r, "kill client " + holder);
+        QVERIFY(r.place().stage == Stage::Playing);
+    }
+
+    void onlyWhatIsMissingIsDoneForThePupil() {
+        Runner r = taught("ensemble zab replicas=5\n" + taskOf("  kill 1\n  kill 2,3\n"));
+        r.goOn();
+        r.step();
+        give(r, "kill 1");
+        QVERIFY(r.place().task == std::vector<std::string>{"kill 2,3"});
+        give(r, "kill 3");
+        QVERIFY(r.place().task == std::vector<std::string>{"kill 2"});
+        r.doTask();
+        QVERIFY(r.place().stage == Stage::Playing);
+        QVERIFY(!r.lab().alive(NodeId{2}));
+    }
+
+    /// Each in the stage that its name tells.
+    void anotherFaultEndsTheLessonAtOnce_data() {
+        QTest::addColumn<int>("steps");
+        QTest::newRow("asked") << 0;
+        QTest::newRow("task") << 1;
+        QTest::newRow("playing") << 2;
+    }
+    void anotherFaultEndsTheLessonAtOnce() {
+        QFETCH(int, steps);
+        Runner r = taught(taskOf("  kill 3\n"));
+        if (steps > 0) {
+            r.goOn();
+            r.step();
+        }
+        if (steps > 1) give(r, "kill 3");
+        give(r, "kill 1");
+        QVERIFY(r.place() == (LessonPlace{1, Stage::Failed}));
+        r.runUntil(VirtualTime::ofMs(60000));
+        QVERIFY(r.place().stage == Stage::Failed);
+    }
+
+    /// The next page would tell of an ensemble that is not there. It can be played again.
+    void aFaultAfterTheExplanationEndsTheLessonAtTheNextPage() {
+        const std::string next = Question + "expect leader\nexplain \"F\"\nrestart 1\n";
+        Runner r = taught(Begun + Question + "expect leader\nexplain \"E\"\nkill 1\n" + next);
+        r.goOn();
+        r.step();
+        give(r, "kill 2");
+        QVERIFY(r.place() == (LessonPlace{1, Stage::Explained}));
+        r.goOn();
+        QVERIFY(r.place() == (LessonPlace{2, Stage::Failed}));
+    }
+
+    void aFaultAfterTheLastExplanationChangesNothing() {
+        Runner r = taught(taskOf("  kill 1\n") + "restart 1\n");
+        r.goOn();
+        r.step();
+        r.doTask();
+        r.runUntil(VirtualTime::ofMs(60000));
+        give(r, "restart 1");
+        r.goOn();
+        QVERIFY(r.place() == (LessonPlace{1, Stage::Over}));
+    }
+
+    void limitsTheStepsBeforeAQuestion() {
+        const std::string page = Question + "expect leader\nexplain \"E\"\n";
+        const std::string limit = "the run exceeds the limit of 200000 trace records for the steps before a question";
+        const Runner first = taught("wait 36000s\n" + page);
+        QVERIFY(first.place().stage == Stage::Failed);
+        QCOMPARE(first.failure()->message(), "f:1: " + limit);
+        Runner second = taught(page + "wait 36000s\n" + page);
+        second.goOn();
+        second.runUntil(VirtualTime::ofMs(10000));
+        second.goOn();
+        QVERIFY(second.place().stage == Stage::Failed);
+        QCOMPARE(second.failure()->message(), "f:6: " + limit);
+    }
+
+    void aLessonBeginsWithAnyPage() {
+        const std::string two = taskOf("  kill 1\n") + "restart 1\n" + Question + "expect leader\nexplain \"F\"\n";
+        const Runner r = taught(two, 2);
+        QVERIFY(r.place() == (LessonPlace{2, Stage::Asked}));
+        QVERIFY(r.lab().alive(NodeId{1}));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestLesson)
+
+}  // namespace tst_lesson
+
+#include "tst_lesson.moc"

@@ -1,0 +1,123 @@
+// Tests that steps see what they name: transactions with several paths, transactions that a new leader took over, and
+// nodes by the role that they had when something happened to them.
+#include <QTest>
+
+#include "engine/simulation/scenario/runner.h"
+#include "engine/trace/stream/stream_reader.h"
+
+namespace tst_scenario_events {
+
+using namespace qs;
+using namespace qs::scenario;
+
+namespace {
+
+const std::string Begun =
+    "expect leader as L\n"
+    "client a at followers\n"
+    "client a: create /z\n"
+    "expect answer a ok\n";
+
+/// Why the scenario fails, after a beginning in which L leads and the client `a` has written once; empty: it does not.
+QString failureOf(const std::string& steps) {
+    const auto parsed = parse(Begun + steps, "f");
+    if (!parsed) return QString::fromStdString(parsed.error().message());
+    const Outcome o = run(*parsed);
+    return o.failure ? QString::fromStdString(o.failure->message()) : QString();
+}
+
+}  // namespace
+
+class TestScenarioEvents : public QObject {
+    Q_OBJECT
+private slots:
+    void stepsThatAreMet_data() {
+        QTest::addColumn<QString>("steps");
+        const auto add = [](const char* name, const char* steps) { QTest::newRow(name) << QString(steps); };
+        add("a part of a multi is committed",
+            "client a: multi create /a; create /b\nexpect committed path=/b within 3s\n");
+        add("on a part of a multi", "client a: multi create /a; create /b\non any committed path=/b within 3s\n");
+        add("a part of a multi is held",
+            "hold PROPOSAL L->* path=/b\nclient a: multi create /a; create /b\nwait 1s\n"
+            "deliver PROPOSAL L->*\nexpect answer a ok\n");
+        add("an ephemeral goes with its session",
+            "client b at followers\nclient b: create -e /e\nexpect answer b ok\nclient b: close\n"
+            "on any committed path=/e within 3s\n");
+        add("a COMMIT and an ACK tell their transaction",
+            "client a: create /c\non any sent ACK path=/c within 3s\non L sent COMMIT path=/c within 3s\n");
+        add("each follower acknowledges", "client a: create /f\non 1 acked path=/f within 3s\n");
+        add("the other one, too", "client a: create /f\non 2 acked path=/f within 3s\n");
+        add("and the leader, whose disk is the slowest",
+            "disk L slow 100\nclient a: create /f\non L acked path=/f within 3s\n");
+        add("a new leader commits what the old one proposed",
+            "hold ACK *->L\nclient a: create /t\non followers durable path=/t\nkill L\n"
+            "expect committed path=/t within 10s\n");
+        add("the leader died", "kill leader\non leader died within 1s\n");
+        add("the leader looks again", "kill followers\non leader looking within 9s\n");
+        add("the followers look again", "kill leader\non followers looking within 9s\n");
+        add("the leader died, after a text", "kill leader\nsay \"It is gone.\"\non leader died within 1s\n");
+    }
+    void stepsThatAreMet() {
+        QFETCH(QString, steps);
+        QCOMPARE(failureOf(steps.toStdString()), QString());
+    }
+
+    /// A refused multi changes nothing, so it is about no path.
+    void aRefusedMultiCommitsNoPath() {
+        const QString failure = failureOf(
+            "client a: multi create /a; delete /none\nexpect answer a NoNode\nexpect committed path=/a within 1s\n");
+        QVERIFY2(failure.contains("/a was not committed within 1s"), qPrintable(failure));
+    }
+
+    void aFollowerIsNotTheLeaderThatDied() {
+        const QString failure = failureOf("kill follower\non leader died within 1s\n");
+        QVERIFY2(failure.contains("no died"), qPrintable(failure));
+    }
+
+    /// Waits that add up to more than a run may last fail, at once and long before the virtual time overflows.
+    void aRunHasAnEnd() {
+        std::string waits = "kill all\n";
+        for (int i = 0; i < 11; ++i)
+            waits += "wait 86400000s\n";
+        const auto parsed = parse(waits, "f");
+        QVERIFY(parsed.ok());
+        const Outcome o = run(*parsed);
+        QVERIFY(o.failure);
+        QCOMPARE(QString::fromStdString(o.failure->message()), u"f:12: a run lasts at most 864000000s"_qs);
+    }
+
+    /// The longest tick that a scenario may name, and the shortest one, leave room for sessions.
+    void aClientHasASessionAtEachTick_data() {
+        QTest::addColumn<QString>("tick");
+        QTest::newRow("longest") << "86400s";
+        QTest::newRow("shortest") << "20ms";
+    }
+    void aClientHasASessionAtEachTick() {
+        QFETCH(QString, tick);
+        const auto parsed =
+            parse("ensemble zab latency=100us fsync=100us tick=" + tick.toStdString() + "\n" + Begun, "f");
+        QVERIFY(parsed.ok());
+        const Outcome o = run(*parsed);
+        QCOMPARE(o.failure ? QString::fromStdString(o.failure->message()) : QString(), QString());
+        QVERIFY(trace::StreamReader::open(o.trace).ok());
+    }
+
+    /// No leader can last if a message takes longer than half of syncLimit. That is the setting, and no fault of the
+    /// protocol. With time enough, a leader that nobody follows would be one.
+    void livenessIsNotPromisedToHurriedTicks() {
+        const auto liveness = [](const char* setting) {
+            const Outcome o = run(*parse(std::string("ensemble zab ") + setting + "\nwait 100s\n", "f"));
+            for (const auto& check : o.checks)
+                if (check.id == "Z-23") return std::pair(check.violations, check.premiseTrue);
+            return std::pair(std::uint64_t{99}, std::uint64_t{0});
+        };
+        QCOMPARE(liveness("tick=50ms latency=100ms").first, std::uint64_t{0});
+        QVERIFY(liveness("tick=500ms latency=100ms").second > 0);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestScenarioEvents)
+
+}  // namespace tst_scenario_events
+
+#include "tst_scenario_events.moc"

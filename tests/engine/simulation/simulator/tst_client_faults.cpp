@@ -1,0 +1,179 @@
+// Tests faults between clients and nodes: none changes the order on a connection, and commands reach a program that is
+// between two connections.
+#include <QTest>
+
+#include "engine/simulation/simulator/lab.h"
+#include "engine/zookeeper/codec/client_protocol.h"
+
+namespace tst_client_faults {
+
+using namespace qs;
+using namespace qs::sim;
+
+namespace {
+
+/// A Lab with a leader, to whose node 1 the program `billing` is connected.
+struct Bench {
+    Lab lab{LabConfig{}};
+    const ConnectionId connection{1};
+
+    Bench() {
+        pass(3000);
+        connect(connection, "billing");
+    }
+    void connect(ConnectionId id, const std::string& name) {
+        codec::ConnectRequest request;
+        request.timeoutMs = 10'000;
+        outside(command::ConnectionOpen{id, NodeId{1}});
+        outside(command::NameClient{id, name});
+        outside(command::ConnectionSend{id, codec::encodeConnectRequest(request)});
+        pass(200);
+        lab.takeClientOutput();
+    }
+    void outside(const command::Command& command) {
+        QVERIFY(lab.execute(command, trace::CommandSource::OutsideClient));
+    }
+    void send(std::int32_t xid, const codec::Request& request) {
+        outside(command::ConnectionSend{connection, codec::encodeRequest(xid, request)});
+    }
+    QString answer(const std::string& text) {
+        const auto said = lab.execute(command::parse(text).value(), trace::CommandSource::User);
+        return QString::fromStdString(said ? "ok " + said->english : said.error().text.english);
+    }
+    void run(std::initializer_list<std::string> commands) {
+        for (const std::string& each : commands) {
+            const QString said = answer(each);
+            QVERIFY2(said.startsWith("ok "), qPrintable(said));
+        }
+    }
+    void pass(std::int64_t ms) { lab.runUntil(lab.now() + VirtualTime::ofMs(ms)); }
+    /// The numbers of the requests whose answers have reached the program, in order.
+    QList<int> answered() {
+        codec::FrameReader frames;
+        for (const ClientOutput& each : lab.takeClientOutput())
+            frames.feed(each.bytes);
+        QList<int> out;
+        while (const auto frame = frames.next())
+            out << codec::decodeReplyHeader(*frame)->xid;
+        return out;
+    }
+    /// For each answer to a simulated client, whether it says ok.
+    QList<bool> successes() {
+        QList<bool> out;
+        for (const client::NamedAnswer& each : lab.takeClientAnswers())
+            out << (each.error == tree::ErrorCode::Ok && !each.connectionLoss);
+        return out;
+    }
+};
+
+}  // namespace
+
+class TestClientFaults : public QObject {
+    Q_OBJECT
+private slots:
+    void aHealKeepsTheOrderOfAnswers() {
+        Bench b;
+        b.send(1, tree::CreateRequest{"/y", tree::Data(""), *tree::openAcl()});
+        b.run({"cut client billing"});
+        b.send(2, codec::GetDataRequest{"/y"});
+        b.pass(500);
+        QCOMPARE(b.answered(), QList<int>());
+        QCOMPARE(b.answer("heal all"), "ok healed");
+        QCOMPARE(b.answered(), (QList{1, 2}));
+    }
+
+    void aCutAndAFrozenNodeKeepTheOrderOfWrites() {
+        Bench b;
+        b.run({"client ada at 1", "client ada: create /a 0"});
+        b.pass(500);
+        b.run({"cut client ada", "client ada: set /a 1"});
+        b.pass(20);
+        b.run({"freeze 1", "client ada: set /a 2"});
+        b.pass(20);
+        b.run({"heal client ada", "thaw 1"});
+        b.pass(500);
+        QCOMPARE(b.successes(), (QList{true, true, true}));
+        QVERIFY(!b.lab.activity().any());
+    }
+
+    void aCutAndAFrozenClientKeepTheOrderOfAnswers() {
+        Bench b;
+        b.run({"client ada at 1"});
+        b.pass(500);
+        b.run({"client ada: get /", "client ada: create /a 0", "freeze client ada"});
+        b.pass(5);
+        b.run({"cut client ada"});
+        b.pass(200);
+        b.run({"thaw client ada", "heal client ada"});
+        b.pass(200);
+        QCOMPARE(b.successes(), (QList{true, true}));
+    }
+
+    void theEndOfADelayConcernsWhatIsUnderWay() {
+        Bench b;
+        b.run({"delay client billing 1s"});
+        b.send(1, codec::GetDataRequest{"/"});
+        b.pass(1500);
+        b.send(2, codec::GetDataRequest{"/"});
+        b.run({"delay client billing ok"});
+        b.send(3, codec::GetDataRequest{"/"});
+        QCOMPARE(b.answered(), (QList{1, 2, 3}));
+    }
+
+    void aShorterDelayConcernsWhatIsUnderWay() {
+        Bench b;
+        b.run({"client ada at 1"});
+        b.pass(500);
+        b.run({"delay client ada 60s", "client ada: get /", "client ada: get /", "delay client ada 10ms"});
+        b.pass(22);
+        QCOMPARE(b.successes(), (QList{true, true}));
+    }
+
+    void aProgramThatIsAwayIsStillAClient() {
+        Bench b;
+        b.run({"drop client billing"});
+        QVERIFY(!b.lab.hasClient("billing"));
+        QCOMPARE(b.answer("drop client billing"), "client billing is not connected");
+        QVERIFY(b.answer("kill client billing").startsWith("billing is a program outside"));
+        QVERIFY(b.answer("client billing: get /").startsWith("billing is a program outside"));
+        QCOMPARE(b.answer("client billing at 1"), "there is another client billing already");
+        b.connect(ConnectionId{3}, "other");
+        QCOMPARE(b.answer("name conn 3 billing"), "there is another client billing already");
+        b.run({"expire client billing"});
+        b.pass(200);
+        QCOMPARE(b.answer("expire client billing"), "there is no client billing");
+    }
+
+    void aNewSessionTakesTheNameFromAnOlderOne() {
+        Bench b;
+        b.connect(ConnectionId{3}, "billing");
+        b.run({"expire client billing"});
+        b.pass(200);
+        const auto heard = b.lab.takeClientOutput();
+        QVERIFY(heard.size() == 1 && heard[0].connection == ConnectionId{3} && heard[0].closed);
+        QVERIFY(!b.lab.useOf("billing").isHeld);
+    }
+
+    void aConnectionThatHasEndedIsForgotten() {
+        Bench b;
+        b.run({"kill 1"});
+        QCOMPARE(b.answer("name conn 1 ghost"), b.answer("name conn 99 ghost"));
+        b.pass(1);
+        b.run({"conn 3 open 2", "conn 1 open 2"});
+    }
+
+    /// The program tries another node, and is to have its name there.
+    void aConnectionThatItsClientHasLeftHoldsNoName() {
+        Bench b;
+        b.run({"freeze 2", "conn 3 open 2", "name conn 3 other"});
+        QVERIFY(b.lab.useOf("other").isHeld);
+        b.run({"conn 3 close"});
+        QVERIFY(!b.lab.useOf("other").isHeld);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestClientFaults)
+
+}  // namespace tst_client_faults
+
+#include "tst_client_faults.moc"

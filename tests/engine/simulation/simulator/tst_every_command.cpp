@@ -1,0 +1,226 @@
+// Sends every command of the vocabulary to a Lab in which it can act, and compares with a copy of that Lab that does
+// not get it: a command that answers ok makes a difference.
+#include <QTest>
+#include <set>
+
+#include "engine/simulation/simulator/lab.h"
+
+namespace tst_every_command {
+
+using namespace qs;
+using namespace qs::sim;
+
+namespace {
+
+Result<Text> order(Lab& lab, const std::string& words) {
+    const auto command = command::parse(words);
+    if (!command) qFatal("%s: %s", words.c_str(), command.error().message().c_str());
+    return lab.execute(*command, trace::CommandSource::User);
+}
+
+/// All that happens in the Lab until `end`, but for the commands themselves.
+QStringList eventsOf(Lab& lab, VirtualTime end) {
+    lab.runUntil(end);
+    QStringList out;
+    for (const trace::Record& r : lab.takeBatch().records) {
+        if (trace::as<trace::CommandIssued>(r)) continue;
+        out << QStringLiteral("%1 %2 %3").arg(r.at.us).arg(r.node.value).arg(r.event.index());
+    }
+    return out;
+}
+
+}  // namespace
+
+class TestEveryCommand : public QObject {
+    Q_OBJECT
+
+    static constexpr std::pair<const char*, const char*> Commands[] = {
+        // What makes the command possible, one command a line, and the command.
+        {"", "kill 1"},
+        {"kill 1", "restart 1"},
+        {"", "freeze 1"},
+        {"freeze 1", "thaw 1"},
+        {"", "poweroff 1"},
+        {"", "slow 1 5ms"},
+        {"slow 1 5ms", "slow 1 ok"},
+        {"", "skew 1 3s"},
+        {"", "drift 1 1500"},
+        {"", "cut 1->3"},
+        {"cut 1->3", "heal 1->3"},
+        {"cut 1->3", "heal all"},
+        {"", "hold 3->1"},
+        {"", "hold PROPOSAL 3->1 path=/a"},
+        {"", "hold INFORM 3->4 path=/a"},
+        {"hold 3->1", "release 3->1"},
+        {"hold 3->1", "release all"},
+        {"", "hold timers 1"},
+        {"hold timers 1", "release timers 1"},
+        {"hold 3->1\nclient a: create /b", "deliver 3->1"},
+        {"hold 3->1\nclient a: create /b", "drop 3->1"},
+        {"hold 3->1\nclient a: create /b", "duplicate 3->1"},
+        {"", "delay 3->1 50ms"},
+        {"delay 3->1 50ms", "delay 3->1 ok"},
+        {"", "clog 3->1 1s"},
+        {"clog 3->1 1s", "clog 3->1 0ms"},
+        {"", "reset 1<->3"},
+        {"", "reset 3->1 after 3"},
+        {"", "reset client a"},
+        {"", "reset client a after 5"},
+        {"", "expire client a"},
+        {"", "cut client a"},
+        {"", "cut client a at 2"},
+        {"cut client a", "heal client a"},
+        {"cut client a", "heal all"},
+        {"", "delay client a 50ms"},
+        {"delay client a 50ms", "delay client a ok"},
+        {"", "disk 1 full"},
+        {"", "disk 1 nofiles"},
+        {"", "disk 1 failing"},
+        {"", "disk 1 short"},
+        {"", "disk 1 slow 9"},
+        {"", "disk 1 lying"},
+        {"disk 1 full", "disk 1 ok"},
+        {"disk 1 crash 1", "disk 1 ok"},
+        {"", "disk 1 hold"},
+        {"disk 1 hold\nclient a: create /b", "disk 1 sync"},
+        {"", "disk 1 crash 1"},
+        {"", "disk 1 poweroff 1"},
+        {"kill 1", "disk 1 rot"},
+        {"kill 1", "disk 1 garbage"},
+        {"kill 1", "disk 1 misdirected"},
+        {"kill 1", "disk 1 tail"},
+        {"kill 1", "disk 1 vanish"},
+        {"kill 1", "disk 1 wipe"},
+        {"kill 1\nkill 2", "disk 1 swap 2"},
+        {"", "fire syncLimit 1"},
+        {"", "client b at all"},
+        {"", "client a: create /b"},
+        {"", "conn 1 open 1"},
+        {"conn 1 open 1", "conn 1 send 72756f6b"},
+        {"conn 1 open 1", "conn 1 close"},
+        {"", "recipe lock /lock"},
+        {"recipe lock /lock", "recipe lock /lock clients=2"},
+        {"", "recipe election /election"},
+        {"", "recipe registry /services"},
+        {"recipe config /config", "recipe config /config value=blue"},
+        {"recipe names /names", "recipe names /names each=2"},
+        {"client b at 1", "kill client b"},
+        {"client b at 1", "freeze client b"},
+        {"client b at 1\nfreeze client b", "thaw client b"},
+    };
+
+private slots:
+    void everyCommandMakesADifference_data() {
+        QTest::addColumn<QString>("before");
+        QTest::addColumn<QString>("words");
+        for (const auto& [before, words] : Commands)
+            QTest::newRow(words) << QString(before) << QString(words);
+    }
+    void everyCommandMakesADifference() {
+        QFETCH(QString, before);
+        QFETCH(QString, words);
+        LabConfig config;
+        config.observers = 1;
+        Lab lab(config);
+        lab.runUntil(VirtualTime::ofMs(2000));
+        QVERIFY(lab.leader() == NodeId{3} && order(lab, "client a at 2").ok());
+        lab.runUntil(VirtualTime::ofMs(3000));
+        for (const QString& line : before.split(u'\n', Qt::SkipEmptyParts)) {
+            const auto answer = order(lab, line.toStdString());
+            QVERIFY2(answer.ok(), answer ? "" : answer.error().message().c_str());
+            lab.runUntil(lab.now() + VirtualTime::ofMs(100));
+        }
+        // A write shows what becomes of messages and disks from here on.
+        Lab without(lab);
+        const auto answer = order(lab, words.toStdString());
+        QVERIFY2(answer.ok(), answer ? "" : answer.error().message().c_str());
+        for (Lab* each : {&lab, &without})
+            QVERIFY(order(*each, "client a: create /a").ok());
+        const VirtualTime end = lab.now() + VirtualTime::ofMs(5000);
+        QVERIFY(eventsOf(lab, end) != eventsOf(without, end));
+    }
+
+    /// What cannot make a difference is refused.
+    void aCommandThatDoesNothingIsRefused_data() {
+        QTest::addColumn<QString>("words");
+        // The last ones stand for all words of other protocols (command/protocol_words.h).
+        for (const char* words : {"clog 1->3 0ms",
+                                  "delay 1->3 ok",
+                                  "delay all<->all 0ms",
+                                  "heal 1->3",
+                                  "heal client a",
+                                  "delay client a ok",
+                                  "cut client a",
+                                  "release 1->3",
+                                  "release all",
+                                  "deliver 1->3",
+                                  "hold COMMIT 3->1 path=/a",
+                                  "hold ACK 1->3 path=/a",
+                                  "thaw 1",
+                                  "disk 1 sync",
+                                  "disk 1 ok",
+                                  "disk all ok",
+                                  "slow 1 ok",
+                                  "slow all ok",
+                                  "skew 1 0ms",
+                                  "drift all 1000",
+                                  "hold PROMISE 1->3",
+                                  "hold 1->P1",
+                                  "hold timers acceptors",
+                                  "propose 1 tea"})
+            QTest::newRow(words) << QString(words);
+    }
+    void aCommandThatDoesNothingIsRefused() {
+        QFETCH(QString, words);
+        Lab lab{LabConfig{}};
+        lab.runUntil(VirtualTime::ofMs(2000));
+        QVERIFY(!order(lab, words.toStdString()).ok());
+    }
+
+    /// A client that closes its session takes no more requests, even before the answer.
+    void aClientThatClosesIsAskedNothing() {
+        Lab lab{LabConfig{}};
+        lab.runUntil(VirtualTime::ofMs(2000));
+        for (const char* words : {"client a at 2", "client a: create /a", "client a: close"})
+            QVERIFY(order(lab, words).ok());
+        QVERIFY(!order(lab, "client a at 2").ok());
+        QVERIFY(!order(lab, "client a: create /b").ok());
+    }
+
+    /// A disk keeps its faults when it gets another one.
+    void aSlowDiskCanBeFull() {
+        for (const char* second : {"disk 1 slow 5", "disk 1 short", "disk 1 lying"}) {
+            Lab lab{LabConfig{}};
+            lab.runUntil(VirtualTime::ofMs(2000));
+            for (const char* words : {"disk 1 full", second, "client a at 2", "client a: create /a"})
+                QVERIFY(order(lab, words).ok());
+            lab.runUntil(VirtualTime::ofMs(4000));
+            QVERIFY2(!lab.alive(NodeId{1}), second);
+        }
+    }
+
+    void aProposalMakesADifferenceToPaxos() {
+        LabConfig config;
+        config.protocol = Protocol::Paxos;
+        Lab lab(config);
+        Lab without(lab);
+        QVERIFY(order(lab, "propose P1 tea").ok());
+        const VirtualTime end = VirtualTime::ofMs(1000);
+        QVERIFY(eventsOf(lab, end) != eventsOf(without, end));
+    }
+
+    /// A name has no effect of its own: it stands in the command. Paxos has a test of its own.
+    void noCommandIsForgotten() {
+        std::set<std::size_t> kinds{command::Command(command::NameClient{}).index(),
+                                    command::Command(command::Propose{}).index()};
+        for (const auto& [before, words] : Commands)
+            kinds.insert(command::parse(words).value().index());
+        QCOMPARE(kinds.size(), std::variant_size_v<command::Command>);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestEveryCommand)
+
+}  // namespace tst_every_command
+
+#include "tst_every_command.moc"

@@ -1,0 +1,137 @@
+// Tests that a refused write stays undone: once the ensemble has healed, no replica has it. Each write goes through a
+// client that stays at one node of a minority.
+#include <QTest>
+
+#include "engine/simulation/simulator/lab.h"
+
+namespace tst_refused_writes {
+
+using namespace qs;
+using namespace qs::sim;
+
+namespace {
+
+void run(Lab& lab, const std::string& text) {
+    const auto command = command::parse(text);
+    if (!command || !lab.execute(*command, trace::CommandSource::Campaign).ok()) qFatal("refused: %s", text.c_str());
+}
+
+void pass(Lab& lab, std::int64_t millis) {
+    lab.runUntil(lab.now() + VirtualTime::ofMs(millis));
+}
+
+/// The state of the node at which the client writes.
+enum class At { FollowerOfTheMinority, LeaderOfTheMinority, DeadNode, FrozenNode };
+
+struct Split {
+    Lab lab;
+    NodeId node;  ///< the node at which the client is
+
+    Split(std::uint64_t seed, At at) : lab(configOf(seed)) {
+        pass(lab, 3000);
+        const std::vector<NodeId> minority = lab.nodes(command::parseSelection("minority").value());
+        const bool leads = minority.front() == lab.leader();
+        node = at == At::LeaderOfTheMinority ? lab.leader() : minority.at(leads ? 1 : 0);
+    }
+    static LabConfig configOf(std::uint64_t seed) {
+        LabConfig out;
+        out.voters = 5;
+        out.seed = seed;
+        return out;
+    }
+    /// The outcome that the trace gives of the client's only request; none: an ordinary answer, or none so far.
+    std::optional<trace::GivenUp> outcome() {
+        std::optional<trace::GivenUp> out;
+        for (const trace::Record& r : lab.takeBatch().records) {
+            const auto* gaveUp = trace::as<trace::RequestGivenUp>(r);
+            if (gaveUp && r.node == node) out = gaveUp->outcome;
+        }
+        return out;
+    }
+    /// Number of replicas that have the znode.
+    int holders(const std::string& path) const {
+        int out = 0;
+        for (const NodeId n : lab.membership().all().nodes())
+            out += lab.treeOf(n) && lab.treeOf(n)->find(path) ? 1 : 0;
+        return out;
+    }
+    /// Ends all faults, and lets everything settle.
+    void heal(At at) {
+        run(lab, "heal all");
+        if (at == At::DeadNode) run(lab, "restart " + toString(node));
+        if (at == At::FrozenNode) run(lab, "thaw " + toString(node));
+        pass(lab, 15000);
+    }
+};
+
+}  // namespace
+
+class TestRefusedWrites : public QObject {
+    Q_OBJECT
+
+private slots:
+    void healingCommitsNoRefusedWrite_data() {
+        QTest::addColumn<int>("at");
+        QTest::addColumn<int>("refusal");
+        const auto row = [](const char* name, At at, trace::GivenUp refusal) {
+            QTest::newRow(name) << static_cast<int>(at) << static_cast<int>(refusal);
+        };
+        row("follower of the minority", At::FollowerOfTheMinority, trace::GivenUp::NoQuorum);
+        row("leader of the minority", At::LeaderOfTheMinority, trace::GivenUp::NoQuorum);
+        row("dead node", At::DeadNode, trace::GivenUp::NoServer);
+        row("frozen node", At::FrozenNode, trace::GivenUp::NoServer);
+    }
+    /// The write comes 0 to 4 s after the cut: while the old leader still proposes, while it gives up, and while the
+    /// minority looks for a leader. The client has a session before the cut in every second run.
+    void healingCommitsNoRefusedWrite() {
+        QFETCH(int, at);
+        QFETCH(int, refusal);
+        const auto where = static_cast<At>(at);
+        int refused = 0;
+        int unknown = 0;
+        int done = 0;
+        for (std::uint64_t seed = 1; seed <= 120; ++seed) {
+            Split s(seed, where);
+            const std::string start = "client ada at " + toString(s.node) + " patience 1s";
+            const bool early = seed % 2 == 0;
+            if (early) run(s.lab, start);
+            pass(s.lab, 500);
+            run(s.lab, "cut minority<->majority");
+            if (where == At::DeadNode) run(s.lab, "kill " + toString(s.node));
+            if (where == At::FrozenNode) run(s.lab, "freeze " + toString(s.node));
+            pass(s.lab, static_cast<std::int64_t>(seed * 33));
+            if (!early) run(s.lab, start);
+            run(s.lab, "client ada: create /refused x");
+            s.outcome();
+            // Healing comes at any moment, also before the answer.
+            pass(s.lab, seed % 3 == 0 ? static_cast<std::int64_t>(900 + seed) : 6000);
+            std::optional<trace::GivenUp> outcome = s.outcome();
+            s.heal(where);
+            if (!outcome) outcome = s.outcome();
+            const int holders = s.holders("/refused");
+            if (!outcome) {
+                QCOMPARE(holders, 5);
+                ++done;
+            } else if (*outcome == trace::GivenUp::Unknown) {
+                QVERIFY(holders == 0 || holders == 5);
+                ++unknown;
+            } else {
+                QVERIFY2(holders == 0, qPrintable(QStringLiteral("seed %1").arg(seed)));
+                refused += static_cast<int>(*outcome) == refusal ? 1 : 0;
+            }
+            // The client is still at its node, and served again.
+            run(s.lab, "client ada: create /later x");
+            pass(s.lab, 2000);
+            QCOMPARE(s.holders("/later"), 5);
+        }
+        qInfo("%d refused, %d unknown, %d done", refused, unknown, done);
+        QVERIFY(refused >= 30);
+        QVERIFY(where == At::DeadNode || unknown >= 10);
+    }
+};
+
+QTEST_APPLESS_MAIN(TestRefusedWrites)
+
+}  // namespace tst_refused_writes
+
+#include "tst_refused_writes.moc"

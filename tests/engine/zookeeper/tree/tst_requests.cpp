@@ -1,0 +1,326 @@
+// Tests of write requests: the transaction that the leader makes of each, and its effect on the tree. This file covers
+// mainly what clients cannot see; tests/interop/test_oracle.py compares the answers with those of Apache ZooKeeper.
+#include <QTest>
+
+#include "engine/base/rng.h"
+#include "engine/zookeeper/tree/request.h"
+
+namespace tst_requests {
+
+using namespace qs;
+using namespace qs::tree;
+
+namespace {
+
+constexpr SessionId Me{0x100};
+
+struct Server {
+    Tree tree;
+    Rules rules;
+    std::int64_t nowMs = 1000;
+    std::uint32_t counter = 0;
+
+    Server() { run(CreateSessionRequest{4000}); }
+    Outcome run(const WriteRequest& request, Identities who = {}, SessionId session = Me) {
+        Txn txn;
+        txn.session = session;
+        txn.zxid = Zxid::of(Epoch{1}, ++counter);
+        txn.timeMs = nowMs;
+        txn.body = prepare(tree, {session, std::move(who)}, request, rules);
+        return tree.apply(txn);
+    }
+    Outcome create(const std::string& path, CreateMode mode = CreateMode::Persistent, std::int64_t ttlMs = -1,
+                   std::string data = "") {
+        return run(CreateRequest{path, Data(std::move(data)), *openAcl(), static_cast<std::int32_t>(mode),
+                                 CreateForm::CreateTtl, ttlMs});
+    }
+    MultiRequest::Part part(const std::string& path) const { return CreateRequest{path, Data(""), *openAcl()}; }
+};
+
+std::vector<int> codes(const Outcome& outcome) {
+    std::vector<int> out;
+    for (const Outcome& part : outcome.parts)
+        out.push_back(static_cast<int>(part.code));
+    return out;
+}
+
+}  // namespace
+
+class TestRequests : public QObject {
+    Q_OBJECT
+private slots:
+    void multiTakesEffectUnderOneZxid() {
+        Server s;
+        const Outcome out = s.run(MultiRequest{{s.part("/a"), s.part("/a/b"), SetDataRequest{"/a", Data("x"), 0}}});
+        QCOMPARE(codes(out), (std::vector<int>{0, 0, 0}));
+        QVERIFY(s.tree.find("/a")->czxid == s.tree.find("/a/b")->czxid);
+        QCOMPARE(out.changes.size(), std::size_t{3});
+        QCOMPARE(*s.tree.find("/a")->data, std::string("x"));
+    }
+
+    void failedMultiLeavesNoTrace() {
+        Server s;
+        s.create("/a");
+        const auto digest = s.tree.digest();
+        const Outcome out =
+            s.run(MultiRequest{{s.part("/a/b"), CheckRequest{"/a", 5}, SetDataRequest{"/a", Data("x"), -1}}});
+        QCOMPARE(codes(out), (std::vector<int>{0, -103, -2}));
+        QVERIFY(out.code == ErrorCode::Ok);
+        QVERIFY(out.changes.empty());
+        QCOMPARE(s.tree.digest(), digest);
+        QVERIFY(s.tree.lastZxid() == Zxid::of(Epoch{1}, s.counter));  // the failed multi has used a zxid, too
+    }
+
+    void failedMultiKeepsThePartsBeforeTheCulprit() {
+        Server s;
+        const TxnBody body = prepare(s.tree, {Me, {}}, MultiRequest{{s.part("/a"), DeleteRequest{"/no", -1}}});
+        const auto& parts = std::get<MultiTxn>(body).parts;
+        QVERIFY(std::holds_alternative<CreateTxn>(parts[0]));
+        QVERIFY(std::holds_alternative<ErrorTxn>(parts[1]));
+    }
+
+    void containerGoesOnlyAfterItsLastChild() {
+        Server s;
+        s.create("/k", CreateMode::Container);
+        QVERIFY(s.tree.find("/k")->kind == ZnodeKind::Container);
+        QVERIFY(!statOf(*s.tree.find("/k")).ephemeralOwner);
+        QVERIFY(s.tree.outlived(s.nowMs + 1000000).paths.empty());  // it never had a child
+        s.create("/k/x");
+        QVERIFY(s.tree.outlived(s.nowMs).paths.empty());
+        QVERIFY(s.run(DeleteContainerRequest{"/k"}).code == ErrorCode::NotEmpty);
+        s.run(DeleteRequest{"/k/x", -1});
+        QCOMPARE(s.tree.outlived(s.nowMs).paths, (std::vector<std::string>{"/k"}));
+        QVERIFY(s.run(DeleteContainerRequest{"/k"}, {}, SessionId{}).code == ErrorCode::Ok);
+        QVERIFY(!s.tree.find("/k"));
+        QVERIFY(s.tree.outlived(s.nowMs).paths.empty());
+    }
+
+    void ttlCountsFromTheLastSetData() {
+        Server s;
+        s.create("/t", CreateMode::PersistentTtl, 500);
+        QVERIFY(s.tree.find("/t")->kind == ZnodeKind::Ttl);
+        QCOMPARE(s.tree.find("/t")->ttlMs(), std::int64_t{500});
+        QVERIFY(s.tree.outlived(1500).paths.empty());
+        QCOMPARE(s.tree.outlived(1501).paths, (std::vector<std::string>{"/t"}));
+        s.nowMs = 1400;
+        s.run(SetDataRequest{"/t", Data("x"), -1});
+        QVERIFY(s.tree.outlived(1900).paths.empty());
+        s.create("/t/child");
+        QVERIFY(s.tree.outlived(100000).paths.empty());
+        s.run(DeleteRequest{"/t/child", -1});
+        QVERIFY(!s.tree.outlived(100000).paths.empty());
+    }
+
+    void ttlRange() {
+        Server s;
+        QVERIFY(s.create("/x", CreateMode::PersistentTtl, 0).code == ErrorCode::BadArguments);
+        QVERIFY(s.create("/x", CreateMode::PersistentTtl, MaxTtlMs + 1).code == ErrorCode::BadArguments);
+        QVERIFY(s.create("/x", CreateMode::Persistent, 5).code == ErrorCode::BadArguments);
+        QVERIFY(s.create("/x", CreateMode::PersistentTtl, MaxTtlMs).code == ErrorCode::Ok);
+        s.rules.extendedTypes = false;
+        QVERIFY(s.create("/y", CreateMode::PersistentTtl, 5).code == ErrorCode::Unimplemented);
+    }
+
+    void plainZnodeIsNoContainer() {
+        Server s;
+        s.create("/plain");
+        QVERIFY(s.run(DeleteContainerRequest{"/plain"}).code == ErrorCode::BadArguments);
+        QVERIFY(s.tree.find("/plain"));
+    }
+
+    void quotaOfAMultiCountsAllOfIt() {
+        Server s;
+        s.create("/q", CreateMode::Persistent, -1, "four");
+        s.create("/zookeeper/quota/q");
+        const std::string stats = "/zookeeper/quota/q/zookeeper_stats";
+        const auto make = [](const std::string& path, const char* data) {
+            return CreateRequest{path, Data(data), *openAcl()};
+        };
+        s.run(MultiRequest{{make("/q/a", "x"), make("/zookeeper/quota/q/zookeeper_limits", "count=9"), make(stats, ""),
+                            make("/q/b", "yz")}});
+        QCOMPARE(*s.tree.find(stats)->data, std::string("count=3,bytes=7"));
+    }
+
+    void quotaCountsAndRefuses() {
+        Server s;
+        s.create("/q", CreateMode::Persistent, -1, "four");
+        s.create("/q/a", CreateMode::Persistent, -1, "xy");
+        s.create("/zookeeper/quota/q");
+        s.create("/zookeeper/quota/q/zookeeper_limits", CreateMode::Persistent, -1,
+                 "count=-1,bytes=-1=;byteHardLimit=10;countHardLimit=3");
+        s.create("/zookeeper/quota/q/zookeeper_stats", CreateMode::Persistent, -1, "count=0,bytes=0");
+        const auto usage = [&s] { return *s.tree.find("/zookeeper/quota/q/zookeeper_stats")->data; };
+        QCOMPARE(usage(), std::string("count=2,bytes=6"));
+        s.create("/q/b", CreateMode::Persistent, -1, "z");
+        QCOMPARE(usage(), std::string("count=3,bytes=7"));
+        QCOMPARE(s.tree.find("/zookeeper/quota/q/zookeeper_stats")->version, 0);
+        QVERIFY(s.create("/q/c").code == ErrorCode::Ok);  // quotas are not enforced by default
+        s.run(DeleteRequest{"/q/c", -1});
+        s.rules.enforceQuota = true;
+        QVERIFY(s.create("/q/c").code == ErrorCode::QuotaExceeded);
+        QVERIFY(s.create("/elsewhere").code == ErrorCode::Ok);
+        QVERIFY(s.run(SetDataRequest{"/q/b", Data("12345"), -1}).code == ErrorCode::QuotaExceeded);
+        QVERIFY(s.run(SetDataRequest{"/q/b", Data("1234"), -1}).code == ErrorCode::Ok);
+        s.run(DeleteRequest{"/q/a", -1});
+        QCOMPARE(usage(), std::string("count=2,bytes=8"));
+        s.run(DeleteRequest{"/zookeeper/quota/q/zookeeper_limits", -1});
+        QVERIFY(s.create("/q/c", CreateMode::Persistent, -1, "as much as one likes").code == ErrorCode::Ok);
+    }
+
+    void quotaNumbersFromAnybodyDoNoHarm() {
+        Server s;
+        s.rules.enforceQuota = true;
+        s.create("/q");
+        s.create("/zookeeper/quota/q");
+        s.create("/zookeeper/quota/q/zookeeper_limits", CreateMode::Persistent, -1, "count=9223372036854775807");
+        s.create("/zookeeper/quota/q/zookeeper_stats");
+        s.run(SetDataRequest{"/zookeeper/quota/q/zookeeper_stats",
+                             Data("count=9223372036854775807,bytes=-9223372036854775808,=,==;count=x"), -1});
+        QVERIFY(s.create("/q/a", CreateMode::Persistent, -1, "data").code == ErrorCode::Ok);
+        s.create("/zookeeper/quota_of_mine");
+        s.create("/zookeeper/quota_of_mine/zookeeper_limits");  // not below /zookeeper/quota
+        QVERIFY(s.tree.quotaAbove("/elsewhere").empty());
+    }
+
+    void aQuotaHasALimitInLevels() {
+        Server s;
+        std::string path;
+        for (std::size_t level = 0; level <= DeepestQuota; ++level) {
+            s.create(path += "/a");
+            s.create(std::string(QuotaRoot) + path);
+        }
+        const std::string deepest(parentPath(path));
+        QVERIFY(s.create(limitsPath(path)).code == ErrorCode::BadArguments);
+        QVERIFY(s.create(limitsPath("/a")).code == ErrorCode::Ok);
+        QCOMPARE(s.tree.quotaAbove(path), std::string("/a"));
+        QVERIFY(s.create(limitsPath(deepest)).code == ErrorCode::Ok);
+        QCOMPARE(s.tree.quotaAbove(path + "/b"), deepest);
+        QCOMPARE(s.tree.quotaAbove(parentPath(deepest)), std::string("/a"));
+    }
+
+    /// Against a count of all znodes one by one. Some names sort before the slash.
+    void theUsageOfNewQuotasIsCountedInShares() {
+        Server s;
+        Rng rng(1);
+        std::vector<std::string> paths{""};
+        for (int i = 0; i < 1000; ++i) {
+            const std::string path = paths[rng.below(std::min<std::size_t>(paths.size(), 12))] + "/a" +
+                                     "!/z"[rng.below(3)] + std::to_string(rng.below(100));
+            if (s.create(std::string(parentPath(path)), CreateMode::Persistent, -1, "x").code == ErrorCode::Ok)
+                paths.emplace_back(parentPath(path));
+            if (s.create(path, CreateMode::Persistent, -1, path).code == ErrorCode::Ok) paths.push_back(path);
+        }
+        MultiRequest quotas;
+        for (std::size_t i = 0; i < MostNewQuotas; ++i) {
+            s.create(std::string(QuotaRoot) + paths[i]);
+            quotas.parts.push_back(s.part(statsPath(paths[i])));
+        }
+        const auto txn = std::make_shared<Txn>();
+        txn->body = prepare(s.tree, {Me, {}}, quotas);
+        Tree::Application application(s.tree, txn);
+        int calls = 1;
+        for (; !application.goOn(1); ++calls) {
+        }
+        QVERIFY(calls > 30);
+        std::move(application).finish(s.tree);
+        for (std::size_t i = 0; i < MostNewQuotas; ++i) {
+            QuotaNumbers real{0, 0};
+            s.tree.forEach([&](std::string_view path, const Znode& znode) {
+                if (path != paths[i] && !path.starts_with(paths[i] + "/")) return;
+                ++real.count;
+                real.bytes += znode.data.length();
+            });
+            QCOMPARE(s.tree.quotaUsage(paths[i]).count, real.count);
+            if (i > 0) QCOMPARE(s.tree.quotaUsage(paths[i]).bytes, real.bytes);  // the root has the stats below it
+        }
+    }
+
+    void aMultiCreatesFewQuotas() {
+        Server s;
+        MultiRequest many;
+        for (std::size_t i = 0; i <= MostNewQuotas; ++i) {
+            s.create("/zookeeper/quota/" + std::to_string(i));
+            many.parts.push_back(s.part(statsPath("/" + std::to_string(i))));
+        }
+        QCOMPARE(codes(s.run(many)).back(), static_cast<int>(ErrorCode::BadArguments));
+        many.parts.pop_back();
+        QCOMPARE(codes(s.run(many)), std::vector<int>(MostNewQuotas, 0));
+    }
+
+    void aNewPathHasALimit() {
+        Server s;
+        const std::string longest = "/" + std::string(LongestPath - 1, 'x');
+        QVERIFY(s.create(longest + "x").code == ErrorCode::BadArguments);
+        QVERIFY(s.create(longest, CreateMode::PersistentSequential).code == ErrorCode::BadArguments);
+        QVERIFY(s.create(longest).code == ErrorCode::Ok);
+    }
+
+    /// Against a comparison of parents and names, with names on both sides of the length where the search changes.
+    void pathsAreInTheOrderOfParentAndName() {
+        Rng rng(1);
+        std::vector<std::string> paths{""};
+        for (int i = 0; i < 300; ++i) {
+            const std::string parent = paths[rng.below(paths.size())];
+            const char letter = "!az"[rng.below(3)];
+            paths.push_back(parent + "/" + std::string(1 + rng.below(60), letter));
+        }
+        paths.erase(paths.begin());
+        const auto split = [](std::string_view path) { return std::pair(parentPath(path), baseName(path)); };
+        for (const std::string& a : paths)
+            for (const std::string& b : paths)
+                QVERIFY2(PathLess()(a, b) == (split(a) < split(b)), (a + " " + b).c_str());
+    }
+
+    void deepTreesAreCountedWithoutAStack() {
+        Server s;
+        std::string path;
+        for (int depth = 0; depth < 3000; ++depth) {
+            path += "/d";
+            s.create(path);
+        }
+        QCOMPARE(s.tree.descendants("/d"), 2999);
+        QCOMPARE(s.tree.descendants("/"), 3003);
+        QCOMPARE(s.tree.descendants("/none"), 0);
+    }
+
+    /// Against a count of all znodes one by one, at once and in shares. Some names sort before the slash.
+    void znodesBelowAreCounted() {
+        Server s;
+        Rng rng(1);
+        std::vector<std::string> paths{""};
+        for (int i = 0; i < 3000; ++i) {
+            const std::string& parent = paths[rng.below(paths.size()) * rng.below(2)];
+            const std::string path = parent + "/" + "!az"[rng.below(3)] + std::to_string(rng.below(300));
+            if (s.create(path).code == ErrorCode::Ok) paths.push_back(path);
+        }
+        for (const std::string& top : paths) {
+            if (top.empty()) continue;
+            std::int32_t below = 0;
+            s.tree.forEach([&](std::string_view path, const Znode&) { below += path.starts_with(top + "/"); });
+            QVERIFY2(s.tree.descendants(top) == below, top.c_str());
+            Tree::Counted share;
+            do {
+                share = s.tree.countDescendants(top, share.next, [&](std::string_view) { return rng.chance(2, 3); });
+                below -= share.znodes;
+            } while (!share.next.empty());
+            QVERIFY2(below == 0, top.c_str());
+        }
+    }
+
+    void everyFieldIsPartOfTheContent() {
+        Txn a;
+        a.body = MultiTxn{{CreateTxn{"/x", Data(""), openAcl(), ZnodeKind::Persistent, 1}}};
+        Txn b = a;
+        std::get<CreateTxn>(std::get<MultiTxn>(b.body).parts[0]).kind = ZnodeKind::Container;
+        QVERIFY(contentHash(a) != contentHash(b));
+        b.body = CreateTxn{"/x", Data(""), openAcl(), ZnodeKind::Persistent, 1};
+        QVERIFY(contentHash(a) != contentHash(b));
+        QCOMPARE(describe(a.body), std::string("multi [create /x (0 bytes)]"));
+    }
+};
+
+QTEST_APPLESS_MAIN(TestRequests)
+
+}  // namespace tst_requests
+
+#include "tst_requests.moc"

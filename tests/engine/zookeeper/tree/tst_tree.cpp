@@ -1,0 +1,217 @@
+#include <libdeflate.h>
+
+#include <QTest>
+#include <algorithm>
+#include <limits>
+
+#include "engine/zookeeper/tree/request.h"
+#include "engine/zookeeper/tree/watch_table.h"
+#include "tests/support/cpu_clock.h"
+
+namespace tst_tree {
+
+using namespace qs;
+using namespace qs::tree;
+
+namespace {
+
+constexpr std::int64_t Session = 0x1000016bc2d0000;
+
+Zxid zxid(std::uint32_t counter) {
+    return Zxid::of(Epoch{1}, counter);
+}
+
+/// Turns requests into transactions as a leader does, and applies them to its tree.
+struct Server {
+    Tree tree;
+    std::uint32_t counter = 0;
+    Server() { run(CreateSessionRequest{4000}); }
+    Outcome run(const WriteRequest& request, SessionId session = SessionId{Session}) {
+        Txn txn;
+        txn.session = session;
+        txn.zxid = zxid(++counter);
+        txn.timeMs = 1000 + counter;
+        txn.body = prepare(tree, {session, {}}, request);
+        return tree.apply(txn);
+    }
+    Outcome create(const std::string& path, int flags = 0) {
+        return run(CreateRequest{path, Data("d"), *openAcl(), flags});
+    }
+};
+
+}  // namespace
+
+class TestTree : public QObject {
+    Q_OBJECT
+private slots:
+    void digestOfTheCapturedCreate() {
+        Tree tree;
+        QCOMPARE(tree.digest(), std::uint64_t{1371985504});
+        Txn txn;  // the PROPOSAL captured from Apache ZooKeeper 3.8.0 (zookeeper-protocol.md 12)
+        txn.session = SessionId{Session};
+        txn.cxid = 1;
+        txn.zxid = Zxid{0x100000008};
+        txn.timeMs = 0x000001a2065a476e;
+        txn.body = CreateTxn{"/t", Data("d"), openAcl(), ZnodeKind::Persistent, 1};
+        tree.apply(txn);
+        QCOMPARE(tree.digest(), std::uint64_t{0x15752b045});
+        txn.zxid = Zxid{0x100000009};
+        txn.body = DeleteTxn{"/t"};
+        tree.apply(txn);
+        QVERIFY(!tree.find("/t"));
+    }
+
+    void theChecksumOfDataIsThatOfItsBytes() {
+        for (const std::size_t size : {0U, 1U, 16'383U, 16'384U, 16'385U, 1'000'003U}) {
+            std::string bytes(size, '\0');
+            for (std::size_t i = 0; i < size; ++i)
+                bytes[i] = static_cast<char>(i * 7 + i / 256);
+            const std::uint32_t before = libdeflate_crc32(0, "/path", 5);
+            QCOMPARE(Data(bytes).crc32Behind(before), libdeflate_crc32(before, bytes.data(), size));
+        }
+        QCOMPARE(Data().crc32Behind(7), std::uint32_t{7});
+    }
+
+    /// Each child changes the znode above it, and with it the digest of the tree.
+    void childrenCostTheSameBelowLargeData() {
+        const auto fastest = [](const std::string& data) {
+            double out = std::numeric_limits<double>::max();
+            for (int times = 0; times < 3; ++times) {
+                Server s;
+                s.run(CreateRequest{"/a", Data(data), *openAcl()});
+                const double begun = test::cpuMs();
+                for (int i = 0; i < 1000; ++i)
+                    s.create("/a/" + std::to_string(i));
+                out = std::min(out, test::cpuMs() - begun);
+            }
+            return out;
+        };
+        QVERIFY(fastest(std::string(1'000'000, 'x')) < 5 * fastest("x"));
+    }
+
+    void copiesDoNotChange() {
+        Server s;
+        s.create("/a");
+        const Tree copy = s.tree;
+        s.create("/a/b");
+        s.run(SetDataRequest{"/a", Data("new"), 0});
+        QVERIFY(!copy.find("/a/b"));
+        QCOMPARE(*copy.find("/a")->data, std::string("d"));
+        QCOMPARE(copy.children("/").size(), std::size_t{2});
+    }
+
+    void versionsAndVisibleCversion() {
+        Server s;
+        s.create("/p");
+        s.create("/p/a");
+        s.create("/p/b");
+        s.run(DeleteRequest{"/p/a", -1});
+        const Stat stat = statOf(*s.tree.find("/p"));
+        QCOMPARE(stat.cversion, 3);
+        QCOMPARE(stat.numChildren, 1);
+        QCOMPARE(stat.version, 0);
+        s.run(SetDataRequest{"/p", Data("x"), 0});
+        QCOMPARE(s.tree.find("/p")->version, 1);
+        QVERIFY(s.run(SetDataRequest{"/p", Data("x"), 0}).code == ErrorCode::BadVersion);
+    }
+
+    void sequentialNamesCountCreationsOfAnyKind() {
+        Server s;
+        s.create("/p");
+        QCOMPARE(s.create("/p/n-", 2).path, std::string("/p/n-0000000000"));
+        s.create("/p/other");
+        s.run(DeleteRequest{"/p/n-0000000000", -1});
+        QCOMPARE(s.create("/p/n-", 2).path, std::string("/p/n-0000000002"));
+        QCOMPARE(s.create("/p/", 2).path, std::string("/p/0000000003"));
+    }
+
+    void ephemeralsGoWithTheSessionInOneZxid() {
+        Server s;
+        s.create("/e1", 1);
+        s.create("/e2", 1);
+        QVERIFY(s.create("/e1/child").code == ErrorCode::NoChildrenForEphemerals);
+        const Outcome closed = s.run(CloseSessionRequest{});
+        QCOMPARE(closed.changes.size(), std::size_t{2});
+        QCOMPARE(s.tree.children("/").size(), std::size_t{1});
+        QVERIFY(s.create("/late", 1).code == ErrorCode::SessionExpired);
+    }
+
+    void refusalsInZooKeepersOrder_data() {
+        QTest::addColumn<QString>("path");
+        QTest::addColumn<int>("flags");
+        QTest::addColumn<int>("code");
+        QTest::newRow("flags first") << "nonsense" << 9 << -8;
+        QTest::newRow("ttl without a ttl") << "/x" << 5 << -8;
+        QTest::newRow("no slash") << "x" << 0 << -8;
+        QTest::newRow("double slash is a missing parent") << "/t//x" << 0 << -101;
+        QTest::newRow("missing parent") << "/missing/x" << 0 << -101;
+        QTest::newRow("trailing slash") << "/t/" << 0 << -8;
+        QTest::newRow("dot") << "/t/." << 0 << -8;
+        QTest::newRow("exists") << "/t" << 0 << -110;
+        QTest::newRow("fine") << "/t/ok" << 0 << 0;
+    }
+    void refusalsInZooKeepersOrder() {
+        QFETCH(QString, path);
+        QFETCH(int, flags);
+        QFETCH(int, code);
+        Server s;
+        s.create("/t");
+        QCOMPARE(static_cast<int>(s.create(path.toStdString(), flags).code), code);
+    }
+
+    /// As Apache ZooKeeper 3.8.0 answers a create of each path.
+    void pathsHoldOnlyCharactersThatZooKeeperAllows() {
+        for (const char* good : {"/a\xc3\xa9", "/a\xe3\x81\x82", "/a\xe0\xa0\x80", "/a\xef\xa4\x80", "/a\xef\xbb\xbf"})
+            QVERIFY2(!pathProblem(good), good);
+        for (const char* bad : {"/a\x01", "/a\x7f", "/a\xc2\x80", "/a\xee\x80\x80", "/a\xef\xbf\xb0", "/a\x81",
+                                "/a\xff", "/a\xe3\x81", "/a\xe3\x01\x02", "/a\xe3zz", "/a\xc3z",      // malformed
+                                "/a\xc1\x81", "/a\xe0\x81\x81", "/a\xed\xa0\x80",                     // malformed
+                                "/a\xf0\x9f\x98\x80", "/a\xf4\x8f\xbf\xbf", "/a\xf5\x80\x80\x80"}) {  // above U+FFFF
+            QVERIFY2(pathProblem(bad), QByteArray(bad).toHex().constData());
+        }
+    }
+
+    void deleteRefusals() {
+        Server s;
+        s.create("/t");
+        s.create("/t/c");
+        QVERIFY(s.run(DeleteRequest{"/zookeeper", -1}).code == ErrorCode::BadArguments);
+        QVERIFY(s.run(DeleteRequest{"/t", 7}).code == ErrorCode::BadVersion);
+        QVERIFY(s.run(DeleteRequest{"/t", -1}).code == ErrorCode::NotEmpty);
+        QVERIFY(s.run(DeleteRequest{"/t/none", -1}).code == ErrorCode::NoNode);
+    }
+
+    void watchesFireOncePerTrigger() {
+        const ConnectionId me{1};
+        WatchTable w;
+        w.add(me, WatchKind::DataWatch, "/x");
+        w.add(me, WatchKind::ChildWatch, "/x");
+        w.add(me, WatchKind::ChildWatch, "/");
+        const auto fired = w.fire({ChangeKind::Deleted, "/x", openAcl(), openAcl()});
+        QCOMPARE(fired.size(), std::size_t{2});
+        QVERIFY(fired[0].type == WatchEventType::NodeDeleted);
+        QVERIFY(fired[1].type == WatchEventType::NodeChildrenChanged);
+        QCOMPARE(fired[1].path, std::string("/"));
+        QVERIFY(w.fire({ChangeKind::Created, "/x", openAcl(), openAcl()}).empty());
+        QCOMPARE(w.size(), std::size_t{0});
+    }
+
+    void setWatchesKnowsWhatWasMissed() {
+        Server s;
+        s.create("/x");
+        const Zxid seen = s.tree.lastZxid();
+        QVERIFY(!missedEvent(s.tree, WatchKind::DataWatch, "/x", seen));
+        s.run(SetDataRequest{"/x", Data("2"), -1});
+        QVERIFY(missedEvent(s.tree, WatchKind::DataWatch, "/x", seen) == WatchEventType::NodeDataChanged);
+        QVERIFY(missedEvent(s.tree, WatchKind::ExistsWatch, "/x", seen) == WatchEventType::NodeCreated);
+        s.create("/x/c");
+        QVERIFY(missedEvent(s.tree, WatchKind::ChildWatch, "/x", seen) == WatchEventType::NodeChildrenChanged);
+        QVERIFY(missedEvent(s.tree, WatchKind::ChildWatch, "/gone", seen) == WatchEventType::NodeDeleted);
+    }
+};
+
+QTEST_APPLESS_MAIN(TestTree)
+
+}  // namespace tst_tree
+
+#include "tst_tree.moc"

@@ -1,0 +1,46 @@
+// Tests which znodes a transaction is about: one, several, or none.
+#include <QTest>
+
+#include "engine/zookeeper/tree/txn.h"
+
+namespace tst_txn_paths {
+
+using namespace qs::tree;
+
+namespace {
+
+CreateTxn create(const char* path) {
+    CreateTxn out;
+    out.path = path;
+    return out;
+}
+
+}  // namespace
+
+class TestTxnPaths : public QObject {
+    Q_OBJECT
+private slots:
+    void aMultiIsAboutWhatItsPartsChange() {
+        MultiTxn multi{{create("/a"), CheckTxn{"/seen", 1}, DeleteTxn{"/b/c", false}}};
+        QCOMPARE(pathsOf(multi), (std::vector<std::string_view>{"/a", "/b/c"}));
+        QVERIFY(isAbout(multi, "/a") && isAbout(multi, "/b/*"));
+        QVERIFY(!isAbout(multi, "/seen") && !isAbout(multi, "/b"));
+        multi.parts.emplace_back(ErrorTxn{ErrorCode::NoNode});
+        QVERIFY(pathsOf(multi).empty());
+    }
+    void aSessionEndsWithItsEphemerals() {
+        const CloseSessionTxn closed{{"/e", "/f"}};
+        QVERIFY(isAbout(closed, "/e") && isAbout(closed, "/f") && !isAbout(closed, "/g"));
+    }
+    void othersAreAboutOneOrNone() {
+        QVERIFY(isAbout(create("/a"), "/a") && isAbout(ReconfigTxn{}, ConfigPath));
+        QVERIFY(isAbout(create("/a"), "/*") && !isAbout(create("/"), "/*"));
+        QVERIFY(pathsOf(CreateSessionTxn{}).empty() && pathsOf(ErrorTxn{}).empty());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestTxnPaths)
+
+}  // namespace tst_txn_paths
+
+#include "tst_txn_paths.moc"

@@ -1,0 +1,188 @@
+// Tests of persistent and recursive watches, and of the removal of watches. Source: zookeeper-protocol.md 2.6 and 9.24.
+#include <QTest>
+
+#include "engine/base/rng.h"
+#include "engine/zookeeper/tree/watch_table.h"
+#include "tests/support/cpu_clock.h"
+
+namespace tst_watches {
+
+using namespace qs;
+using namespace qs::tree;
+
+namespace {
+
+constexpr ConnectionId A{1};
+constexpr ConnectionId B{2};
+
+/// The watches that a change fires, as a list such as "1:NodeCreated /x, 2:NodeCreated /x". The number is the
+/// connection.
+std::string fired(WatchTable& w, ChangeKind kind, const std::string& path) {
+    std::string out;
+    for (const Firing& f : w.fire({kind, path, openAcl(), openAcl()})) {
+        for (const ConnectionId each : f.connections)
+            out += (out.empty() ? "" : ", ") + std::to_string(each.value) + ":" + std::string(toString(f.type)) + " " +
+                   f.path;
+    }
+    return out;
+}
+
+}  // namespace
+
+class TestWatches : public QObject {
+    Q_OBJECT
+private slots:
+    void persistentStays() {
+        WatchTable w;
+        w.add(A, WatchKind::Persistent, "/p");
+        for (int i = 0; i < 2; ++i) {
+            QCOMPARE(fired(w, ChangeKind::Created, "/p"), std::string("1:NodeCreated /p"));
+            QCOMPARE(fired(w, ChangeKind::DataChanged, "/p"), std::string("1:NodeDataChanged /p"));
+            QCOMPARE(fired(w, ChangeKind::Created, "/p/c"), std::string("1:NodeChildrenChanged /p"));
+            QCOMPARE(fired(w, ChangeKind::DataChanged, "/p/c"), std::string());
+            QCOMPARE(fired(w, ChangeKind::Deleted, "/p"), std::string("1:NodeDeleted /p"));
+        }
+    }
+
+    void recursiveHearsOfDescendantsButNeverOfChildrenChanged() {
+        WatchTable w;
+        w.add(A, WatchKind::PersistentRecursive, "/p");
+        QCOMPARE(fired(w, ChangeKind::Created, "/p/a/b"), std::string("1:NodeCreated /p/a/b"));
+        QCOMPARE(fired(w, ChangeKind::DataChanged, "/p/a/b"), std::string("1:NodeDataChanged /p/a/b"));
+        QCOMPARE(fired(w, ChangeKind::Deleted, "/p/a/b"), std::string("1:NodeDeleted /p/a/b"));
+        QCOMPARE(fired(w, ChangeKind::Created, "/pq"), std::string());
+        w.add(B, WatchKind::PersistentRecursive, "/");
+        QCOMPARE(fired(w, ChangeKind::Created, "/p/c"), std::string("1:NodeCreated /p/c, 2:NodeCreated /p/c"));
+    }
+
+    /// A one-shot data watch replaces the data half of a persistent watch, as in ZooKeeper 3.8 (ZOOKEEPER-4466). The
+    /// child half stays.
+    void ordinaryWatchTakesThePlaceOfAPersistentOne() {
+        WatchTable w;
+        w.add(A, WatchKind::Persistent, "/p");
+        w.add(A, WatchKind::DataWatch, "/p");
+        QCOMPARE(fired(w, ChangeKind::DataChanged, "/p"), std::string("1:NodeDataChanged /p"));
+        QCOMPARE(fired(w, ChangeKind::DataChanged, "/p"), std::string());
+        QCOMPARE(fired(w, ChangeKind::Created, "/p/c"), std::string("1:NodeChildrenChanged /p"));
+    }
+
+    void removalByKind() {
+        WatchTable w;
+        w.add(A, WatchKind::DataWatch, "/x");
+        w.add(A, WatchKind::ChildWatch, "/x");
+        w.add(B, WatchKind::DataWatch, "/x");
+        QVERIFY(w.contains(A, "/x", WatcherType::ChildWatches));
+        QVERIFY(w.remove(A, "/x", WatcherType::DataWatches));
+        QVERIFY(!w.remove(A, "/x", WatcherType::DataWatches));
+        QVERIFY(!w.contains(A, "/x", WatcherType::DataWatches));
+        QVERIFY(w.contains(A, "/x", WatcherType::AnyWatches));
+        QVERIFY(w.remove(A, "/x", WatcherType::AnyWatches));
+        QVERIFY(!w.remove(A, "/y", WatcherType::AnyWatches));
+        QCOMPARE(w.size(), std::size_t{1});
+        w.remove(B);
+        w.sweep(SIZE_MAX);
+        QCOMPARE(w.size(), std::size_t{0});
+    }
+
+    void aClosedConnectionLeavesNothing() {
+        Rng random(7);
+        const auto path = [&random] { return "/" + std::to_string(random.below(4)); };
+        WatchTable w;
+        for (int step = 0; step < 2000; ++step) {
+            const ConnectionId who{static_cast<std::uint32_t>(random.below(3) + 1)};
+            const std::uint64_t what = random.below(9);
+            if (what < 5) w.add(who, static_cast<WatchKind>(what), path());
+            if (what == 5) w.remove(who, path(), static_cast<WatcherType>(random.below(3) + 1));
+            if (what == 6) w.fire({ChangeKind::Created, path(), openAcl(), openAcl()});
+            if (what == 7) w.fire({ChangeKind::Deleted, path(), openAcl(), openAcl()});
+            if (what < 8) continue;
+            w.remove(who);
+            for (int i = 0; i < 4; ++i)
+                QVERIFY(!w.contains(who, "/" + std::to_string(i), WatcherType::AnyWatches));
+        }
+        for (const std::uint32_t each : {1U, 2U, 3U})
+            w.remove(ConnectionId{each});
+        w.sweep(SIZE_MAX);
+        QCOMPARE(w.size(), std::size_t{0});
+        QCOMPARE(w.bytes(), std::size_t{0});
+    }
+
+    /// All connections close at once when the leader changes. Nobody is served meanwhile.
+    void theEndOfAConnectionDoesNotDependOnTheWatchesOfOthers() {
+        constexpr std::uint32_t Leavers = 2000;
+        WatchTable w;
+        const double atFirst = test::cpuMs();
+        for (int i = 0; i < 100'000; ++i)
+            w.add(ConnectionId{Leavers + 1}, WatchKind::DataWatch, "/" + std::to_string(i));
+        const double toWatch = test::cpuMs() - atFirst;
+        for (std::uint32_t i = 1; i <= Leavers; ++i)
+            w.add(ConnectionId{i}, WatchKind::DataWatch, "/x");
+        const double atTheEnd = test::cpuMs();
+        for (std::uint32_t i = 1; i <= Leavers; ++i)
+            w.remove(ConnectionId{i});
+        w.sweep(SIZE_MAX);
+        QVERIFY(test::cpuMs() - atTheEnd < toWatch);
+        QCOMPARE(w.size(), std::size_t{100'000});
+    }
+
+    void endedWatchesDoNotFireWhileTheyWait() {
+        WatchTable w;
+        for (int i = 0; i < 10; ++i)
+            w.add(A, WatchKind::PersistentRecursive, "/" + std::to_string(i));
+        w.add(B, WatchKind::DataWatch, "/9");
+        w.remove(A);
+        QCOMPARE(w.sweep(1), WatchTable::bytesFor("/0"));
+        QVERIFY(!w.isSwept());
+        QCOMPARE(w.dataWatches().size(), std::size_t{1});
+        QCOMPARE(fired(w, ChangeKind::Deleted, "/9"), std::string("2:NodeDeleted /9"));
+        w.add(A, WatchKind::DataWatch, "/new");
+        QVERIFY(w.isSwept());
+        QCOMPARE(w.size(), std::size_t{1});
+    }
+
+    /// Against the same lookups among watches whose paths differ in their first bytes.
+    void theAncestorsOfADeepZnodeAreNotReadAgainAndAgain() {
+        const auto timeWith = [](const std::string& root) {
+            WatchTable w;
+            std::string deep;
+            for (int depth = 0; depth < 2000; ++depth)
+                w.add(A, WatchKind::PersistentRecursive, root + (deep += "/ddddddd") + "x");
+            const double before = test::cpuMs();
+            for (int i = 0; i < 50; ++i)
+                w.fire({ChangeKind::DataChanged, "/a" + deep, openAcl(), nullptr});
+            return test::cpuMs() - before;
+        };
+        QVERIFY(timeWith("/a") < 3 * timeWith("/b"));
+    }
+
+    void onlyTheRecursiveWatchesOfAncestorsAreVisited() {
+        WatchTable w;
+        for (std::uint32_t i = 1; i <= 300; ++i)
+            w.add(ConnectionId{i}, i % 2 == 0 ? WatchKind::DataWatch : WatchKind::Persistent, "/a");
+        w.add(B, WatchKind::PersistentRecursive, "/a");
+        QCOMPARE(fired(w, ChangeKind::DataChanged, "/a/b"), std::string("2:NodeDataChanged /a/b"));
+        QCOMPARE(w.visits(), std::size_t{3 + 1});
+    }
+
+    void noAncestorIsLookedUpForAConnectionWithoutRecursiveWatches() {
+        WatchTable w;
+        w.add(A, WatchKind::PersistentRecursive, "/");
+        w.add(B, WatchKind::DataWatch, "/");
+        const Change change{ChangeKind::DataChanged, "/a/b", openAcl(), nullptr};
+        QVERIFY(w.fire(change, {B}).empty());
+        QCOMPARE(w.visits(), std::size_t{1});
+        QCOMPARE(w.fire(change, {A}).size(), std::size_t{1});
+    }
+
+    void persistentOnesAreNeverReplayed() {
+        Tree tree;
+        QVERIFY(!missedEvent(tree, WatchKind::Persistent, "/gone", Zxid{}));
+        QVERIFY(!missedEvent(tree, WatchKind::PersistentRecursive, "/", Zxid{}));
+    }
+};
+
+QTEST_APPLESS_MAIN(TestWatches)
+
+}  // namespace tst_watches
+
+#include "tst_watches.moc"

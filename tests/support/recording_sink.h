@@ -1,0 +1,18 @@
+// Command sink for tests. It only keeps the submitted commands, as text.
+#pragma once
+
+#include <QStringList>
+
+#include "app/model/store/command_sink.h"
+
+namespace qs::app {
+
+class RecordingSink : public CommandSink {
+public:
+    void submit(const command::Command& command) override {
+        lines.append(QString::fromStdString(command::format(command)));
+    }
+    QStringList lines;
+};
+
+}  // namespace qs::app
