@@ -16,7 +16,8 @@ set(QS_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, empty for none")
 
 find_program(CCACHE ccache)
 if(CCACHE)
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
+  # ccache needs this setting to cache files that use a precompiled header.
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
 endif()
 
 # mold links several times faster than the system's linker.
@@ -48,12 +49,32 @@ if(QS_MUTANTS)
   target_compile_definitions(qs_options INTERFACE QS_MUTANTS=1)
 endif()
 
+# qs_precompile(NAME [LINKS LIBRARY...] HEADERS HEADER...) precompiles headers, and qs_use_precompiled(TARGET NAME) makes
+# a target use them. Only unity builds do so, so that the preset "dev" still detects a missing include.
+function(qs_precompile name)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LINKS;HEADERS")
+  if(CMAKE_UNITY_BUILD)
+    file(CONFIGURE OUTPUT empty.cpp CONTENT "")
+    add_library(precompiled_${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/empty.cpp)
+    set_target_properties(precompiled_${name} PROPERTIES AUTOMOC OFF UNITY_BUILD OFF)
+    target_link_libraries(precompiled_${name} PRIVATE qs_options ${arg_LINKS})
+    target_precompile_headers(precompiled_${name} PRIVATE <algorithm> <array> <chrono> <deque> <filesystem> <functional>
+                              <map> <memory> <optional> <ranges> <set> <span> <string> <variant> <vector> ${arg_HEADERS})
+  endif()
+endfunction()
+
+function(qs_use_precompiled target name)
+  if(CMAKE_UNITY_BUILD)
+    target_precompile_headers(${target} REUSE_FROM precompiled_${name})
+  endif()
+endfunction()
+
 # qs_module(DIRECTORY [USES MODULE...] [LINKS LIBRARY...]) builds the sources in a directory of engine/ or app/ as a
 # static library. The target is named after the path: engine/protocols/zab becomes engine_protocols_zab.
 #
 # USES lists the modules whose headers the module may include, which tests/tidy/layers.py enforces. They must be
 # declared earlier, so there can be no cycle. "model/*" stands for all modules below model/. LINKS lists third-party
-# libraries.
+# libraries. The variable `precompiled` selects the precompiled headers.
 function(qs_module directory)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "USES;LINKS")
   cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME side)
@@ -80,6 +101,7 @@ function(qs_module directory)
   if(sources MATCHES "\\.cpp")
     add_library(${target} STATIC ${sources})
     target_link_libraries(${target} PUBLIC ${libraries})
+    qs_use_precompiled(${target} ${precompiled})
   else()
     add_library(${target} INTERFACE)
     target_link_libraries(${target} INTERFACE ${libraries})

@@ -2,15 +2,26 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Network Charts LinguistTools)
 qt_standard_project_setup()
 add_compile_definitions(QT_NO_CAST_FROM_ASCII QT_NO_FOREACH)
+# The application spends its time in Qt and in the engine. -O1 compiles much faster than -O2.
+add_compile_options($<$<CONFIG:Release>:-O1>)
 
+set(headers "\"engine/trace/record/record.h\"" <QColor> <QCoreApplication> <QDir> <QElapsedTimer> <QPointer> <QTimer>)
+qs_precompile(qt_gui LINKS Qt6::Gui HEADERS ${headers})
+qs_precompile(qt_widgets LINKS Qt6::Widgets HEADERS ${headers} <QAbstractItemView> <QAction> <QApplication> <QBoxLayout>
+              <QComboBox> <QDialog> <QKeyEvent> <QLabel> <QLineEdit> <QMenu> <QPainter> <QPainterPath> <QPushButton>
+              <QToolButton>)
+
+set(precompiled qt_gui)
 qs_module(common USES engine/base engine/base/io engine/trace/record LINKS Qt6::Gui)
 
+set(precompiled qt_widgets)
 qs_module(ui/style USES common LINKS Qt6::Widgets)
 qs_module(ui/widgets USES common ui/style)
 qs_module(ui/frame USES ui/style ui/widgets)
 
+set(precompiled qt_gui)
 qs_module(backend/api USES engine/base engine/trace/* engine/simulation/simulator engine/simulation/scenario common)
-qs_module(backend/net USES engine/base engine/trace/* engine/client/session LINKS Qt6::Network)
+qs_module(backend/net USES engine/base engine/trace/* engine/client/session LINKS Qt6::Gui Qt6::Network)
 qs_module(backend/simulator USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
           engine/simulation/simulator engine/simulation/scenario common backend/api backend/net)
 qs_module(backend/local USES engine/base engine/base/io engine/zookeeper/config engine/trace/* engine/invariants
@@ -32,6 +43,7 @@ qs_module(model/text USES engine/base engine/zookeeper/tree engine/trace/record 
 qs_module(model/run USES engine/base engine/trace/* common model/store model/state model/history model/clients
           model/text)
 
+set(precompiled qt_widgets)
 qs_module(views/common USES engine/trace/* ui/style model/*)
 qs_module(views/topology USES engine/base engine/trace/command common ui/* model/* views/common)
 qs_module(views/znodes/editor USES engine/zookeeper/tree engine/zookeeper/codec common ui/widgets model/*)
@@ -49,9 +61,11 @@ qs_module(views/history/timeline USES engine/base engine/trace/command ui/* mode
 qs_module(views/history/txn_log USES engine/base engine/trace/record common ui/* model/* views/common)
 qs_module(views/invariants USES engine/trace/record ui/* model/*)
 
+set(precompiled qt_gui)
 qs_module(cli USES engine/base engine/base/io engine/trace/* engine/simulation/scenario common backend/api backend/net
           backend/local backend/daemon backend model/*)
 
+set(precompiled qt_widgets)
 qs_module(workspaces/start USES engine/base engine/simulation/simulator engine/simulation/scenario ui/* backend/api
           backend/net backend/local backend/daemon model/store)
 qs_module(workspaces/learn USES engine/trace/* common ui/* model/* views/topology views/playback)
@@ -71,6 +85,7 @@ qs_module(shell USES engine/base engine/base/io engine/trace/command engine/clie
 
 qt_add_executable(quorumscope shell/main.cpp)
 target_link_libraries(quorumscope PRIVATE app_shell)
+qs_use_precompiled(quorumscope qt_widgets)
 qt_add_resources(quorumscope resources PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
                  FILES ${CMAKE_SOURCE_DIR}/resources/quorumscope.svg)
 

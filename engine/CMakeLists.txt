@@ -26,6 +26,10 @@ if(NOT QS_SANITIZE)
   target_compile_definitions(qs_allocator INTERFACE QS_MIMALLOC=1)
 endif()
 
+qs_precompile(std)
+qs_precompile(trace HEADERS "\"engine/trace/record/record.h\"")
+
+set(precompiled std)
 qs_module(base)
 qs_module(base/io USES base)
 
@@ -34,6 +38,7 @@ qs_module(zookeeper/codec USES base zookeeper/tree)
 qs_module(zookeeper/config USES base)
 
 qs_module(trace/command USES base zookeeper/tree)
+set(precompiled trace)
 qs_module(trace/record USES base zookeeper/tree trace/command)
 qs_module(trace/stream USES base zookeeper/codec trace/record)
 qs_module(trace/text USES base zookeeper/tree trace/record)

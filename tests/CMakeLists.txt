@@ -2,12 +2,24 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test Widgets)
 find_package(Python3 COMPONENTS Interpreter)
 qt_standard_project_setup()
+add_compile_options($<$<CONFIG:Release>:-O1>)
+
+set(headers "\"engine/trace/record/record.h\"" <QTest> <QSignalSpy> <QTemporaryDir>)
+qs_precompile(engine_test LINKS Qt6::Test HEADERS ${headers})
+qs_precompile(app_test LINKS Qt6::Test Qt6::Widgets HEADERS ${headers} <QAbstractItemView> <QAction> <QBoxLayout>
+              <QComboBox> <QDialog> <QLabel> <QLineEdit> <QMenu> <QPainter> <QPushButton> <QToolButton>)
 
 # qs_test_program(NAME SOURCE... LIBRARIES LIBRARY...) adds a program that uses Qt Test.
 function(qs_test_program name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LIBRARIES")
   add_executable(${name} ${arg_UNPARSED_ARGUMENTS})
   target_link_libraries(${name} PRIVATE Qt6::Test ${arg_LIBRARIES})
+  if(arg_LIBRARIES MATCHES "(^|;)app_")
+    target_link_libraries(${name} PRIVATE Qt6::Widgets)
+    qs_use_precompiled(${name} app_test)
+  else()
+    qs_use_precompiled(${name} engine_test)
+  endif()
   # In a unity build GCC treats each test file as a header, and would warn of types that use its unnamed namespace.
   target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   target_compile_definitions(${name} PRIVATE QS_SOURCE_DIR="${CMAKE_SOURCE_DIR}" QS_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
@@ -42,9 +54,6 @@ foreach(module ${modules})
   endforeach()
   configure_file(main.cpp.in ${program}.cpp @ONLY)
   qs_test_program(${program} ${sources} ${CMAKE_CURRENT_BINARY_DIR}/${program}.cpp LIBRARIES ${library})
-  if(side STREQUAL "app")
-    target_link_libraries(${program} PRIVATE Qt6::Widgets)
-  endif()
   if(module MATCHES "^app/(model|views|workspaces)")  # these tests obtain their traces from the simulator
     target_link_libraries(${program} PRIVATE app_model_run engine_simulation_scenario)
   endif()

@@ -475,11 +475,31 @@ struct ClientAct {
     bool operator==(const ClientAct&) const = default;
 };
 
-using Command =
+using CommandVariant =
     std::variant<Kill, Restart, Freeze, Thaw, Cut, Heal, HealAll, ConnectionOpen, ConnectionSend, ConnectionClose,
                  ClientStart, ClientRequest, DiskFault, Hold, Release, ReleaseAll, Deliver, Drop, Delay, Clog, Reset,
                  ResetClient, ExpireSession, PowerOff, Slow, Skew, Drift, FireTimer, HoldTimers, ReleaseTimers,
                  Duplicate, NameClient, Propose, RunRecipe, ClientAct, CutClient, HealClient, DelayClient>;
+
+template <class T, class Variant>
+inline constexpr bool IsAlternative = false;
+template <class T, class... Alternatives>
+inline constexpr bool IsAlternative<T, std::variant<Alternatives...>> = (std::is_same_v<T, Alternatives> || ...);
+
+/// Any command. Use it like the variant that it derives from. Its special members are defined in command.cpp, because
+/// instantiating them for so many alternatives takes several seconds in every source file that copies a command.
+struct Command : CommandVariant {
+    Command();
+    template <class Alternative>
+    requires IsAlternative<Alternative, CommandVariant> Command(Alternative alternative)
+        : CommandVariant(std::in_place_type<Alternative>, std::move(alternative)) {}
+    Command(const Command& other);
+    Command(Command&& other) noexcept;
+    Command& operator=(const Command& other);
+    Command& operator=(Command&& other) noexcept;
+    ~Command();
+    bool operator==(const Command& other) const;
+};
 
 /// Nodes that a scenario has bound to names (`expect leader as A`).
 using Bindings = std::map<std::string, NodeId, std::less<>>;

@@ -215,7 +215,7 @@ private slots:
                                     command::Command(command::Propose{}).index()};
         for (const auto& [before, words] : Commands)
             kinds.insert(command::parse(words).value().index());
-        QCOMPARE(kinds.size(), std::variant_size_v<command::Command>);
+        QCOMPARE(kinds.size(), std::variant_size_v<command::CommandVariant>);
     }
 };
 
