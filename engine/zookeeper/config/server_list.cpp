@@ -27,7 +27,7 @@ std::vector<std::string_view> split(std::string_view text, char separator) {
     return out;
 }
 
-std::string quoted(std::string_view text) {
+std::string inQuotes(std::string_view text) {
     return '"' + std::string(text) + '"';
 }
 
@@ -48,13 +48,13 @@ bool isHost(std::string_view text) {
 Result<std::uint16_t> parsePort(std::string_view text) {
     const auto n = numberOf(text);
     if (n && *n >= 1 && *n <= 65535) return static_cast<std::uint16_t>(*n);
-    return Error{{}, "expected a port from 1 to 65535, found " + quoted(text)};
+    return Error{{}, "expected a port from 1 to 65535, found " + inQuotes(text)};
 }
 
 Result<HostPort> parseClient(std::string_view text) {
     const auto parts = split(text, ':');
     if (parts.size() == 2) return parseHostPort(text);
-    if (parts.size() > 2) return Error{{}, "expected [HOST:]PORT, found " + quoted(text)};
+    if (parts.size() > 2) return Error{{}, "expected [HOST:]PORT, found " + inQuotes(text)};
     const auto port = parsePort(text);
     if (!port) return port.error();
     return HostPort{"0.0.0.0", *port};
@@ -99,7 +99,7 @@ std::optional<std::int64_t> numberOf(std::string_view text) {
 Result<HostPort> parseHostPort(std::string_view text) {
     const auto parts = split(text, ':');
     if (parts.size() != 2 || !isHost(withoutBrackets(parts[0])))
-        return Error{{}, "expected HOST:PORT, found " + quoted(text)};
+        return Error{{}, "expected HOST:PORT, found " + inQuotes(text)};
     const auto port = parsePort(parts[1]);
     if (!port) return port.error();
     return HostPort{std::string(withoutBrackets(parts[0])), *port};
@@ -118,7 +118,7 @@ Result<NodeId> parseServerId(std::string_view text) {
     const auto n = numberOf(text);
     if (n && *n >= 0 && *n <= NodeId::Max) return NodeId{static_cast<std::uint8_t>(*n)};
     return Error{{},
-                 "expected the id of a server from 0 to " + std::to_string(NodeId::Max) + ", found " + quoted(text)};
+                 "expected the id of a server from 0 to " + std::to_string(NodeId::Max) + ", found " + inQuotes(text)};
 }
 
 Result<ServerLine> parseServerLine(NodeId id, std::string_view value) {
@@ -126,12 +126,12 @@ Result<ServerLine> parseServerLine(NodeId id, std::string_view value) {
     const auto parts = split(halves.front(), ':');
     if (halves.size() > 2 || parts.size() < 3 || parts.size() > 4) {
         return Error{{},
-                     "expected server.N=HOST:PORT:PORT[:participant|:observer][;[HOST:]PORT], found " + quoted(value)};
+                     "expected server.N=HOST:PORT:PORT[:participant|:observer][;[HOST:]PORT], found " + inQuotes(value)};
     }
     if (value.find('|') != std::string_view::npos)
         return Error{{}, "several addresses of one server are not served here"};
     const std::string host(withoutBrackets(parts[0]));
-    if (!isHost(host)) return Error{{}, "expected the address of the server, found " + quoted(host)};
+    if (!isHost(host)) return Error{{}, "expected the address of the server, found " + inQuotes(host)};
     const auto quorum = parsePort(parts[1]);
     if (!quorum) return quorum.error();
     const auto election = parsePort(parts[2]);
@@ -139,7 +139,7 @@ Result<ServerLine> parseServerLine(NodeId id, std::string_view value) {
     if (*quorum == *election) return Error{{}, "the two ports of a server must differ"};
     const std::string role = lowered(parts.size() == 4 ? parts[3] : "participant");
     if (role != "participant" && role != "observer")
-        return Error{{}, "expected participant or observer, found " + quoted(parts[3])};
+        return Error{{}, "expected participant or observer, found " + inQuotes(parts[3])};
     ServerLine out{id, {host, *quorum}, {host, *election}, role == "observer", {}};
     if (halves.size() < 2) return out;
     auto client = parseClient(halves[1]);
@@ -165,7 +165,7 @@ std::string ServerList::take(std::string_view key, std::string_view value) {
         const auto n = numberOf(value);
         if (!n || *n < 0 || *n > MostWeight) {
             return std::string(key) + ": expected a number from 0 to " + std::to_string(MostWeight) + ", found " +
-                   quoted(value);
+                   inQuotes(value);
         }
         weights[*id] = static_cast<std::uint32_t>(*n);
         return {};
@@ -211,9 +211,9 @@ Result<ServerList> parseServerList(std::string_view text) {
             const char* const end = p.value.data() + p.value.size();
             const auto [read, error] = std::from_chars(p.value.data(), end, out.version, 16);
             if (error != std::errc{} || read != end)
-                return Error{line, "expected a version in hex, found " + quoted(p.value)};
+                return Error{line, "expected a version in hex, found " + inQuotes(p.value)};
         } else if (!ServerList::hasKey(p.key)) {
-            return Error{line, "expected server.N, group.N or weight.N, found " + quoted(p.key)};
+            return Error{line, "expected server.N, group.N or weight.N, found " + inQuotes(p.key)};
         } else if (const std::string problem = out.take(p.key, p.value); !problem.empty()) {
             return Error{line, problem};
         }
