@@ -7,7 +7,6 @@
 #include <cstring>
 
 #include "app/common/save_file.h"
-#include "engine/base/io/trusted_path.h"
 
 namespace qs::app {
 
@@ -23,24 +22,28 @@ bool isJunitReport(const QString& path) {
     return header.startsWith('<') && header.contains("<testsuite");
 }
 
+bool renameBeside(const io::DirectoryEntry& entry, const std::string& from, const std::string& to) {
+    return ::renameat(entry.directory(), from.c_str(), entry.directory(), to.c_str()) == 0;
+}
+
 }  // namespace
 
 QString JunitFile::renameEarlierReport() {
     // A path below /dev/fd or /dev/std names a descriptor, which the caller may have opened for appending.
     const bool isDescriptor = m_path.startsWith(u"/dev/fd/") || m_path.startsWith(u"/dev/std");
     if (isDescriptor || !isJunitReport(m_path)) return {};
-    if (const auto unsafe = io::checkLinkOwners(nativePath(m_path))) return QString::fromStdString(unsafe->message());
-    const std::string file = nativePath(QFileInfo(m_path).canonicalFilePath());
-    if (std::rename(file.c_str(), (file + EarlierReportSuffix).c_str()) != 0)
+    Result<io::DirectoryEntry> file = io::DirectoryEntry::resolve(nativePath(m_path));
+    if (!file) return QString::fromStdString(file.error().message());
+    if (!renameBeside(*file, file->name(), file->name() + EarlierReportSuffix))
         return m_path + QStringLiteral(": cannot replace the earlier report: ") +
                QString::fromLocal8Bit(std::strerror(errno));
-    m_renamed = file;
+    m_renamed = std::move(file).value();
     return {};
 }
 
 QString JunitFile::save(const std::string& xml) {
     if (m_path.isEmpty()) return {};
-    if (!m_renamed.empty()) std::rename((m_renamed + EarlierReportSuffix).c_str(), m_renamed.c_str());
+    if (m_renamed) renameBeside(*m_renamed, m_renamed->name() + EarlierReportSuffix, m_renamed->name());
     return saveFile(m_path, xml);
 }
 

@@ -5,7 +5,10 @@
 #pragma once
 
 #include <QString>
+#include <optional>
 #include <string>
+
+#include "engine/base/io/directory_entry.h"
 
 namespace qs::app {
 
@@ -22,8 +25,7 @@ public:
 
 private:
     QString m_path;
-    std::string
-        m_renamed;  ///< The original name of the renamed report, without symbolic links. Empty if there is none.
+    std::optional<io::DirectoryEntry> m_renamed;  ///< The original place of the renamed report, if there is one.
 };
 
 }  // namespace qs::app

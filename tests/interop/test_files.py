@@ -93,11 +93,27 @@ class Files(unittest.TestCase):
 
     def test_failed_start_keeps_the_input_log(self):
         log = self.home / "inputs"
-        log.write_text("old")
+        old = b"\0\0\1\0\0\0\0\x14quorumscope inputs 6"
+        log.write_bytes(old)
         config = self.home / "zoo.cfg"
         config.write_text("dataDir=/proc/nowhere\nclientPort=%s\n" % self.port)
-        self.assertGreater(self.run_program([REPLICA, config, "--inputs", log]).returncode, 0)
-        self.assertEqual(log.read_text(), "old")
+        self.assertIn("/proc/nowhere", self.run_program([REPLICA, config, "--inputs", log]).stderr)
+        self.assertEqual(log.read_bytes(), old)
+
+    def test_input_log_replaces_no_other_file(self):
+        (self.home / "myid").write_text("1\n")
+        config = self.home / "zoo.cfg"
+        config.write_text("dataDir=%s\nclientPort=%s\n" % (self.home, self.port))
+        self.assertIn("would overwrite", self.run_program([REPLICA, config, "--inputs", self.home / "myid"]).stderr)
+        self.assertEqual((self.home / "myid").read_text(), "1\n")
+
+    def test_window_keeps_no_copy_of_each_large_read(self):
+        scenario = self.home / "reads.scenario"
+        scenario.write_text("expect leader\nclient a at 1\nclient a: create /x %s\nwait 1s\n"
+                            "repeat 2000 client a: get /x\nfreeze client a\nwait 20s\n" % ("x" * 1_000_000))
+        result = self.run_program([PROGRAM, "--scenario", scenario, "--at", "20s", "--screenshot", self.home / "x.png"])
+        self.assertEqual(result.returncode, 0, result.stderr)
+        self.assertLess(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss, 1500 << 10)  # in KiB
 
     def test_output_never_replaces_the_input(self):
         scenario = self.home / "short.scenario"

@@ -22,7 +22,6 @@ RequestAnswer brief(RequestAnswer asked) {
     cut(asked.request.parts, MostParts);
     for (command::ClientPart& part : asked.request.parts)
         cut(part.data, MostBytes);
-    if (asked.read && asked.read->data) cut(*asked.read->data, MostBytes);
     return asked;
 }
 

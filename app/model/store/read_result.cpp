@@ -36,6 +36,10 @@ const tree::Data* writtenBy(trace::TxnRef txn, const std::string& path, const tr
     return std::visit([&](const auto& body) { return written(body, path); }, tables.txn(txn)->body);
 }
 
+std::string startOf(const tree::Data& data) {
+    return std::string((*data).substr(0, ReadResult::MaxValueBytes));
+}
+
 }  // namespace
 
 ReadResult readResult(const std::string& path, trace::TxnRef seen, trace::TxnRef committed,
@@ -52,7 +56,7 @@ ReadResult readResult(const std::string& path, trace::TxnRef seen, trace::TxnRef
         const tree::Znode* znode = state ? state->find(path) : nullptr;
         const tree::Data* data = znode ? &znode->data : writtenBy(at, path, tables);
         if (!data) continue;
-        out.data = std::string(**data);
+        out.data = startOf(*data);
         break;
     }
     return out;
@@ -62,7 +66,7 @@ ReadResult readResult(const check::StoreGhost::Versions& versions, const trace::
     ReadResult out;
     for (auto version = versions.rbegin(); version != versions.rend(); ++version) {
         if (version->isDeletion) continue;
-        const std::string data(*tree::dataOf(tables.txn(version->txn)->body));
+        const std::string data = startOf(tree::dataOf(tables.txn(version->txn)->body));
         out.data = out.data ? *out.data + '\n' + data : data;
     }
     return out;

@@ -11,6 +11,9 @@
 namespace qs::app {
 
 struct ReadResult {
+    /// Only the start of each value is kept. Many reads of one large znode would otherwise exhaust memory.
+    static constexpr std::size_t MaxValueBytes = 1200;
+
     /// None: not found in the part of the history that was searched. Siblings stand on a line each, the newest first.
     std::optional<std::string> data;
     int behind = 0;  ///< committed writes to the znode that the node did not have yet

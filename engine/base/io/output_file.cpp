@@ -31,29 +31,18 @@ std::optional<int> standardStreamOf(const struct stat& file) {
     return std::nullopt;
 }
 
-/// Follows symbolic links until the last component of the path is not a link. The result need not exist. Checks the
-/// owner of each link as it follows it, because another user may create a link at any time.
-Result<fs::path> linkTarget(fs::path path) {
-    constexpr int MaxLinks = 40;
-    for (int links = 0; links < MaxLinks; ++links) {
-        if (const auto unsafe = checkLinkOwners(path.parent_path())) return *unsafe;
-        struct stat link {};
-        if (::lstat(path.c_str(), &link) != 0 || !S_ISLNK(link.st_mode)) return path;
-        if (!isTrustedOwner(link.st_uid))
-            return Error{path.string(), "refusing to follow a symbolic link that another user owns"};
-        std::error_code error;
-        const fs::path target = fs::read_symlink(path, error);
-        if (error) return Error{path.string(), error.message()};
-        path = path.parent_path() / target;
-    }
-    return Error{path.string(), std::strerror(ELOOP)};
+/// Returns true if another user could have created `file` in advance, in a shared directory.
+bool mayBePlanted(const DirectoryEntry& entry, const struct stat& file) {
+    struct stat directory {};
+    return !isTrustedOwner(file.st_uid) && ::fstatat(entry.directory(), ".", &directory, 0) == 0 &&
+           (directory.st_mode & S_IWOTH) != 0;
 }
 
-/// Returns true if another user could have created the file `entry` in advance, in a shared directory.
-bool mayBePlanted(const fs::path& path, const struct stat& entry) {
-    struct stat directory {};
-    return !isTrustedOwner(entry.st_uid) && ::stat((path.parent_path() / ".").c_str(), &directory) == 0 &&
-           (directory.st_mode & S_IWOTH) != 0;
+bool syncAt(int directory, const char* name) {
+    const int fd = ::openat(directory, name, O_RDONLY | O_CLOEXEC);
+    const bool synced = fd >= 0 && ::fsync(fd) == 0;
+    if (fd >= 0) ::close(fd);
+    return synced;
 }
 
 /// Gives the file `fd` the owner, group and permissions of `old` as far as possible, but never widens access.
@@ -65,54 +54,69 @@ void copyAccess(int fd, const struct stat& old) {
 }  // namespace
 
 Result<OutputFile> OutputFile::create(const fs::path& path, Access access) {
-    const Result<fs::path> resolved = linkTarget(path);
-    if (!resolved) return resolved.error();
-    const fs::path& target = *resolved;
     struct stat old {};
-    const bool exists = ::stat(path.c_str(), &old) == 0;
-    const std::optional<int> stream = exists ? standardStreamOf(old) : std::nullopt;
-    if (exists && !stream && mayBePlanted(target, old))
-        return Error{path.string(), "refusing to write to a file that another user created in a shared directory"};
-    if (exists && !stream && access == Access::OwnerOnly && !isTrustedOwner(old.st_uid))
-        return Error{path.string(), "refusing to write secrets to a file that another user owns"};
-    if (stream || (exists && !S_ISREG(old.st_mode))) {
-        const int fd = stream ? ::fcntl(*stream, F_DUPFD_CLOEXEC, 0) : ::open(path.c_str(), O_WRONLY | O_CLOEXEC);
+    if (const std::optional<int> stream = ::stat(path.c_str(), &old) == 0 ? standardStreamOf(old) : std::nullopt) {
+        const int fd = ::fcntl(*stream, F_DUPFD_CLOEXEC, 0);
         if (fd < 0) return systemError(path);
-        OutputFile direct(fd, path, {});
+        return OutputFile(fd, path);
+    }
+    Result<DirectoryEntry> resolved = DirectoryEntry::resolve(path);
+    if (!resolved) return resolved.error();
+    DirectoryEntry target = std::move(resolved).value();
+    const char* name = target.name().c_str();
+    const bool follow = target.isDescriptor();
+    const bool exists = ::fstatat(target.directory(), name, &old, follow ? 0 : AT_SYMLINK_NOFOLLOW) == 0;
+    if (exists && mayBePlanted(target, old))
+        return Error{path.string(), "refusing to write to a file that another user created in a shared directory"};
+    if (exists && access == Access::OwnerOnly && !isTrustedOwner(old.st_uid))
+        return Error{path.string(), "refusing to write secrets to a file that another user owns"};
+    if (exists && !S_ISREG(old.st_mode)) {
+        const int fd = ::openat(target.directory(), name, O_WRONLY | O_CLOEXEC | (follow ? 0 : O_NOFOLLOW));
+        if (fd < 0) return systemError(path);
+        OutputFile direct(fd, path);
         struct stat opened {};
         if (::fstat(fd, &opened) != 0 || opened.st_dev != old.st_dev || opened.st_ino != old.st_ino)
             return Error{path.string(), "the file was replaced while it was being opened"};
         return direct;
     }
-    if (exists && ::access(path.c_str(), W_OK) != 0) return systemError(path);
+    if (exists && ::faccessat(target.directory(), name, W_OK, 0) != 0) return systemError(path);
     std::random_device random;
-    const std::string name = ".quorumscope-" + std::to_string(random()) + std::to_string(random());
+    const std::string temporary = ".quorumscope-" + std::to_string(random()) + std::to_string(random());
     const bool startsPrivate = exists || access == Access::OwnerOnly;
-    Result<OutputFile> out = replace(target, target.parent_path() / name,
+    Result<OutputFile> out = replace(path, std::move(target), temporary,
                                      startsPrivate ? std::optional<mode_t>(S_IRUSR | S_IWUSR) : std::nullopt);
     if (out && exists && access == Access::Default) copyAccess(out->m_fd, old);
     return out;
 }
 
 Result<OutputFile> OutputFile::replace(const fs::path& path, const fs::path& temporary, std::optional<mode_t> mode) {
-    const int fd = ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode.value_or(DEFFILEMODE));
+    Result<DirectoryEntry> target = DirectoryEntry::inParentOf(path);
+    if (!target) return target.error();
+    return replace(path, std::move(target).value(), temporary.filename().string(), mode);
+}
+
+Result<OutputFile> OutputFile::replace(const fs::path& path, DirectoryEntry target, const std::string& temporary,
+                                       std::optional<mode_t> mode) {
+    const int fd = ::openat(target.directory(), temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
+                            mode.value_or(DEFFILEMODE));
     if (fd < 0) return systemError(path);
     // The umask can only have removed permissions, so a file system that does not support fchmod() is harmless.
     if (mode) ::fchmod(fd, *mode);
-    return OutputFile(fd, path, temporary);
+    return OutputFile(fd, path, std::move(target), temporary);
 }
 
-OutputFile::OutputFile(int fd, fs::path path, fs::path temporary)
-    : m_fd(fd), m_path(std::move(path)), m_temporary(std::move(temporary)) {}
+OutputFile::OutputFile(int fd, fs::path path, std::optional<DirectoryEntry> target, std::string temporary)
+    : m_fd(fd), m_path(std::move(path)), m_target(std::move(target)), m_temporary(std::move(temporary)) {}
 
 OutputFile::OutputFile(OutputFile&& other) noexcept
     : m_fd(std::exchange(other.m_fd, -1)),
       m_path(std::move(other.m_path)),
+      m_target(std::move(other.m_target)),
       m_temporary(std::exchange(other.m_temporary, {})) {}
 
 OutputFile::~OutputFile() {
     if (m_fd >= 0) ::close(m_fd);
-    if (!m_temporary.empty()) ::unlink(m_temporary.c_str());
+    if (!m_temporary.empty()) ::unlinkat(m_target->directory(), m_temporary.c_str(), 0);
 }
 
 std::optional<Error> OutputFile::write(std::string_view bytes) {
@@ -126,10 +130,12 @@ std::optional<Error> OutputFile::write(std::string_view bytes) {
 
 std::optional<Error> OutputFile::commit() {
     if (m_temporary.empty()) return std::nullopt;
-    if (::fsync(m_fd) != 0 || ::rename(m_temporary.c_str(), m_path.c_str()) != 0) return systemError(m_path);
+    const int directory = m_target->directory();
+    if (::fsync(m_fd) != 0 || ::renameat(directory, m_temporary.c_str(), directory, m_target->name().c_str()) != 0)
+        return systemError(m_path);
     m_temporary.clear();
     // Some file systems cannot sync a directory (EINVAL), and a drop box cannot be opened for reading (EACCES).
-    if (syncPath(m_path.parent_path() / ".") || errno == EINVAL || errno == EACCES) return std::nullopt;
+    if (syncAt(directory, ".") || errno == EINVAL || errno == EACCES) return std::nullopt;
     return systemError(m_path);
 }
 
@@ -142,10 +148,7 @@ std::optional<Error> saveFile(const fs::path& path, std::string_view bytes, Acce
 }
 
 bool syncPath(const fs::path& path) {
-    const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-    const bool synced = fd >= 0 && ::fsync(fd) == 0;
-    if (fd >= 0) ::close(fd);
-    return synced;
+    return syncAt(AT_FDCWD, path.c_str());
 }
 
 }  // namespace qs::io

@@ -11,6 +11,7 @@
 #include <optional>
 #include <string_view>
 
+#include "engine/base/io/directory_entry.h"
 #include "engine/base/result.h"
 
 namespace qs::io {
@@ -28,8 +29,8 @@ public:
     /// in the path, or if another user created the file in a shared directory. Devices, pipes and the process's
     /// standard output are written directly.
     static Result<OutputFile> create(const std::filesystem::path& path, Access access = Access::Default);
-    /// Starts replacing `path` by way of the file `temporary`, which must not exist. Never follows a symbolic link. If
-    /// `mode` is nullopt, the file gets the permissions that the umask allows.
+    /// Starts replacing `path` by way of the file `temporary`, a new file in the same directory. Never follows a
+    /// symbolic link. If `mode` is nullopt, the file gets the permissions that the umask allows.
     static Result<OutputFile> replace(const std::filesystem::path& path, const std::filesystem::path& temporary,
                                       std::optional<mode_t> mode);
 
@@ -44,11 +45,15 @@ public:
     [[nodiscard]] std::optional<Error> commit();
 
 private:
-    OutputFile(int fd, std::filesystem::path path, std::filesystem::path temporary);
+    OutputFile(int fd, std::filesystem::path path, std::optional<DirectoryEntry> target = {},
+               std::string temporary = {});
+    static Result<OutputFile> replace(const std::filesystem::path& path, DirectoryEntry target,
+                                      const std::string& temporary, std::optional<mode_t> mode);
 
     int m_fd;
-    std::filesystem::path m_path;
-    std::filesystem::path m_temporary;  ///< Empty if m_fd refers to the target.
+    std::filesystem::path m_path;            ///< For error messages.
+    std::optional<DirectoryEntry> m_target;  ///< Set if m_temporary is not empty.
+    std::string m_temporary;                 ///< A name in the target's directory. Empty if m_fd refers to the target.
 };
 
 /// Saves `bytes` as the file `path`, following the rules of OutputFile::create(). Returns nullopt on success.

@@ -6,9 +6,9 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
+#include <climits>
 #include <cstring>
 
 namespace qs::io {
@@ -41,13 +41,12 @@ bool isWritableByOthers(const fs::path& path, const struct stat& entry) {
     return ::lgetxattr(path.c_str(), "system.posix_acl_access", nullptr, 0) > 0 || !isPrivateGroup(entry.st_gid);
 }
 
-/// What a component of a path must satisfy. A symbolic link must always have a trusted owner.
-enum class Rule { Any, PrivateOrSticky, Private };
+/// What a component of a path must satisfy.
+enum class Rule { PrivateOrSticky, Private };
 
-std::optional<Error> checkComponents(const fs::path& path, Rule rule) {
-    if (path.has_relative_path()) {
-        if (auto error = checkComponents(path.parent_path(), std::min(rule, Rule::PrivateOrSticky))) return error;
-    }
+std::optional<Error> checkComponents(const fs::path& path, Rule rule);
+
+std::optional<Error> checkLastComponent(const fs::path& path, Rule rule) {
     struct stat entry {};
     if (::lstat(path.c_str(), &entry) != 0) return std::nullopt;  // Whoever uses the path reports this error.
     if (S_ISLNK(entry.st_mode)) {
@@ -59,11 +58,20 @@ std::optional<Error> checkComponents(const fs::path& path, Rule rule) {
         if (error) return Error{path.string(), error.message()};
         return checkComponents(path.parent_path() / target, rule);
     }
-    if (rule == Rule::Any) return std::nullopt;
     if (!isTrustedOwner(entry.st_uid)) return Error{path.string(), OwnedByAnotherUser};
     const bool isProtected = rule == Rule::PrivateOrSticky && (entry.st_mode & S_ISVTX) != 0;
     if (isProtected || !isWritableByOthers(path, entry)) return std::nullopt;
     return Error{path.string(), "other users can write to this path; choose a private directory, or run chmod go-w"};
+}
+
+std::optional<Error> checkComponents(const fs::path& path, Rule rule) {
+    if (path.native().size() >= PATH_MAX) return Error{path.string(), std::strerror(ENAMETOOLONG)};
+    fs::path prefix;
+    for (const fs::path& component : path.parent_path()) {
+        prefix /= component;
+        if (auto error = checkLastComponent(prefix, Rule::PrivateOrSticky)) return error;
+    }
+    return checkLastComponent(path, rule);
 }
 
 }  // namespace
@@ -79,10 +87,6 @@ std::optional<Error> checkTrustedPath(const fs::path& path) {
     const fs::path absolute = fs::absolute(path, error);
     if (error) return Error{path.string(), error.message()};
     return checkComponents(absolute, Rule::Private);
-}
-
-std::optional<Error> checkLinkOwners(const fs::path& path) {
-    return checkComponents(path, Rule::Any);
 }
 
 std::optional<Error> checkOwnedTree(const fs::path& path) {

@@ -23,6 +23,7 @@
 #include "engine/server/files/log.h"
 #include "engine/server/process/control_link.h"
 #include "engine/server/process/server.h"
+#include "engine/server/replay/input_log.h"
 
 namespace {
 
@@ -140,11 +141,18 @@ std::optional<int> takeBackHistory(const config::ZooConfig& config) {
     return Failed;
 }
 
+/// Returns true if `path` is a regular file that is neither empty nor an input log.
+bool holdsOtherData(const std::string& path) {
+    if (std::error_code missing; !std::filesystem::is_regular_file(path, missing)) return false;
+    std::string start(64, '\0');
+    const std::streamsize count = std::ifstream(path, std::ios::binary).read(start.data(), std::ssize(start)).gcount();
+    return count > 0 && !replay::isStartOfInputLog(start);
+}
+
 /// Reads the configuration file and runs the server, again with another history if it asks for one. Returns its exit
 /// code.
 int serve(const std::string& file, const std::string& inputs) {
-    if (std::error_code missing; std::filesystem::equivalent(file, inputs, missing))
-        return refuse({inputs, "--inputs would overwrite the configuration"});
+    if (holdsOtherData(inputs)) return refuse({inputs, "--inputs would overwrite a file that is not an input log"});
     auto past = host::Server::Past::Recent;
     while (true) {
         const auto text = readText(file);  // each time, because a reconfiguration changes the file

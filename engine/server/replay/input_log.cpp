@@ -456,6 +456,11 @@ std::string encode(const Step& step) {
     return w.frame();
 }
 
+bool isStartOfInputLog(std::string_view start) {
+    constexpr std::size_t LengthsBeforeMagic = 2 * sizeof(std::int32_t);
+    return start.find(Magic.substr(0, Magic.rfind(' '))) == LengthsBeforeMagic;
+}
+
 Result<Begin> decodeBegin(std::string_view frame) {
     Reader r(frame);
     Begin out;

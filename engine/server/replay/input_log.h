@@ -34,6 +34,9 @@ std::uint64_t fingerprintOf(const node::Effects& effects, const zab::Config& con
 std::string encode(const Begin& begin);
 std::string encode(const Step& step);
 
+/// Returns true if `start`, the first 64 bytes of a file, is the start of an input log of any version.
+bool isStartOfInputLog(std::string_view start);
+
 /// Decode one frame without its length. Errors: the frame is cut short or holds something else.
 Result<Begin> decodeBegin(std::string_view frame);
 Result<Step> decodeStep(std::string_view frame);

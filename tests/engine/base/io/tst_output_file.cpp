@@ -97,6 +97,18 @@ private slots:
         QCOMPARE(contentOf(m_file), "new");
     }
 
+    void ignoresDirectoryReplacedAfterOpening() {
+        fs::create_directory(m_directory / "output");
+        Result<OutputFile> created = OutputFile::create(m_directory / "output/file");
+        QVERIFY(created);
+        fs::rename(m_directory / "output", m_directory / "moved");
+        fs::create_directory_symlink(".", m_directory / "output");
+        OutputFile file = std::move(created).value();
+        QVERIFY(!file.write("new") && !file.commit());
+        QCOMPARE(contentOf(m_directory / "moved/file"), "new");
+        QCOMPARE(contentOf(m_file), "old");
+    }
+
     void writesIntoPipes() {
         const fs::path pipe = m_directory / "pipe";
         QCOMPARE(::mkfifo(pipe.c_str(), 0600), 0);

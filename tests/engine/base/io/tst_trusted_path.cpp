@@ -63,6 +63,14 @@ private slots:
         QVERIFY(checkTrustedPath(m_parent / "loop"));
     }
 
+    void survivesVeryDeepPaths() {
+        fs::path deep = m_path;
+        for (int i = 0; i < 1500; ++i)
+            deep /= "a";
+        QCOMPARE(placeOf(checkTrustedPath(deep)), "");
+        QVERIFY(checkTrustedPath(deep / deep.relative_path()));
+    }
+
     void rejectsOtherOwnersAndSharedGroups() {
         if (::geteuid() != 0) QSKIP("Only root can give a file to another user.");
         QCOMPARE(::chown(m_path.c_str(), 0, 12345), 0);
