@@ -1,6 +1,6 @@
 # The tests. README.md in this directory describes them.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test Widgets)
-find_package(Python3 COMPONENTS Interpreter)
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
 qt_standard_project_setup()
 add_compile_options($<$<CONFIG:Release>:-O1>)
 
@@ -26,11 +26,19 @@ function(qs_test_program name)
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 endfunction()
 
-# qs_add_test(NAME LABEL COMMAND...) adds a test that runs a program of Qt Test.
-function(qs_add_test name label)
-  add_test(NAME ${name} COMMAND ${ARGN})
-  set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 300
-                       ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8")
+# qs_add_test(NAME LABELS COMMAND... [ENVIRONMENT NAME=VALUE...]) adds a test. The label "full" or "slow" keeps the test
+# out of the default run. The timeouts only stop a test that hangs, so they allow for a busy machine and for sanitizers.
+function(qs_add_test name labels)
+  cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "ENVIRONMENT")
+  set(seconds 600)
+  if("slow" IN_LIST labels)
+    set(seconds 7200)
+  elseif("full" IN_LIST labels OR QS_SANITIZE)
+    set(seconds 2400)
+  endif()
+  add_test(NAME ${name} COMMAND ${arg_UNPARSED_ARGUMENTS})
+  set(environment QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 QTEST_FUNCTION_TIMEOUT=${seconds}000 ${arg_ENVIRONMENT})
+  set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${seconds} ENVIRONMENT "${environment}")
 endfunction()
 
 # tests/MODULE/tst_*.cpp are the unit tests of MODULE. They are linked into one program, such as
@@ -54,6 +62,7 @@ foreach(module ${modules})
   endforeach()
   configure_file(main.cpp.in ${program}.cpp @ONLY)
   qs_test_program(${program} ${sources} ${CMAKE_CURRENT_BINARY_DIR}/${program}.cpp LIBRARIES ${library})
+  list(APPEND ${side}_programs ${program})
   if(module MATCHES "^app/(model|views|workspaces)")  # these tests obtain their traces from the simulator
     target_link_libraries(${program} PRIVATE app_model_run engine_simulation_scenario)
   endif()
@@ -69,26 +78,22 @@ target_link_libraries(test_app_views_playback PRIVATE app_views_faults)
 target_link_libraries(test_app_workspaces_explore PRIVATE app_backend_simulator)
 target_link_libraries(test_app_workspaces_remote PRIVATE app_backend_simulator)
 
-foreach(folder tidy sim scenarios interop fuzz bench gallery)
-  add_subdirectory(${folder})
+# Longer runs of randomized tests. MALLOC_PERTURB_ overwrites freed memory, so that a use after free fails reliably.
+set_property(TEST tst_random_events APPEND PROPERTY ENVIRONMENT MALLOC_PERTURB_=165 QS_UI_EVENTS=1500)
+qs_add_test(random_events_full "app;full" test_app_shell tst_random_events ENVIRONMENT MALLOC_PERTURB_=165)
+qs_add_test(random_events_long "app;slow" test_app_shell tst_random_events
+            ENVIRONMENT MALLOC_PERTURB_=165 QS_UI_SEED=2 QS_UI_EVENTS=200000)
+qs_add_test(saved_runs_long "app;slow" test_app_backend_simulator tst_saved_runs ENVIRONMENT QS_RUNS=2000)
+qs_add_test(nothing_is_lost_long "app;slow" test_app_views_znodes_browser tst_nothing_is_lost
+            ENVIRONMENT QS_TEXT_SEED=100 QS_TEXT_SEEDS=100 QS_TEXT_STEPS=2000)
+
+# Builds what the tests with the label "app" need. The sanitizer stages of `installer/bootstrap test --full` use it.
+add_custom_target(app_tests DEPENDS quorumscope quorumscope-replica ${app_programs})
+
+foreach(directory tidy sim scenarios interop gallery)
+  add_subdirectory(${directory})
 endforeach()
-
-add_test(NAME saved_runs_long COMMAND test_app_backend_simulator tst_saved_runs)
-set_tests_properties(saved_runs_long PROPERTIES LABELS "app;slow" TIMEOUT 1800
-                     ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;QS_RUNS=2000;QTEST_FUNCTION_TIMEOUT=1800000")
-
-add_test(NAME nothing_is_lost_long COMMAND test_app_views_znodes_browser tst_nothing_is_lost)
-set_tests_properties(nothing_is_lost_long PROPERTIES LABELS "app;slow" TIMEOUT 3600
-                     ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;QS_TEXT_SEED=100;QS_TEXT_SEEDS=100;QS_TEXT_STEPS=2000;QTEST_FUNCTION_TIMEOUT=3600000")
-
-# The random events on each workspace need more time than other tests.
-set_tests_properties(tst_random_events PROPERTIES TIMEOUT 1800)
-set_property(TEST tst_random_events APPEND PROPERTY ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=900000")
-# MALLOC_PERTURB_ overwrites freed memory, so that a use after free fails reliably.
-set_property(TEST tst_random_events APPEND PROPERTY ENVIRONMENT "MALLOC_PERTURB_=165")
-add_test(NAME random_events_long COMMAND test_app_shell tst_random_events)
-set_tests_properties(random_events_long PROPERTIES LABELS "app;slow" TIMEOUT 7200
-                     ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;QS_UI_SEED=2;QS_UI_EVENTS=200000;QTEST_FUNCTION_TIMEOUT=7200000;MALLOC_PERTURB_=165")
-if(QS_SANITIZE)  # each event takes about ten times as long
-  set_property(TEST tst_random_events APPEND PROPERTY ENVIRONMENT "QS_UI_EVENTS=1500")
+add_subdirectory(fuzz)
+if(QS_BENCH)
+  add_subdirectory(bench)
 endif()

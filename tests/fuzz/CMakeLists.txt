@@ -1,6 +1,5 @@
 # libFuzzer targets, one per kind of input from outside. The preset "fuzz" (clang) builds them. Other build trees define
-# only the tests and run the targets of a "fuzz" tree, whose bin folder QS_FUZZ_BIN names (environment variable or cache
-# entry).
+# only the tests and run the targets in build/fuzz.
 set(targets fuzz_scenario fuzz_command fuzz_trace fuzz_client_bytes fuzz_disk fuzz_peer_bytes fuzz_inputs fuzz_zoo_config)
 
 if(QS_FUZZ)
@@ -15,12 +14,11 @@ if(QS_FUZZ)
   endforeach()
   set(bin ${CMAKE_BINARY_DIR}/bin)
 else()
-  set(QS_FUZZ_BIN "" CACHE PATH "bin of a build tree of the preset fuzz")
-  set(bin "other:${QS_FUZZ_BIN}")
+  set(bin ${CMAKE_SOURCE_DIR}/build/fuzz/bin)
 endif()
 
 foreach(target ${targets})
   add_test(NAME ${target}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/short_run.py ${target} ${bin} ${CMAKE_SOURCE_DIR})
-  set_tests_properties(${target} PROPERTIES LABELS fuzz TIMEOUT 120 SKIP_RETURN_CODE 77)
+  set_tests_properties(${target} PROPERTIES LABELS "fuzz;full" TIMEOUT 300)
 endforeach()

@@ -1,8 +1,7 @@
 """Runs one libFuzzer target for a few seconds, starting from valid inputs.
 
 usage: short_run.py TARGET BIN ROOT [SECONDS]
-BIN is the folder with the targets. "other:PATH" means the folder in QS_FUZZ_BIN or, if that is unset, PATH; without
-both the test is skipped. An input that breaks the target is written to the current folder and printed in hex: once the
+BIN is the directory with the targets. An input that breaks the target is written to the current folder and printed in hex: once the
 bug is fixed, add the input to a test."""
 
 import glob
@@ -11,15 +10,8 @@ import subprocess
 import sys
 import tempfile
 
-SKIPPED = 77
-
 
 def main(target, where, root, seconds="8"):
-    if where.startswith("other:"):
-        where = os.environ.get("QS_FUZZ_BIN") or where[len("other:"):]
-    if not where:
-        print("no fuzz targets: QS_FUZZ_BIN is not set")
-        return SKIPPED
     # Turns address randomisation off. With many random bits, mappings collide with the shadow memory of the sanitizers.
     fixed = ["setarch", "-R"]
     with tempfile.TemporaryDirectory() as folder:

@@ -1,7 +1,7 @@
 # Interoperability tests: clients and servers of other origin against our programs. Clients are python3-kazoo, cli_mt
 # and a C program on the C client, and zkCli and a Java program on the Java client. The server process runs alone, in an
-# ensemble, and together with Apache ZooKeeper. Everything foreign comes from packages of the distribution; most tests
-# are skipped where it is missing.
+# ensemble, and together with Apache ZooKeeper. All peers come from packages of the distribution. A
+# missing peer fails the test.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Charts)
 add_executable(lock_words lock_words.cpp)
 target_link_libraries(lock_words PRIVATE app_model_recipes app_model_run)
@@ -13,31 +13,32 @@ qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES app_workspaces_remot
 # This window lies beside quorumscope-replica, where it looks for its servers.
 add_executable(press_in_debug press_in_debug.cpp)
 target_link_libraries(press_in_debug PRIVATE app_shell Qt6::Widgets Qt6::Test)
-foreach(case harness headless files attach kazoo programs witnesses ci orders lock recipes code faults bad_bytes cli_mt c_client java_client oracle local kills keep_running replica
-             exit_codes clients lost_writes replay reconfig mixed moved disks settings words long_transactions turns greedy kazoo_suite)
-  set(program quorumscope)
-  if(case MATCHES "replica|orders|clients|lost_writes|replay|reconfig|mixed|moved|disks|settings|words|transactions|turns|greedy|suite")
-    set(program quorumscope-replica)
-  elseif(case STREQUAL "attach")
-    set(program look_into)
-  endif()
-  add_test(NAME interop_${case}
-           COMMAND /usr/bin/python3 -B -W ignore ${CMAKE_CURRENT_SOURCE_DIR}/test_${case}.py
-                   $<TARGET_FILE:${program}>)
-  # The tests run one after the other: each starts an ensemble in real time, and sessions expire on an overloaded
-  # machine.
-  set_tests_properties(interop_${case} PROPERTIES LABELS interop TIMEOUT 900 RUN_SERIAL ON SKIP_RETURN_CODE 77
-                       ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8")
-endforeach()
 
-# Checks that hostile.py works, and that sessions live on; so short a measurement says nothing about speed.
-add_test(NAME hostile_clients
-         COMMAND /usr/bin/python3 -B -W ignore ${CMAKE_CURRENT_SOURCE_DIR}/hostile.py
-                 $<TARGET_FILE:quorumscope-replica> nobody acl multi names children data --seconds 1)
-set_tests_properties(hostile_clients PROPERTIES LABELS interop TIMEOUT 300 RUN_SERIAL ON)
+set(python /usr/bin/python3 -B -W ignore)
+set(port 23100)
 
-# Installs the Debian package in a minimal system. Skipped without root or debootstrap.
-add_test(NAME package_on_a_bare_system
-         COMMAND /usr/bin/python3 -B -W ignore ${CMAKE_CURRENT_SOURCE_DIR}/test_package.py ${CMAKE_SOURCE_DIR})
-set_tests_properties(package_on_a_bare_system PROPERTIES LABELS "interop;slow" TIMEOUT 3600 RUN_SERIAL ON
-                     SKIP_RETURN_CODE 77)
+# qs_interop_tests(LABELS PROGRAM NAME...) adds a test for each script test_NAME.py, with 200 ports of its own.
+macro(qs_interop_tests labels program)
+  foreach(name ${ARGN})
+    qs_add_test(interop_${name} "${labels}" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
+                $<TARGET_FILE:${program}> ENVIRONMENT QS_FIRST_PORT=${port})
+    set_tests_properties(interop_${name} PROPERTIES SKIP_RETURN_CODE 77)
+    math(EXPR port "${port} + 200")
+  endforeach()
+endmacro()
+
+qs_interop_tests(interop quorumscope harness headless files exit_codes kazoo lock recipes faults cli_mt c_client
+                 java_client oracle local kills keep_running)
+qs_interop_tests(interop quorumscope-replica replica orders replay moved settings words long_transactions)
+qs_interop_tests("interop;full" quorumscope programs witnesses ci code bad_bytes)
+qs_interop_tests("interop;full" quorumscope-replica clients lost_writes reconfig mixed disks turns greedy kazoo_suite)
+qs_interop_tests("interop;full" look_into attach)
+
+# Checks that hostile.py works and that sessions survive. So short a measurement says nothing about speed.
+qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/hostile.py
+            $<TARGET_FILE:quorumscope-replica> nobody acl multi names children data --seconds 1)
+# Installs the Debian package in a minimal system. Requires root and debootstrap.
+qs_add_test(package_on_a_bare_system "interop;slow" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_package.py
+            ${CMAKE_SOURCE_DIR})
+# These tests saturate the machine or compare response times.
+set_tests_properties(interop_turns interop_greedy hostile_clients package_on_a_bare_system PROPERTIES RUN_SERIAL ON)

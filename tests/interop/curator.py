@@ -3,15 +3,15 @@
 import os
 import shutil
 import subprocess
+import sys
 
-from harness import skip
 
 JARS = ":".join("/usr/share/java/%s.jar" % name for name in (
     "curator-client", "curator-framework", "curator-recipes", "guava", "slf4j-simple", "zookeeper", "zookeeper-jute",
     "junit4", "hamcrest-core"))
 
 if shutil.which("javac") is None or not all(os.path.exists(jar) for jar in JARS.split(":")):
-    skip("javac, Curator or JUnit is missing: apt-get install default-jdk-headless libcurator-recipes-java junit4")
+    sys.exit("javac, Curator or JUnit is missing: apt-get install default-jdk-headless libcurator-recipes-java junit4")
 
 
 def javac(folder, *sources):

@@ -12,15 +12,10 @@ import time
 import unittest
 
 PROGRAM = sys.argv[1] if len(sys.argv) > 1 else ""
-FIRST_PORT = 23100
+# CTest gives each script its own range of ports, so that scripts can run in parallel.
+FIRST_PORT = int(os.environ.get("QS_FIRST_PORT", 23100 + os.getpid() % 200 * 40))
 DEADLINE = 120.0
 SKIPPED = 77  # exit status that CTest reports as a skipped test, see CMakeLists.txt
-
-
-def skip(reason):
-    """Ends the calling script before its tests, because they cannot run on this machine."""
-    print("skipped: " + reason)
-    sys.exit(SKIPPED)
 
 
 def require(condition, what, deadline=DEADLINE, every=0.02):
@@ -35,7 +30,7 @@ def require(condition, what, deadline=DEADLINE, every=0.02):
         time.sleep(every)
 
 
-def free_block(count, first=FIRST_PORT + os.getpid() % 200 * 40):
+def free_block(count, first=FIRST_PORT):
     """Returns the first of `count` consecutive free loopback ports."""
     for base in range(first, 60000, count):
         probes = []
@@ -223,8 +218,8 @@ def converse(test, command, ensemble):
 
 
 def main():
-    """Runs the tests of the calling script, prints their number and exits. If one of them was skipped, the script
-    counts as skipped."""
+    """Runs the tests of the calling script, prints their number and exits. A test may be skipped only if the
+    machine cannot run it, for example without root. A missing peer is a failure."""
     if not os.access(PROGRAM, os.X_OK):
         sys.exit("usage: %s PATH_OF_QUORUMSCOPE" % sys.argv[0])
     signal.signal(signal.SIGPIPE, signal.SIG_IGN)

@@ -1,16 +1,16 @@
 """kazoo clients with the timeouts and retries that these tests need."""
 
 import logging
+import sys
 import time
 
-from harness import skip
 
 try:
     from kazoo.client import KazooClient
     from kazoo.exceptions import ConnectionLoss, NodeExistsError, OperationTimeoutError, SessionExpiredError
     from kazoo.retry import KazooRetry
 except ImportError:
-    skip("python3-kazoo is missing: apt-get install python3-kazoo")
+    sys.exit("python3-kazoo is missing: apt-get install python3-kazoo")
 
 # These tests break connections on purpose; kazoo need not report them.
 logging.getLogger("kazoo").setLevel(logging.CRITICAL)

@@ -103,6 +103,7 @@ class Servers:
 
     def start(self, *servers):
         for server in servers or self.ids:
+            assert self.kinds[server] == "o" or APACHE_IS_HERE, "Apache ZooKeeper is missing: apt-get install zookeeper"
             command = [PROGRAM] if self.kinds[server] == "o" else APACHE
             path = self.config(server)
             if self.inputs:

@@ -7,16 +7,14 @@ import sys
 import tempfile
 import unittest
 
-from harness import free_block, main, skip
+from harness import free_block, main
 from kazoo_clients import client, stop
-from servers import APACHE_IS_HERE, Servers
+from servers import Servers
 
 from kazoo.security import make_digest_acl
 
-if not APACHE_IS_HERE:
-    skip("Apache ZooKeeper is missing: apt-get install zookeeper")
 if not shutil.which("openssl"):
-    skip("openssl is missing: apt-get install openssl")
+    sys.exit("openssl is missing: apt-get install openssl")
 
 LOOK = sys.argv[1]
 NETTY = "JAVA_TOOL_OPTIONS=-Dzookeeper.serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory"

@@ -3,16 +3,17 @@
 import os
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
 
-from harness import Headless, converse, main, skip
+from harness import Headless, converse, main
 from kazoo_clients import client, stop
 
 SOURCE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "program.c")
 HEADER = "/usr/include/zookeeper/zookeeper.h"
 if shutil.which("cc") is None or not os.path.exists(HEADER):
-    skip("a C compiler or %s is missing: apt-get install gcc libzookeeper-mt-dev" % HEADER)
+    sys.exit("a C compiler or %s is missing: apt-get install gcc libzookeeper-mt-dev" % HEADER)
 
 
 class CClient(unittest.TestCase):

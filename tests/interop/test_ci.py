@@ -6,18 +6,19 @@ import os
 import re
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
 
 from curator import java, javac
-from harness import PROGRAM, free_block, main, run, skip
+from harness import PROGRAM, free_block, main, run
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 FORGETS = ("client.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath(PATH, ADDRESS)")
 PYTEST = ["/usr/bin/python3", "-m", "pytest", "-q", "-p", "no:cacheprovider"]
 
 if subprocess.run(["/usr/bin/python3", "-c", "import pytest, kazoo"], capture_output=True, check=False).returncode != 0:
-    skip("pytest or kazoo is missing: apt-get install python3-pytest python3-kazoo")
+    sys.exit("pytest or kazoo is missing: apt-get install python3-pytest python3-kazoo")
 
 
 def examples():

@@ -3,15 +3,16 @@ automatic reconnection."""
 
 import os
 import subprocess
+import sys
 import threading
 import time
 import unittest
 
-from harness import Headless, main, require, skip
+from harness import Headless, main, require
 
 CLI = "/usr/lib/zookeeper/bin/cli_mt"
 if not os.access(CLI, os.X_OK):
-    skip("cli_mt is missing: apt-get install zookeeper-bin")
+    sys.exit("cli_mt is missing: apt-get install zookeeper-bin")
 
 
 class Shell:

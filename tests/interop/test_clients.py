@@ -6,7 +6,7 @@ import time
 import unittest
 
 from harness import four_letter_word, main, require
-from servers import APACHE_IS_HERE, Servers
+from servers import Servers
 from wire import EPHEMERAL, Frames, create, text, watch
 
 PING, EXISTS, GET, CREATE, CLOSE = 11, 3, 4, 1, -11
@@ -80,7 +80,6 @@ class Clients(unittest.TestCase):
                 servers.thaw(*stopped)
                 self.assertEqual(second.answer()[:2], (1, NODE_EXISTS))
 
-    @unittest.skipUnless(APACHE_IS_HERE, "Apache ZooKeeper is not installed")
     def test_a_session_comes_back_to_a_follower_of_apache(self):
         with Servers("ooa") as servers:
             servers.start(1, 3)  # a quorum only together, and the one with the higher id leads
@@ -165,7 +164,7 @@ class Clients(unittest.TestCase):
 
     def test_server_255(self):
         """Without TTL znodes, its ephemerals end with their sessions. With them, it does not start."""
-        for kinds in ("ooo", "aaa") if APACHE_IS_HERE else ("ooo",):
+        for kinds in ("ooo", "aaa"):
             with Servers(kinds, "extendedTypesEnabled=false", first=253) as servers:
                 servers.start()
                 servers.serving()

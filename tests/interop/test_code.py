@@ -9,12 +9,13 @@ import shutil
 import socket
 import struct
 import subprocess
+import sys
 import tempfile
 import threading
 import unittest
 
 from curator import java, javac
-from harness import PROGRAM, Headless, main, require, skip
+from harness import PROGRAM, Headless, main, require
 from kazoo_clients import client, stop
 
 CODE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../resources/code")
@@ -27,7 +28,7 @@ PING = 11
 GET_CHILDREN = {8, 12}
 
 if not os.path.exists("/usr/include/zookeeper/zookeeper.h") or shutil.which("gcc") is None:
-    skip("the C client is missing: apt-get install gcc libzookeeper-mt-dev")
+    sys.exit("the C client is missing: apt-get install gcc libzookeeper-mt-dev")
 
 
 def copy(name, folder, servers, seconds=1):

@@ -5,13 +5,10 @@ import os
 import subprocess
 import unittest
 
-from harness import DEADLINE, PROGRAM, free_block, main, require, skip
+from harness import DEADLINE, PROGRAM, free_block, main, require
 from kazoo_clients import client, stop
-from servers import APACHE_IS_HERE, Servers
+from servers import Servers
 from test_lost_writes import add, held, numbered, run_alone
-
-if not APACHE_IS_HERE:
-    skip("Apache ZooKeeper is missing: apt-get install zookeeper")
 
 
 def change(servers, kind, *ids):

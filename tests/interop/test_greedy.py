@@ -7,7 +7,7 @@ import threading
 import unittest
 
 from harness import main, require
-from servers import APACHE_IS_HERE, Servers, ask
+from servers import Servers, ask
 from wire import EPHEMERAL, Session, auth, create, delete, multi, set_data, set_watches, text, watch
 
 CREATE, DELETE, EXISTS, GET_DATA, SET_DATA, GET_ACL, PING, MULTI = 1, 2, 3, 4, 5, 6, 11, 14
@@ -29,7 +29,6 @@ def children(session, parent, numbers, flags=0):
     session.ask("multi", MULTI, multi(*[(CREATE, create("%s/%d" % (parent, each), flags=flags)) for each in numbers]))
 
 
-@unittest.skipUnless(APACHE_IS_HERE, "Apache ZooKeeper is missing")
 class Greedy(unittest.TestCase):
     @classmethod
     def setUpClass(cls):

@@ -34,7 +34,7 @@ class ExitStatus(unittest.TestCase):
         self.assertEqual(self.status("self.skipTest('')"), 77)
 
     def test_missing_package(self):
-        self.assertEqual(self.status("pass", "sys.modules['kazoo'] = None; import kazoo_clients"), 77)
+        self.assertEqual(self.status("pass", "sys.modules['kazoo'] = None; import kazoo_clients"), 1)
 
 
 if __name__ == "__main__":

@@ -5,16 +5,17 @@ import os
 import re
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
 
-from harness import Headless, converse, main, skip
+from harness import Headless, converse, main
 from kazoo_clients import client, stop
 from servers import JARS
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 if shutil.which("javac") is None or not all(os.path.exists(jar) for jar in JARS.split(":")):
-    skip("javac or one of %s is missing: apt-get install default-jdk-headless zookeeper" % JARS)
+    sys.exit("javac or one of %s is missing: apt-get install default-jdk-headless zookeeper" % JARS)
 JAVA = ["java", "-Xshare:auto", "-XX:TieredStopAtLevel=1"]
 COMMANDS = ["create /z 1", "create -e -s /z/e x", "get /z", "ls -R /z", "addWatch -m PERSISTENT_RECURSIVE /z", "set /z 2",
             "create -c /box", "create -t 5000 /brief", "getAcl /z", "whoami", "stat /z", "setquota -n 10 /z", "listquota /z",

@@ -10,7 +10,7 @@ import sys
 import tempfile
 import unittest
 
-from harness import PROGRAM, free_block, main, skip
+from harness import PROGRAM, free_block, main
 
 # Tests of features that quorumscope-replica does not have, tests without a server, and repetitions of other tests.
 LEFT_OUT = [
@@ -36,7 +36,7 @@ exec %s "$config"
 
 for module in "kazoo", "kazoo.tests", "pytest", "mock", "objgraph":
     if importlib.util.find_spec(module) is None:
-        skip("%s is missing: apt-get install python3-kazoo python3-pytest python3-mock python3-objgraph" % module)
+        sys.exit("%s is missing: apt-get install python3-kazoo python3-pytest python3-mock python3-objgraph" % module)
 TESTS = os.path.dirname(importlib.util.find_spec("kazoo.tests").origin)
 
 

@@ -14,7 +14,7 @@ import unittest
 from harness import PROGRAM, Headless, free_block, main, require, run, servers_of
 from kazoo_clients import client, found, stop
 from long_writes import long_writes
-from servers import APACHE, APACHE_IS_HERE, ask, word
+from servers import APACHE, ask, word
 
 
 class Local(unittest.TestCase):
@@ -397,7 +397,6 @@ class Local(unittest.TestCase):
             self.assertEqual(zk.get("/theirs")[0], b"1")
             stop(zk)
 
-    @unittest.skipUnless(APACHE_IS_HERE, "Apache ZooKeeper is not here")
     def test_zookeepers_own_servers_start_with_what_was_configured(self):
         with self.ensemble(observers=1) as local:
             ports = [local.port + n for n in range(4)]

@@ -7,7 +7,7 @@ from harness import main, require
 from kazoo_clients import client, stop, write
 from kazoo.exceptions import MarshallingError
 from kazoo.security import ACL, Id
-from servers import APACHE_IS_HERE, Servers
+from servers import Servers
 
 
 class LongTransactions(unittest.TestCase):
@@ -63,7 +63,6 @@ class LongTransactions(unittest.TestCase):
     def test_ephemerals_of_a_session(self):
         self.ephemerals_go("ooo")
 
-    @unittest.skipUnless(APACHE_IS_HERE, "Apache ZooKeeper is missing")
     def test_ephemerals_of_a_session_with_apache(self):
         self.ephemerals_go("aoa")  # server 2 has the highest id of those that run, and leads
 

@@ -7,7 +7,7 @@ import unittest
 
 from harness import main, require
 from kazoo_clients import client, stop
-from servers import APACHE_IS_HERE, Servers
+from servers import Servers
 
 
 def numbered(prefix, count):
@@ -75,7 +75,7 @@ class LostWrites(unittest.TestCase):
             require(lambda: held(servers, each) == held(servers, servers.ids[0]), "server %d holds the same" % each)
 
     def test_a_standalone_server_joins_an_ensemble(self):
-        for kinds in ["ooo"] + ["aaa"] * APACHE_IS_HERE:
+        for kinds in "ooo", "aaa":
             with self.subTest(kinds), Servers(kinds) as servers:
                 run_alone(servers, 1, numbered("old", 30))
                 run_alone(servers, 1, numbered("older", 10))
@@ -87,7 +87,7 @@ class LostWrites(unittest.TestCase):
 
     def test_an_ensemble_grows_from_a_standalone_server(self):
         """Apache's ensemble has no znodes in the end if its new servers are up first."""
-        for kinds, last in [("ooo", 3), ("ooo", 1)] + [("aaa", 3)] * APACHE_IS_HERE:
+        for kinds, last in [("ooo", 3), ("ooo", 1), ("aaa", 3)]:
             with self.subTest(kinds, last=last), Servers(kinds) as servers:
                 run_alone(servers, 1, numbered("old", 30))
                 first = [each for each in servers.ids if each != last]

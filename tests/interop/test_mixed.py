@@ -6,14 +6,11 @@ import struct
 import unittest
 
 import wire
-from harness import main, require, skip
+from harness import main, require
 from kazoo_clients import client, found, stop
 from kazoo.exceptions import NoAuthError
 from kazoo.security import OPEN_ACL_UNSAFE, make_digest_acl
-from servers import APACHE_IS_HERE, Servers, ask, tree_of
-
-if not APACHE_IS_HERE:
-    skip("Apache ZooKeeper is missing: apt-get install zookeeper")
+from servers import Servers, ask, tree_of
 
 
 def trees_of(servers):

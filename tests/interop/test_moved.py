@@ -6,15 +6,12 @@ import struct
 import unittest
 import zlib
 
-from harness import main, require, skip
+from harness import main, require
 from kazoo_clients import client, stop
 from kazoo.exceptions import NoAuthError
 from kazoo.security import ACL, Id, make_digest_acl
-from servers import APACHE_IS_HERE, Servers, ask, tree_of
+from servers import Servers, ask, tree_of
 from wire import OPEN, acls, text
-
-if not APACHE_IS_HERE:
-    skip("Apache ZooKeeper is missing: apt-get install zookeeper")
 
 SESSION = 0x1000016BC2D0000
 CREATE, CREATE_SESSION = 1, -10

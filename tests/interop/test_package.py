@@ -1,5 +1,5 @@
 """Makes the Debian package, installs it into a bare Debian system and runs its programs there.
-usage: test_package.py ROOT, the directory of the sources. Exit 77 (skipped) without root or debootstrap."""
+usage: test_package.py ROOT, the directory of the sources. Requires root and debootstrap."""
 
 import glob
 import os
@@ -103,7 +103,7 @@ def main():
     if BARE:
         unittest.main(argv=sys.argv[:1], verbosity=2)
     if os.geteuid() != 0 or shutil.which("debootstrap") is None:
-        harness.skip("needs root and debootstrap")
+        sys.exit("This test needs root and debootstrap.")
     for old in glob.glob(os.path.join(ROOT, "build", "quorumscope_*.deb")):
         os.remove(old)
     subprocess.run([os.path.join(INSTALLER, "bootstrap"), "package"], check=True)

@@ -10,7 +10,7 @@ import threading
 import unittest
 
 from harness import PROGRAM, Headless, main, require
-from kazoo_clients import client, stop  # skips the tests if there is no kazoo
+from kazoo_clients import client, stop
 
 from kazoo.exceptions import ConnectionClosedError, NoNodeError
 

@@ -9,7 +9,7 @@ import unittest
 from harness import main, require
 from kazoo_clients import client, stop, write
 from kazoo.exceptions import ConnectionLoss, KazooException
-from servers import APACHE_IS_HERE, Servers
+from servers import Servers
 from test_replay import replay
 
 # The password of the user `super` is "test".
@@ -160,7 +160,6 @@ class Reconfig(unittest.TestCase):
             write(zk, "/after", b"")
             stop(zk)
 
-    @unittest.skipUnless(APACHE_IS_HERE, "Apache ZooKeeper is missing")
     def test_with_apache(self):
         for kinds in "aoooo", "oaaoo", "aaoao":
             with self.subTest(kinds):
@@ -202,7 +201,6 @@ class Reconfig(unittest.TestCase):
     def test_a_leader_that_goes(self):
         self.the_leader_goes("ooo")
 
-    @unittest.skipUnless(APACHE_IS_HERE, "Apache ZooKeeper is missing")
     def test_a_leader_of_apache_that_goes(self):
         self.the_leader_goes("aaa")
 
@@ -244,7 +242,6 @@ class Reconfig(unittest.TestCase):
             stop(zk)
             return said
 
-    @unittest.skipUnless(APACHE_IS_HERE, "Apache ZooKeeper is missing")
     def test_what_is_answered_is_what_apache_answers(self):
         ours = self.answers("ooo")
         self.assertEqual(ours, self.answers("aaa"))

@@ -10,7 +10,7 @@ from harness import PROGRAM, main, require
 from kazoo_clients import client, found, stop, write
 from kazoo.exceptions import NoAuthError
 from kazoo.security import ACL, Id, Permissions
-from servers import APACHE_IS_HERE, Servers, ask, tree_of, word
+from servers import Servers, ask, tree_of, word
 
 
 def has_ipv6():
@@ -85,7 +85,7 @@ class Standalone(unittest.TestCase):
 
     @unittest.skipUnless(IPV6_IS_HERE, "there is no ::1")
     def test_any_address_is_of_both_families(self):
-        for kind in "oa" if APACHE_IS_HERE else "o":
+        for kind in "oa":
             with self.subTest(kind), Servers(kind, anywhere=True) as servers:
                 servers.start()
                 servers.serving(1)

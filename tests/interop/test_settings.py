@@ -3,16 +3,17 @@
 import os
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
 
-from harness import main, skip
-from servers import APACHE_IS_HERE, JARS
+from harness import main
+from servers import JARS
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 TABLE = os.path.join(HERE, "..", "engine", "config", "settings.txt")
-if shutil.which("javac") is None or not APACHE_IS_HERE:
-    skip("javac or Apache ZooKeeper is missing: apt-get install default-jdk-headless zookeeper")
+if shutil.which("javac") is None:
+    sys.exit("javac is missing: apt-get install default-jdk-headless")
 
 
 class Settings(unittest.TestCase):

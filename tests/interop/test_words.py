@@ -6,13 +6,10 @@ import re
 import time
 import unittest
 
-from harness import main, require, skip
+from harness import main, require
 from kazoo_clients import client, stop
 from kazoo.exceptions import ZookeeperError
-from servers import APACHE_IS_HERE, Servers, ask, word
-
-if not APACHE_IS_HERE:
-    skip("Apache ZooKeeper is missing: apt-get install zookeeper")
+from servers import Servers, ask, word
 
 MASK_307 = "stmk\0\0\0\0\0\0\x01\x33"
 LOOKING = ["ruok", "isro", "srvr", "stat", "mntr", "conf", "cons", "crst", "srst", "dirs", "dump", "wchs", "wchc", "wchp",

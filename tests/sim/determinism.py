@@ -1,8 +1,6 @@
 """Checks that two simulators write the same trace and the same transcript for every scenario, byte for byte.
 
-usage: determinism.py ROOT SIM OTHER
-OTHER may be "other:PATH": the simulator in QS_OTHER_SIM or, if that is unset, PATH; without both the test is
-skipped."""
+usage: determinism.py ROOT SIM OTHER"""
 
 import glob
 import os
@@ -11,16 +9,9 @@ import subprocess
 import sys
 import tempfile
 
-SKIPPED = 77
 # Events without which the trace of a scenario tells nothing, by protocol.
 EVENTS = {"zab": (b"EpochEstablished", b"Committed"), "paxos": (b"BallotBegun", b"BallotPromised"),
           "eventual": (b"VersionKept", b"ClientReturn")}
-
-
-def other_sim(argument):
-    if not argument.startswith("other:"):
-        return argument
-    return os.environ.get("QS_OTHER_SIM") or argument[len("other:"):]
 
 
 def futures(scenario):
@@ -40,10 +31,6 @@ def run(sim, scenario, future, folder):
 
 
 def main(root, sim, other):
-    other = other_sim(other)
-    if not other:
-        print("no other simulator: QS_OTHER_SIM is not set")
-        return SKIPPED
     scenarios = sorted(glob.glob(root + "/resources/scenarios/*.scenario") + glob.glob(root + "/tests/scenarios/*.scenario"))
     if not scenarios:
         sys.exit("no scenarios under " + root)

@@ -1,10 +1,8 @@
 """Checks that the same seeds give the same traces in other circumstances (verification.md M-01): another allocator,
 other addresses, another locale, another build type, another compiler.
 
-usage: same_trace.py SIM [--own-allocator]
---own-allocator leaves the allocator out, for a sanitizer build that brings its own. QS_OTHER_SIM is a
-quorumscope-sim of another build type. QS_FUZZ_BIN is the bin folder of a "fuzz" build tree, whose simulator clang
-has compiled."""
+usage: same_trace.py SIM DEBUG_SIM CLANG_SIM
+DEBUG_SIM is a simulator built without optimization. CLANG_SIM is one built by clang, with sanitizers."""
 
 import glob
 import json
@@ -14,7 +12,7 @@ import sys
 import tempfile
 
 RUNS = (("3", "1..60"), ("5", "1..6"))
-FEW = (("3", "1..8"), ("5", "1..2"))  # for the build in QS_FUZZ_BIN, which has sanitizers
+FEW = (("3", "1..8"), ("5", "1..2"))  # for CLANG_SIM, which has sanitizers
 LOCALE = "tr_TR.UTF-8"  # decimal comma, and a dotted capital I
 
 
@@ -53,24 +51,21 @@ def same(name, want, got):
     print("%-40s %3d seeds, the same traces" % (name, len(got)))
 
 
-def main(sim, own_allocator):
+def main(sim, debug_sim, clang_sim):
     want = hashes(sim, RUNS)
     same("again", want, hashes(sim, RUNS))
     if len(set(want.values())) != len(want):
         sys.exit("two seeds have the same hash: " + str(want))
-    if not own_allocator:
-        same("another allocator", want, hashes(sim, RUNS, other_allocator()))
+    same("another allocator", want, hashes(sim, RUNS, other_allocator()))
     # Overwrites freed memory, moves large blocks and turns address randomisation off.
     perturbed = {"MALLOC_PERTURB_": "165", "MALLOC_TOP_PAD_": "1048576", "MALLOC_MMAP_THRESHOLD_": "4096"}
     same("freed memory filled, no random addresses", want, hashes(sim, RUNS, perturbed, ("setarch", "-R")))
     with tempfile.TemporaryDirectory() as folder:
         same("another locale", want, hashes(sim, RUNS, other_locale(folder)))
-    if os.environ.get("QS_OTHER_SIM"):
-        same("another build type", want, hashes(os.environ["QS_OTHER_SIM"], RUNS))
-    if os.environ.get("QS_FUZZ_BIN"):
-        same("another compiler", want, hashes(os.path.join(os.environ["QS_FUZZ_BIN"], "quorumscope-sim"), FEW, before=("setarch", "-R")))
+    same("another build type", want, hashes(debug_sim, RUNS))
+    same("another compiler", want, hashes(clang_sim, FEW, before=("setarch", "-R")))
     return 0
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1], "--own-allocator" in sys.argv[2:]))
+    sys.exit(main(*sys.argv[1:]))

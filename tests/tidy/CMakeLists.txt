@@ -1,8 +1,8 @@
 # Automatic checks of the rules for sources, and a test that each check can fail.
-foreach(check layers core files cited formatted translations)
+foreach(check layers core classes files cited formatted translations)
   add_test(NAME tidy_${check}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${check}.py ${CMAKE_SOURCE_DIR})
   list(APPEND tidy_tests tidy_${check})
 endforeach()
 add_test(NAME tidy_checks_can_fail COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_tidy.py)
-set_tests_properties(${tidy_tests} tidy_checks_can_fail PROPERTIES LABELS tidy TIMEOUT 120 SKIP_RETURN_CODE 77)
+set_tests_properties(${tidy_tests} tidy_checks_can_fail PROPERTIES LABELS tidy TIMEOUT 120)

@@ -1,5 +1,5 @@
-"""Checks that the core rooms of the engine stay deterministic, so that the same seed and commands give the same trace
-on every build. Clocks, threads, hidden randomness, unordered containers and floating point are forbidden there.
+"""Checks that the engine stays deterministic, so that the same seed and commands give the same trace on every build.
+Clocks, threads, hidden randomness, unordered containers and floating point are forbidden, except where listed.
 
 usage: core.py ROOT"""
 
@@ -8,7 +8,20 @@ import sys
 
 import sources
 
-ROOMS = ("base", "tree", "command", "trace", "codec", "zab", "node", "client", "sim", "check", "config")
+# What the files below a path may use, and why. Everything else in engine/ is checked, including any new module.
+ALLOWED = {
+    # These modules connect the deterministic core to the operating system.
+    "engine/base/io/": ".", "engine/server/files/": ".", "engine/server/net/": ".", "engine/server/process/": ".",
+    "engine/simulation/cli/": ".",
+    # Hash tables memoize results and are never iterated.
+    "engine/simulation/model_check/": "unordered_map",
+    # Reports state times in seconds or hours.
+    "engine/simulation/model_check/explore.": "double|ctime",
+    "engine/simulation/operator_fuzz/operators.": "double",
+    "engine/simulation/scenario/report.cpp": "double",
+    # The transport interface passes durations as std::chrono types.
+    "engine/simulation/operator_fuzz/vote_network.cpp": "std::chrono",
+}
 
 FORBIDDEN = [
     (re.compile(r"#[ \t]*include[ \t]*<(?:thread|chrono|random|unordered_map|unordered_set|future|ctime|time\.h|cmath)>"),
@@ -22,13 +35,14 @@ FORBIDDEN = [
 
 def check(root):
     findings = []
-    for path in sources.cpp_files(root, ["engine/" + room for room in ROOMS]):
+    for path in sources.cpp_files(root, ["engine"]):
+        allowed = [pattern for prefix, pattern in ALLOWED.items() if path.startswith(prefix)]
         text = sources.blank(sources.read(root, path), literals=True)
         for number, line in enumerate(text.splitlines(), 1):
             for pattern, kind in FORBIDDEN:
                 match = pattern.search(line)
-                if match:
-                    findings.append("%s:%d: %s not for the core: %s" % (path, number, kind, match.group(0).strip()))
+                if match and not any(re.search(each, match.group(0)) for each in allowed):
+                    findings.append("%s:%d: nondeterministic %s: %s" % (path, number, kind, match.group(0).strip()))
     return findings
 
 

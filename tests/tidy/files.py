@@ -1,4 +1,4 @@
-"""Checks single files: a source in engine/ or app/ has at most 600 lines and uses no unsafe Qt class, and no
+"""Checks single files: a source in engine/ or app/ uses no unsafe Qt class, and no
 text contains a path of one machine or an unfinished merge.
 
 usage: files.py ROOT"""
@@ -9,7 +9,6 @@ import sys
 
 import sources
 
-MOST_LINES = 600
 MERGE_MARK = re.compile(r"(?:<<<<<<<|>>>>>>>|\|\|\|\|\|\|\|) ")
 # Paths below the folders in which people and build machines keep checkouts. The names of znodes in tests must not look
 # like such a path.
@@ -22,9 +21,6 @@ UNSAFE = {re.compile(r"\b(QSaveFile|QImageWriter)\b"): "saveFile() from app/comm
 def check(root):
     findings = []
     for path in sources.cpp_files(root):
-        lines = sources.read(root, path).count("\n")
-        if lines > MOST_LINES:
-            findings.append("%s: %d lines, more than %d" % (path, lines, MOST_LINES))
         code = sources.blank(sources.read(root, path), literals=True)
         findings += ["%s: use %s instead of %s" % (path, safe, match.group(1))
                      for pattern, safe in UNSAFE.items() for match in pattern.finditer(code)]

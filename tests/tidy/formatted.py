@@ -1,4 +1,4 @@
-"""Checks that clang-format 14 would change nothing. Skipped (exit status 77) if it is not installed.
+"""Checks that clang-format 14 would change nothing.
 
 usage: formatted.py ROOT"""
 
@@ -8,7 +8,6 @@ import sys
 
 import sources
 
-SKIPPED = 77
 MAJOR = 14
 
 
@@ -40,6 +39,5 @@ def check(root, tool):
 if __name__ == "__main__":
     found = find_tool()
     if found is None:
-        print("clang-format %d is not installed" % MAJOR)
-        sys.exit(SKIPPED)
+        sys.exit("clang-format %d is not installed" % MAJOR)
     sys.exit(sources.report(check(sys.argv[1], found)))

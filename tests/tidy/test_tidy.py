@@ -5,18 +5,19 @@ import tempfile
 import unittest
 
 import cited
+import classes
 import core
 import files
 import formatted
 import layers
 import translations
-import twins
 
 GOOD = {
-    layers.LAYERS: "# a comment\nengine/base <-\nengine/tree <- engine/base\napp/models <- engine/tree\n",
+    "engine/CMakeLists.txt": "# a comment\nqs_module(base)\nqs_module(tree USES base\n  LINKS nettle)\n",
+    "app/CMakeLists.txt": "qs_module(model USES engine/t*)\n",
     "engine/base/ids.h": "#include <cstdint>\n",
     "engine/tree/tree.h": '#include "engine/base/ids.h"\n#include "engine/tree/path.h"\n',
-    "app/models/model.h": '#include <QString>\n#include "engine/tree/tree.h"\n#include "model.moc"\n#include "moc_model.cpp"\n',
+    "app/model/model.h": '#include <QString>\n#include "engine/tree/tree.h"\n#include "model.moc"\n#include "moc_model.cpp"\n',
 }
 
 
@@ -44,48 +45,42 @@ class Layers(Tree):
     def test_good_tree_passes(self):
         self.assertEqual(self.findings(), [])
 
-    def test_include_of_a_room_that_is_not_allowed(self):
+    def test_include_of_an_undeclared_module(self):
         found = self.findings(**{"engine/base/ids.h": '// first\n  #  include "engine/tree/tree.h"\n'})
-        self.only_finding(found, "engine/base/ids.h:2: ", "engine/base may not include engine/tree")
+        self.only_finding(found, "engine/base/ids.h:2: ", "engine/base does not declare that it uses engine/tree")
 
-    def test_what_an_allowed_room_may_include_is_not_inherited(self):
-        found = self.findings(**{"app/models/model.cpp": '#include "engine/base/ids.h"\n'})
-        self.only_finding(found, "app/models/model.cpp:1: ", "may not include engine/base")
+    def test_dependencies_are_not_inherited(self):
+        found = self.findings(**{"app/model/model.cpp": '#include "engine/base/ids.h"\n'})
+        self.only_finding(found, "app/model/model.cpp:1: ", "uses engine/base")
 
-    def test_what_a_single_file_may_include_besides(self):
-        listed = {layers.LAYERS: GOOD[layers.LAYERS] + "app/models/model <- engine/base\n"}
-        include = '#include "engine/base/ids.h"\n'
-        self.assertEqual(self.findings(**listed, **{"app/models/model.cpp": include}), [])
-        self.only_finding(self.findings(**listed, **{"app/models/other.cpp": include}), "may not include engine/base")
-        self.only_finding(self.findings(**{layers.LAYERS: GOOD[layers.LAYERS] + "engine/base/ids <- engine/tree\n"}), "a cycle")
+    def test_unused_dependency(self):
+        self.only_finding(self.findings(**{"engine/tree/tree.h": "\n"}), "engine/tree declares engine/base but")
 
     def test_include_in_a_comment_does_not_count(self):
         self.assertEqual(self.findings(**{"engine/base/ids.h": '/*\n#include "engine/tree/tree.h"\n*/\n'}), [])
 
-    def test_include_not_written_from_the_root(self):
-        self.only_finding(self.findings(**{"engine/tree/tree.h": '#include "../base/ids.h"\n'}), "engine/tree/tree.h:1: ")
+    def test_relative_include(self):
+        self.only_finding(self.findings(**{"engine/tree/a.h": '#include "../base/ids.h"\n'}), "engine/tree/a.h:1: ")
 
     def test_qt_in_the_engine(self):
         for header in ("QString", "QtCore/QString", "qglobal.h"):
             found = self.findings(**{"engine/base/ids.h": "#include <%s>\n" % header})
-            self.only_finding(found, "engine/base/ids.h:1: Qt in the engine")
+            self.only_finding(found, "engine/base/ids.h:1: the engine must not include Qt")
 
-    def test_room_without_a_line(self):
-        self.only_finding(self.findings(**{"engine/zab/core.h": "\n"}), "engine/zab has no line")
+    def test_source_outside_every_module(self):
+        for path in "engine/zab/core.h", "engine/loose.h":
+            self.only_finding(self.findings(**{path: "\n"}), path + ": no qs_module()")
 
-    def test_source_outside_every_room(self):
-        self.only_finding(self.findings(**{"engine/loose.h": "\n"}), "engine/loose.h: lies in no room")
+    def test_cycle_of_modules(self):
+        self.only_finding(layers.check_order({"app/a": (["app/b"], []), "app/b": (["app/a"], [])}), "app/a uses app/b")
 
-    def test_cycle(self):
-        self.only_finding(self.findings(**{layers.LAYERS: "engine/base <- engine/tree\nengine/tree <- engine/base\n"
-                                                          "app/models <- engine/tree\n"}), "a cycle", "engine/base")
+    def test_cycle_of_directories(self):
+        modules = {"app/a/x": ([], []), "app/b/y": (["app/a/x"], []), "app/a/z": (["app/b/y"], [])}
+        self.only_finding(layers.check_order(modules), "app/a are not declared together")
 
-    def test_list_that_is_wrong_in_itself(self):
-        good = GOOD[layers.LAYERS]
-        self.only_finding(self.findings(**{layers.LAYERS: good + "engine/base <-\n"}), "layers.txt:5: engine/base has two")
-        self.only_finding(self.findings(**{layers.LAYERS: good + "engine/zab\n"}), "layers.txt:5: not of the form")
-        self.only_finding(self.findings(**{layers.LAYERS: good + "app/x <- engine/nowhere\n"}), "has no line")
-        self.only_finding(self.findings(**{layers.LAYERS: good + "engine/zab <- app/models\n"}), "knows no window")
+    def test_model_that_depends_on_widgets(self):
+        modules = {"app/ui/style": ([], ["Qt6::Widgets"]), "app/model/run": (["app/ui/*"], [])}
+        self.only_finding(layers.check_order(modules), "app/model/run must not depend on Qt Widgets")
 
 
 class Core(Tree):
@@ -102,22 +97,19 @@ class Core(Tree):
         self.assertEqual(self.findings('// a double\n/* float */ auto s = "double"; auto r = R"(float)";\n'), [])
 
     def test_digit_separator_opens_no_literal(self):
-        self.only_finding(self.findings("auto n = 1'000; double x; auto m = 2'000;\n"), "floating point not for the core: double")
+        self.only_finding(self.findings("auto n = 1'000; double x; auto m = 2'000;\n"), "floating point: double")
 
     def test_names_that_only_look_alike(self):
         self.assertEqual(self.findings("int doubled; auto t = lab.time(); auto c = virtual_time(0);\n"), [])
 
-    def test_rooms_outside_the_core_are_free(self):
-        self.assertEqual(self.findings("double x;\n", "engine/campaign/main.cpp"), [])
+    def test_only_listed_modules_are_exempt(self):
+        self.assertEqual(self.findings("double x;\n", "engine/simulation/cli/main.cpp"), [])
+        self.only_finding(self.findings("double x;\n", "engine/protocols/new/node.cpp"), "floating point")
 
 
 class Files(Tree):
     def findings(self, **changes):
         return files.check(self.tree(**changes))
-
-    def test_long_source(self):
-        self.assertEqual(self.findings(**{"app/models/a.cpp": "\n" * files.MOST_LINES}), [])
-        self.only_finding(self.findings(**{"app/models/a.cpp": "\n" * (files.MOST_LINES + 1)}), "app/models/a.cpp: 601 lines")
 
     def test_unsafe_qt_class(self):
         self.only_finding(self.findings(**{"app/shell/a.cpp": "QSaveFile out(file);\n"}), "app/shell/a.cpp: use saveFile()")
@@ -139,30 +131,30 @@ class Files(Tree):
         self.assertEqual(self.findings(**{"build/log": "/%s/x\n" % "home"}), [])
 
 
-class Twins(Tree):
-    LIST = {twins.LIST: "qs_room(base)\nqs_room(tree SAME base)\n"}
+class Classes(Tree):
+    def findings(self, exceptions=(), **changes):
+        return classes.check(self.tree(**changes), exceptions)
 
-    def findings(self, **changes):
-        return twins.check(self.tree(**{**self.LIST, **changes}))
+    @staticmethod
+    def header(count, more=""):
+        members = "".join("    int get%d() const { return other(%d); }\n" % (i, i) for i in range(count))
+        return {"app/model/big.h": "class Big : public Base {\n    Big();\n%s%s};\n" % (members, more)}
 
-    def test_room_without_mutants(self):
-        self.assertEqual(self.findings(**{"engine/base/mutant.h": "#ifdef QS_MUTANTS\n#endif\n"}), [])
+    def test_too_many_methods(self):
+        self.assertEqual(self.findings(**self.header(40)), [])
+        self.only_finding(self.findings(**self.header(40, "void more(int a = 0);")), "app/model/Big has 41 methods")
 
-    def test_mutant_in_a_source(self):
-        for line in ("if (QS_MUTANT(Name)) return;", "#ifdef QS_MUTANTS"):
-            self.only_finding(self.findings(**{"engine/tree/tree.cpp": line + "\n"}), "engine/tree/tree.cpp: ")
+    def test_overloads_signals_and_fields_do_not_count(self):
+        more = "int get0(int); int m_a = make(); std::function<void()> m_b; signals: void changed(); private: int m_c;"
+        self.assertEqual(self.findings(**self.header(40, more)), [])
 
-    def test_mutant_in_what_an_include_includes(self):
-        found = self.findings(**{"engine/tree/tree.h": '#include "engine/base/ids.h"\n',
-                                 "engine/base/ids.h": '#include "engine/base/mutant.h"\n',
-                                 "engine/base/mutant.h": "#ifdef QS_MUTANTS\n#endif\n"})
-        self.only_finding(found, "engine/tree/tree.h: ", "by engine/base/ids.h: by engine/base/mutant.h")
+    def test_class_in_two_source_files(self):
+        spread = {"app/model/a.cpp": "Big::Big() {}\n", "app/model/b.cpp": "const std::string& Big::name() {}\n"}
+        self.only_finding(self.findings(**spread), "app/model/Big is defined in a.cpp, b.cpp")
+        self.assertEqual(self.findings(["app/model/Big"], **spread), [])
 
-    def test_comment_does_not_count(self):
-        self.assertEqual(self.findings(**{"engine/tree/tree.cpp": "// QS_MUTANT\n"}), [])
-
-    def test_list_that_names_no_such_room(self):
-        self.only_finding(self.findings(**{twins.LIST: "qs_room(tree base)\n"}), "engine/CMakeLists.txt: no room")
+    def test_stale_exception(self):
+        self.only_finding(self.findings(["app/model/Big"]), "no longer needs its exception")
 
 
 class Cited(Tree):
@@ -199,7 +191,7 @@ class Translations(Tree):
     def findings(self, chinese, source="class Window : QObject { Q_OBJECT void f() { tr(\"Hello %1\"); } };\n", **engine):
         folder = "resources/translations/quorumscope_"
         return list(translations.findings(self.tree(**engine, **{
-            "app/models/model.h": source, folder + "zh_CN.ts": TS % ("zh_CN", chinese), folder + "en.ts": TS % ("en", "")})))
+            "app/model/model.h": source, folder + "zh_CN.ts": TS % ("zh_CN", chinese), folder + "en.ts": TS % ("en", "")})))
 
     def test_translated(self):
         self.assertEqual(self.findings(HELLO % "\u4f60\u597d %1"), [])
@@ -210,7 +202,7 @@ class Translations(Tree):
     def test_texts_of_the_engine(self):
         phrase = {"engine/base/phrases_disks.def": 'PHRASE(Gone,\n       "%1 is "\n       "gone")\n'}
         self.only_finding(self.findings("", "int a;\n", **phrase), "Phrases: '%1 is gone' is not translated")
-        check = {"engine/check/order.cpp": 'Order() : TreeCheck("Z-03", "Order", "Nothing " "overtakes.", {}) {}\n'}
+        check = {"engine/invariants/order.cpp": 'Order() : TreeCheck("Z-03", "Order", "Nothing " "overtakes.", {}) {}\n'}
         self.assertEqual([finding.split(": ", 1)[1] for finding in self.findings("", "int a;\n", **check)],
                          ["Checks: 'Nothing overtakes.' is not translated", "Checks: 'Order' is not translated"])
 
@@ -224,10 +216,9 @@ class Translations(Tree):
         self.only_finding(self.findings(HELLO % "%1 \u8ba1\u65f6\u5668"), "says \u8ba1\u65f6\u5668, not \u5b9a\u65f6\u5668")
 
 
-@unittest.skipUnless(formatted.find_tool(), "clang-format is not installed")
 class Formatted(Tree):
     def test_unformatted_source(self):
-        root = self.tree(**{"app/models/model.h": "int a;\n", "engine/base/ids.h": "#include <cstdint>\n\nint   a;\n",
+        root = self.tree(**{"app/model/model.h": "int a;\n", "engine/base/ids.h": "#include <cstdint>\n\nint   a;\n",
                             ".clang-format": "BasedOnStyle: Google\n"})
         self.only_finding(formatted.check(root, formatted.find_tool()), "engine/base/ids.h:3: not formatted")
 

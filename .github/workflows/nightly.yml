@@ -1,0 +1,25 @@
+name: nightly
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  full:
+    runs-on: ubuntu-latest
+    container:
+      image: debian:12
+      # The sanitizers need setarch -R, which the default seccomp profile forbids.
+      options: --security-opt seccomp=unconfined
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [extended, clang-tidy, asan, tsan]
+    steps:
+      - uses: actions/checkout@v4
+      - run: installer/bootstrap test --full ${{ matrix.stage }}
