@@ -6,6 +6,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <climits>
@@ -41,8 +42,8 @@ bool isWritableByOthers(const fs::path& path, const struct stat& entry) {
     return ::lgetxattr(path.c_str(), "system.posix_acl_access", nullptr, 0) > 0 || !isPrivateGroup(entry.st_gid);
 }
 
-/// What a component of a path must satisfy.
-enum class Rule { PrivateOrSticky, Private };
+/// What a component of a path must satisfy. A symbolic link must always have a trusted owner.
+enum class Rule { Any, PrivateOrSticky, Private };
 
 std::optional<Error> checkComponents(const fs::path& path, Rule rule);
 
@@ -58,6 +59,7 @@ std::optional<Error> checkLastComponent(const fs::path& path, Rule rule) {
         if (error) return Error{path.string(), error.message()};
         return checkComponents(path.parent_path() / target, rule);
     }
+    if (rule == Rule::Any) return std::nullopt;
     if (!isTrustedOwner(entry.st_uid)) return Error{path.string(), OwnedByAnotherUser};
     const bool isProtected = rule == Rule::PrivateOrSticky && (entry.st_mode & S_ISVTX) != 0;
     if (isProtected || !isWritableByOthers(path, entry)) return std::nullopt;
@@ -69,7 +71,7 @@ std::optional<Error> checkComponents(const fs::path& path, Rule rule) {
     fs::path prefix;
     for (const fs::path& component : path.parent_path()) {
         prefix /= component;
-        if (auto error = checkLastComponent(prefix, Rule::PrivateOrSticky)) return error;
+        if (auto error = checkLastComponent(prefix, std::min(rule, Rule::PrivateOrSticky))) return error;
     }
     return checkLastComponent(path, rule);
 }
@@ -87,6 +89,10 @@ std::optional<Error> checkTrustedPath(const fs::path& path) {
     const fs::path absolute = fs::absolute(path, error);
     if (error) return Error{path.string(), error.message()};
     return checkComponents(absolute, Rule::Private);
+}
+
+std::optional<Error> checkLinkOwners(const fs::path& path) {
+    return checkComponents(path, Rule::Any);
 }
 
 std::optional<Error> checkOwnedTree(const fs::path& path) {

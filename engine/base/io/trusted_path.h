@@ -19,6 +19,10 @@ bool isTrustedOwner(uid_t uid);
 /// unsafe component, or nullopt.
 std::optional<Error> checkTrustedPath(const std::filesystem::path& path);
 
+/// Checks only that every symbolic link on the way to `path` belongs to this user or to root. Returns an error that
+/// names the first other link, or nullopt.
+std::optional<Error> checkLinkOwners(const std::filesystem::path& path);
+
 /// Checks that `path` and everything below it belongs to this user, and that none of it is a symbolic link. A path that
 /// does not exist passes. Returns an error that names the first unsafe entry, or nullopt.
 std::optional<Error> checkOwnedTree(const std::filesystem::path& path);
