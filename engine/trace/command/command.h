@@ -499,6 +499,7 @@ struct Command : CommandVariant {
     Command& operator=(Command&& other) noexcept;
     ~Command();
     bool operator==(const Command& other) const;
+    bool operator<(const Command&) const = delete;  ///< QMetaType would otherwise instantiate the variant's.
 };
 
 /// Nodes that a scenario has bound to names (`expect leader as A`).
