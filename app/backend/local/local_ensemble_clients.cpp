@@ -1,6 +1,7 @@
 // The clients of an ensemble of server processes: those that this program runs, and the programs that connect from
 // outside.
 #include "app/backend/local/local_ensemble.h"
+#include "app/backend/net/listen_address.h"
 #include "app/backend/net/peer_program.h"
 #include "engine/base/phrases.h"
 
