@@ -1,13 +1,13 @@
 # The tests. README.md in this directory describes them.
-find_package(Qt6 6.4 REQUIRED COMPONENTS Test Widgets)
+find_package(Qt6 6.4 REQUIRED COMPONENTS Test Widgets Network)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 qt_standard_project_setup()
 add_compile_options($<$<CONFIG:Release>:-O1>)
 
 set(headers "\"engine/trace/record/record.h\"" <QTest> <QSignalSpy> <QTemporaryDir>)
 qs_precompile(engine_test LINKS Qt6::Test HEADERS ${headers})
-qs_precompile(app_test LINKS Qt6::Test Qt6::Widgets HEADERS ${headers} <QAbstractItemView> <QAction> <QBoxLayout>
-              <QComboBox> <QDialog> <QLabel> <QLineEdit> <QMenu> <QPainter> <QPushButton> <QToolButton>)
+qs_precompile(app_test LINKS Qt6::Test Qt6::Widgets Qt6::Network HEADERS ${headers} <QAbstractItemView> <QAction>
+              <QBoxLayout> <QComboBox> <QDialog> <QLabel> <QLineEdit> <QMenu> <QPainter> <QPushButton> <QToolButton>)
 
 # qs_test_program(NAME SOURCE... LIBRARIES LIBRARY...) adds a program that uses Qt Test.
 function(qs_test_program name)
@@ -15,7 +15,7 @@ function(qs_test_program name)
   add_executable(${name} ${arg_UNPARSED_ARGUMENTS})
   target_link_libraries(${name} PRIVATE Qt6::Test ${arg_LIBRARIES})
   if(arg_LIBRARIES MATCHES "(^|;)app_")
-    target_link_libraries(${name} PRIVATE Qt6::Widgets)
+    target_link_libraries(${name} PRIVATE Qt6::Widgets Qt6::Network)
     qs_use_precompiled(${name} app_test)
   else()
     qs_use_precompiled(${name} engine_test)

@@ -5,6 +5,7 @@ app/CMakeLists.txt.
 - A module depends only on earlier modules, and the modules of one top-level directory are declared together. So neither
   modules nor directories can form a cycle.
 - The engine does not include Qt. The application's models, backends and command line do not depend on Qt Widgets.
+- In the simulator, only process.* and storage.* include a particular protocol.
 
 usage: layers.py ROOT"""
 
@@ -22,6 +23,8 @@ MOC_OUTPUT = re.compile(r"\w+\.moc|moc_\w+\.cpp")
 QT_HEADER = re.compile(r"Q[A-Za-z0-9]*(/.*)?$|q[a-z0-9_]+\.h$")
 WIDGET_LIBRARIES = {"Qt6::Widgets", "Qt6::Charts"}
 WITHOUT_WIDGETS = ("app/common", "app/backend", "app/model", "app/cli")
+PROTOCOL = re.compile(r"engine/(protocols/(?!common)|server/replica/)")
+PROTOCOL_INDEPENDENT = re.compile(r"engine/simulation/simulator/(?!(process|storage)\.)")
 
 
 def declarations(root):
@@ -72,6 +75,8 @@ def check(root):
                     findings.append('%s: write "%s" relative to the root of the repository' % (place, quoted))
             elif os.path.dirname(quoted) not in allowed:
                 findings.append("%s: %s does not declare that it uses %s" % (place, module, os.path.dirname(quoted)))
+            elif PROTOCOL_INDEPENDENT.match(path) and PROTOCOL.match(quoted):
+                findings.append("%s: this part of the simulator must not depend on a protocol" % place)
             else:
                 included[module].add(os.path.dirname(quoted))
     return findings + ["%s declares %s but does not include it" % (module, pattern)

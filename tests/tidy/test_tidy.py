@@ -71,6 +71,13 @@ class Layers(Tree):
         for path in "engine/zab/core.h", "engine/loose.h":
             self.only_finding(self.findings(**{path: "\n"}), path + ": no qs_module()")
 
+    def test_protocol_in_the_simulator(self):
+        modules = GOOD["engine/CMakeLists.txt"] + "qs_module(protocols/zab)\nqs_module(simulation/simulator USES protocols/zab)\n"
+        include = '#include "engine/protocols/zab/peer.h"\n'
+        found = self.findings(**{"engine/CMakeLists.txt": modules, "engine/simulation/simulator/process.h": include,
+                                 "engine/simulation/simulator/network.h": include})
+        self.only_finding(found, "network.h:1: ", "must not depend on a protocol")
+
     def test_cycle_of_modules(self):
         self.only_finding(layers.check_order({"app/a": (["app/b"], []), "app/b": (["app/a"], [])}), "app/a uses app/b")
 
