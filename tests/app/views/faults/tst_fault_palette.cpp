@@ -12,7 +12,7 @@
 #include "app/backend/local/local_limits.h"
 #include "app/views/faults/fault_palette.h"
 #include "app/views/faults/network_shapes.h"
-#include "lab_bench.h"
+#include "tests/support/lab_bench.h"
 
 namespace tst_fault_palette {
 

@@ -7,9 +7,9 @@
 
 #include "app/views/faults/fault_panel.h"
 #include "app/views/faults/network_shapes.h"
-#include "lab_bench.h"
-#include "recording_sink.h"
 #include "tests/support/batches.h"
+#include "tests/support/lab_bench.h"
+#include "tests/support/recording_sink.h"
 
 namespace tst_fault_panel {
 

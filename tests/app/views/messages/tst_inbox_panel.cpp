@@ -10,7 +10,7 @@
 #include <algorithm>
 
 #include "app/views/messages/inbox_panel.h"
-#include "lab_bench.h"
+#include "tests/support/lab_bench.h"
 
 namespace tst_inbox_panel {
 

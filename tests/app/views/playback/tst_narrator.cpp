@@ -13,9 +13,9 @@
 #include "engine/base/phrases.h"
 #include "engine/simulation/scenario/runner.h"
 #include "engine/simulation/simulator/lab.h"
-#include "lab_bench.h"
-#include "recording_sink.h"
 #include "tests/support/batches.h"
+#include "tests/support/lab_bench.h"
+#include "tests/support/recording_sink.h"
 
 namespace tst_narrator {
 

@@ -17,7 +17,7 @@
 #include "app/views/playback/run_until_dialog.h"
 #include "app/views/playback/time_controls.h"
 #include "engine/base/phrases.h"
-#include "lab_bench.h"
+#include "tests/support/lab_bench.h"
 
 namespace tst_transport {
 

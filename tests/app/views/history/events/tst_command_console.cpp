@@ -13,8 +13,8 @@
 #include <QToolButton>
 
 #include "app/views/history/events/command_console.h"
-#include "recording_sink.h"
 #include "tests/support/own_settings.h"
+#include "tests/support/recording_sink.h"
 
 namespace tst_command_console {
 
