@@ -29,9 +29,10 @@ endmacro()
 
 qs_interop_tests(interop quorumscope harness headless files exit_codes kazoo lock recipes faults cli_mt c_client
                  java_client oracle local kills keep_running)
-qs_interop_tests(interop quorumscope-replica replica orders replay moved settings words long_transactions)
+qs_interop_tests(interop quorumscope-replica replica orders moved settings words long_transactions)
 qs_interop_tests("interop;full" quorumscope programs witnesses ci code bad_bytes)
-qs_interop_tests("interop;full" quorumscope-replica clients lost_writes reconfig mixed disks turns greedy kazoo_suite)
+qs_interop_tests("interop;full" quorumscope-replica clients lost_writes reconfig mixed disks replay turns greedy
+                 kazoo_suite)
 qs_interop_tests("interop;full" look_into attach)
 
 # Checks that hostile.py works and that sessions survive. So short a measurement says nothing about speed.

@@ -14,6 +14,7 @@ from long_writes import long_writes
 from servers import Servers
 
 BIN = os.path.dirname(PROGRAM)
+MUTANTS = os.path.join(BIN, "../../mutants/bin/quorumscope-sim-mutants")
 
 
 def replay(log, *arguments, program="quorumscope-sim"):
@@ -96,7 +97,7 @@ class Replay(unittest.TestCase):
             servers.kill(1)  # the log holds all inputs up to the kill
             self.assertGreater(self.plays_again(servers), 20)
             log = glob.glob(os.path.join(servers.folder, "*.inputs"))[0]
-            code, said = replay(log, "--mutant", "AnswersEarlierZxid", program="quorumscope-sim-mutants")
+            code, said = replay(log, "--mutant", "AnswersEarlierZxid", program=MUTANTS)
             self.assertEqual(code, 3, said)
             self.assertRegex(said, r"step \d+, at .*: upon persist \d+ being durable it now .*answers \d+ bytes")
 

@@ -11,7 +11,7 @@ from harness import main
 from servers import JARS
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-TABLE = os.path.join(HERE, "..", "engine", "config", "settings.txt")
+TABLE = os.path.join(HERE, "..", "engine", "zookeeper", "config", "settings.txt")
 if shutil.which("javac") is None:
     sys.exit("javac is missing: apt-get install default-jdk-headless")
 
