@@ -2,7 +2,7 @@
 
 A citation is the name of a Markdown file, perhaps with its folder, and perhaps sections or ids behind it:
 "zookeeper-protocol.md 3.3 to 3.5", "verification.md 4c", "verification.md R25". A Markdown link is resolved from the
-folder of its page.
+folder of its page. A path into the repository, in backquotes in a Markdown file, must exist too.
 
 usage: cited.py ROOT"""
 
@@ -16,6 +16,7 @@ ENDINGS = (".h", ".cpp", ".py", ".txt", ".md", ".scenario", ".c", ".java")
 SECTION = r"(?:[A-Z]-?)?\d+(?:\.\d+)*[a-z]?\b"
 CITATION = re.compile(r"(?<![\w/.*%-])((?:[\w-]+/)*[\w-]+\.md)\b(?:[ ,]+(" + SECTION + r"(?:(?:, | and | to )" + SECTION + r")*))?")
 LINK = re.compile(r"\]\(([\w./-]+)(?:#[^)\s]*)?\)")
+SOURCE_PATH = re.compile(r"`((?:engine|app|tests|resources)/[\w./-]+)`")
 COMMENT_MARK = re.compile(r"\n[ \t]*(?:///?<?|#)[ \t]*")
 INVENTING = "tests/tidy/"  # texts here cite documents that do not exist, to test this check
 
@@ -39,6 +40,8 @@ def check(root):
         if path.endswith(".md"):
             findings += ["%s: there is no %s" % (path, link) for link in LINK.findall(text)
                          if not os.path.exists(os.path.join(root, os.path.dirname(path), link))]
+            findings += ["%s: there is no %s" % (path, source) for source in SOURCE_PATH.findall(text)
+                         if not os.path.exists(os.path.join(root, source))]
             text = LINK.sub("]", text)
         for cited, named in CITATION.findall(COMMENT_MARK.sub(" ", text)):
             found = [other for other in documents.get(os.path.basename(cited), []) if other.endswith(cited)]

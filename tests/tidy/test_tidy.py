@@ -185,6 +185,10 @@ class Cited(Tree):
         for section in ("3", "2.3", "2.1 to 2.3", "R8"):
             self.only_finding(self.findings("// wire.md %s\n" % section), "wire.md has no section " + section[-3:])
 
+    def test_source_path_in_a_page(self):
+        self.assertEqual(self.findings("see `engine/base/ids.h`\n", "README.md"), [])
+        self.only_finding(self.findings("see `engine/base/old.h`\n", "README.md"), "there is no engine/base/old.h")
+
     def test_link_from_a_page(self):
         self.assertEqual(self.findings("see [it](engine/base/wire.md#frames)\n", "README.md"), [])
         self.only_finding(self.findings("see [it](wire.md)\n", "README.md"), "README.md: there is no wire.md")
