@@ -1,4 +1,4 @@
-# The desktop application. README.md in this directory describes the modules.
+# The desktop application. app/README.md describes the modules.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Network Charts LinguistTools)
 qt_standard_project_setup()
 add_compile_definitions(QT_NO_CAST_FROM_ASCII QT_NO_FOREACH)

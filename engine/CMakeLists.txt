@@ -1,4 +1,4 @@
-# The engine: protocols, server and simulator, without Qt. README.md in this directory describes the modules.
+# The engine: protocols, server and simulator, without Qt. engine/README.md describes the modules.
 find_package(CLI11 REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(Threads REQUIRED)

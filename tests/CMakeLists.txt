@@ -1,4 +1,4 @@
-# The tests. README.md in this directory describes them.
+# The tests. tests/README.md describes them.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test Widgets Network)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 qt_standard_project_setup()

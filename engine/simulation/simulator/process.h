@@ -1,5 +1,5 @@
 // The process of one simulated node: the state machine of a protocol behind types that know none. In
-// engine/simulation/simulator only process.* and storage.* name a protocol (tests/tidy/layers.txt).
+// engine/simulation/simulator only process.* and storage.* name a protocol (tests/tidy/layers.py).
 #pragma once
 
 #include <variant>
