@@ -608,44 +608,6 @@
     </message>
 </context>
 <context>
-    <name>RecordWords</name>
-    <message numerus="yes">
-        <source>sends DIFF to %1, then %n transaction(s)</source>
-        <translation>
-            <numerusform>sends DIFF to %1, then %n transaction</numerusform>
-            <numerusform>sends DIFF to %1, then %n transactions</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>sends TRUNC to %1, back to %2, then %n transaction(s)</source>
-        <translation>
-            <numerusform>sends TRUNC to %1, back to %2, then %n transaction</numerusform>
-            <numerusform>sends TRUNC to %1, back to %2, then %n transactions</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>sends SNAP to %1 at %2, then %n transaction(s)</source>
-        <translation>
-            <numerusform>sends SNAP to %1 at %2, then %n transaction</numerusform>
-            <numerusform>sends SNAP to %1 at %2, then %n transactions</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>finds %n znode(s) on its disk</source>
-        <translation>
-            <numerusform>finds %n znode on its disk</numerusform>
-            <numerusform>finds %n znodes on its disk</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>hears node %1 again, and hands over %n znode(s)</source>
-        <translation>
-            <numerusform>hears node %1 again, and hands over %n znode</numerusform>
-            <numerusform>hears node %1 again, and hands over %n znodes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>RegistryScene</name>
     <message numerus="yes">
         <source>Knows all %n service(s).</source>
@@ -806,20 +768,6 @@
 </context>
 <context>
     <name>TxnWords</name>
-    <message numerus="yes">
-        <source>%n byte(s)</source>
-        <translation>
-            <numerusform>%n byte</numerusform>
-            <numerusform>%n bytes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>close session (%n ephemeral(s))</source>
-        <translation>
-            <numerusform>close session (%n ephemeral)</numerusform>
-            <numerusform>close session (%n ephemerals)</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%1 has %n byte(s)</source>
         <translation>

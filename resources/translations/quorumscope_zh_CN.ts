@@ -11075,745 +11075,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
 <context>
     <name>RecordWords</name>
     <message>
-        <source>%1  node %2  %3</source>
-        <translation>%1  节点 %2  %3</translation>
-    </message>
-    <message>
-        <source>client connection %1 ends: %2</source>
-        <translation>客户端连接 %1 结束：%2</translation>
-    </message>
-    <message>
-        <source>writes to its log: %1</source>
-        <translation>写入日志：%1</translation>
-    </message>
-    <message>
-        <source>on disk: %1</source>
-        <translation>已落盘：%1</translation>
-    </message>
-    <message>
-        <source>log cut back on disk to %1</source>
-        <translation>磁盘上的日志已截断到 %1</translation>
-    </message>
-    <message>
-        <source>snapshot on disk at %1</source>
-        <translation>%1 处的快照已落盘</translation>
-    </message>
-    <message>
-        <source>on disk: acceptedEpoch %1</source>
-        <translation>已落盘：acceptedEpoch %1</translation>
-    </message>
-    <message>
-        <source>on disk: currentEpoch %1</source>
-        <translation>已落盘：currentEpoch %1</translation>
-    </message>
-    <message>
-        <source>saves a snapshot at %1</source>
-        <translation>保存 %1 处的快照</translation>
-    </message>
-    <message>
-        <source>finds an empty disk</source>
-        <translation>磁盘为空</translation>
-    </message>
-    <message>
-        <source>finds its log up to %1</source>
-        <translation>找到日志，至 %1</translation>
-    </message>
-    <message>
-        <source>finds its log up to %1, drops a record cut short</source>
-        <translation>找到日志，至 %1，丢弃一条残缺记录</translation>
-    </message>
-    <message>
-        <source>finds its log up to %1, finishes what a crash cut short</source>
-        <translation>找到日志，至 %1，补完因崩溃中断的操作</translation>
-    </message>
-    <message>
-        <source>finds its log up to %1, drops a record cut short, finishes what a crash cut short</source>
-        <translation>找到日志，至 %1，丢弃一条残缺记录，补完因崩溃中断的操作</translation>
-    </message>
-    <message>
-        <source>finds its log up to %1, from the snapshot at %2</source>
-        <translation>找到日志，至 %1，以 %2 处的快照为起点</translation>
-    </message>
-    <message>
-        <source>finds its log up to %1, from the snapshot at %2, drops a record cut short</source>
-        <translation>找到日志，至 %1，以 %2 处的快照为起点，丢弃一条残缺记录</translation>
-    </message>
-    <message>
-        <source>finds its log up to %1, from the snapshot at %2, finishes what a crash cut short</source>
-        <translation>找到日志，至 %1，以 %2 处的快照为起点，补完因崩溃中断的操作</translation>
-    </message>
-    <message>
-        <source>finds its log up to %1, from the snapshot at %2, drops a record cut short, finishes what a crash cut short</source>
-        <translation>找到日志，至 %1，以 %2 处的快照为起点，丢弃一条残缺记录，补完因崩溃中断的操作</translation>
-    </message>
-    <message>
-        <source>its disk is ok</source>
-        <translation>磁盘正常</translation>
-    </message>
-    <message>
-        <source>its disk is full</source>
-        <translation>磁盘已满</translation>
-    </message>
-    <message>
-        <source>its disk is failing</source>
-        <translation>磁盘故障</translation>
-    </message>
-    <message>
-        <source>its disk is lying</source>
-        <translation>磁盘谎报</translation>
-    </message>
-    <message>
-        <source>its disk takes %1 times as long</source>
-        <translation>磁盘耗时为平常的 %1 倍</translation>
-    </message>
-    <message>
-        <source>its disk is held</source>
-        <translation>刷盘已暂停</translation>
-    </message>
-    <message>
-        <source>its disk opens no more files</source>
-        <translation>磁盘无法再打开文件</translation>
-    </message>
-    <message>
-        <source>its disk writes in pieces</source>
-        <translation>磁盘分段写入</translation>
-    </message>
-    <message>
-        <source>its disk: %1</source>
-        <translation>磁盘：%1</translation>
-    </message>
-    <message>
-        <source>its disk: %1; it will not start from it</source>
-        <translation>磁盘：%1；无法由此启动</translation>
-    </message>
-    <message>
-        <source>command (user): %1</source>
-        <translation>命令（用户）：%1</translation>
-    </message>
-    <message>
-        <source>command (scenario): %1</source>
-        <translation>命令（场景）：%1</translation>
-    </message>
-    <message>
-        <source>command (outside client): %1</source>
-        <translation>命令（外部客户端）：%1</translation>
-    </message>
-    <message>
-        <source>command (campaign): %1</source>
-        <translation>命令（批量测试）：%1</translation>
-    </message>
-    <message>
-        <source>starts</source>
-        <translation>启动</translation>
-    </message>
-    <message>
-        <source>starts again from its disk</source>
-        <translation>由磁盘重新启动</translation>
-    </message>
-    <message>
-        <source>loses its power</source>
-        <translation>断电</translation>
-    </message>
-    <message>
-        <source>is frozen</source>
-        <translation>被冻结</translation>
-    </message>
-    <message>
-        <source>runs again</source>
-        <translation>恢复运行</translation>
-    </message>
-    <message>
-        <source>is as fast as usual</source>
-        <translation>速度恢复正常</translation>
-    </message>
-    <message>
-        <source>takes %1 for each event</source>
-        <translation>处理每个事件耗时 %1</translation>
-    </message>
-    <message>
-        <source>its wall clock is right</source>
-        <translation>墙上时钟准确</translation>
-    </message>
-    <message>
-        <source>its wall clock is %1 behind</source>
-        <translation>墙上时钟慢 %1</translation>
-    </message>
-    <message>
-        <source>its wall clock is %1 ahead</source>
-        <translation>墙上时钟快 %1</translation>
-    </message>
-    <message>
-        <source>its wall clock is right, its clocks run at %1 thousandths</source>
-        <translation>墙上时钟准确，时钟速度为千分之 %1</translation>
-    </message>
-    <message>
-        <source>its wall clock is %1 behind, its clocks run at %2 thousandths</source>
-        <translation>墙上时钟慢 %1，时钟速度为千分之 %2</translation>
-    </message>
-    <message>
-        <source>its wall clock is %1 ahead, its clocks run at %2 thousandths</source>
-        <translation>墙上时钟快 %1，时钟速度为千分之 %2</translation>
-    </message>
-    <message>
-        <source>link %1-&gt;%2 cut</source>
-        <translation>链路 %1-&gt;%2 已切断</translation>
-    </message>
-    <message>
-        <source>link %1-&gt;%2 healed</source>
-        <translation>链路 %1-&gt;%2 已恢复</translation>
-    </message>
-    <message>
-        <source>messages</source>
-        <translation>消息</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%2 的 %1</translation>
-    </message>
-    <message>
-        <source>%1 %2-&gt;%3 wait from here on</source>
-        <translation>%1（%2-&gt;%3）自此被拦截</translation>
-    </message>
-    <message>
-        <source>%1 %2-&gt;%3 wait no longer</source>
-        <translation>%1（%2-&gt;%3）不再拦截</translation>
-    </message>
-    <message>
-        <source>link %1-&gt;%2 takes no longer than usual</source>
-        <translation>链路 %1-&gt;%2 的延迟恢复正常</translation>
-    </message>
-    <message>
-        <source>link %1-&gt;%2 takes %3 longer</source>
-        <translation>链路 %1-&gt;%2 的延迟增加 %3</translation>
-    </message>
-    <message>
-        <source>link %1-&gt;%2 takes %3 longer, on average (%4)</source>
-        <translation>链路 %1-&gt;%2 的延迟平均增加 %3（%4）</translation>
-    </message>
-    <message>
-        <source>link %1-&gt;%2 clogged until %3</source>
-        <translation>链路 %1-&gt;%2 堵塞至 %3</translation>
-    </message>
-    <message>
-        <source>asks who leads -&gt; %1</source>
-        <translation>询问谁是领导者 -&gt; %1</translation>
-    </message>
-    <message>
-        <source>asks who leads from one that is %1 -&gt; %2</source>
-        <translation>询问谁是领导者（发送者 %1）-&gt; %2</translation>
-    </message>
-    <message>
-        <source>vote for %1 (zxid %2, epoch %3, round %4) -&gt; %5</source>
-        <translation>投票给 %1（zxid %2，纪元 %3，第 %4 轮）-&gt; %5</translation>
-    </message>
-    <message>
-        <source>vote for %1 (zxid %2, epoch %3, round %4) from one that is %5 -&gt; %6</source>
-        <translation>投票给 %1（zxid %2，纪元 %3，第 %4 轮，发送者 %5）-&gt; %6</translation>
-    </message>
-    <message>
-        <source>message #%1 waits</source>
-        <translation>消息 #%1 等待</translation>
-    </message>
-    <message>
-        <source>message #%1 goes on</source>
-        <translation>消息 #%1 继续</translation>
-    </message>
-    <message>
-        <source>%1 received from %2</source>
-        <translation>收到 %2 的 %1</translation>
-    </message>
-    <message>
-        <source>message #%1 is lost: connection broken</source>
-        <translation>消息 #%1 丢失：连接断开</translation>
-    </message>
-    <message>
-        <source>message #%1 is lost: superseded</source>
-        <translation>消息 #%1 丢失：被更新的消息取代</translation>
-    </message>
-    <message>
-        <source>message #%1 is lost: dropped by a command</source>
-        <translation>消息 #%1 丢失：由命令丢弃</translation>
-    </message>
-    <message>
-        <source>connected with %1</source>
-        <translation>已与 %1 建立连接</translation>
-    </message>
-    <message>
-        <source>connection with %1 closed</source>
-        <translation>与 %1 的连接已关闭</translation>
-    </message>
-    <message>
-        <source>timer %1 set</source>
-        <translation>定时器 %1 已设置</translation>
-    </message>
-    <message>
-        <source>timer %1 fires</source>
-        <translation>定时器 %1 触发</translation>
-    </message>
-    <message>
-        <source>synchronises with %1</source>
-        <translation>与 %1 同步</translation>
-    </message>
-    <message>
-        <source>observes %1 in epoch %2</source>
-        <translation>在纪元 %2 观察 %1</translation>
-    </message>
-    <message>
-        <source>follows %1 in epoch %2</source>
-        <translation>在纪元 %2 跟随 %1</translation>
-    </message>
-    <message>
-        <source>looks for a leader (epoch %1, zxid %2)</source>
-        <translation>寻找领导者（纪元 %1，zxid %2）</translation>
-    </message>
-    <message>
-        <source>leads epoch %1</source>
-        <translation>领导纪元 %1</translation>
-    </message>
-    <message>
-        <source>brings followers to epoch %1</source>
-        <translation>将跟随者带入纪元 %1</translation>
-    </message>
-    <message>
-        <source>won the election, gathers followers</source>
-        <translation>赢得选举，召集跟随者</translation>
-    </message>
-    <message>
-        <source>asks who leads</source>
-        <translation>询问谁是领导者</translation>
-    </message>
-    <message>
-        <source>votes for %1 (zxid %2, epoch %3)</source>
-        <translation>投票给 %1（zxid %2，纪元 %3）</translation>
-    </message>
-    <message>
-        <source>proposes epoch %1</source>
-        <translation>提议纪元 %1</translation>
-    </message>
-    <message>
-        <source>establishes epoch %1 with the acks of %2</source>
-        <translation>凭 %2 的确认确立纪元 %1</translation>
-    </message>
-    <message>
-        <source>sends DIFF to %1: nothing is missing</source>
-        <translation>向 %1 发送 DIFF：没有缺失</translation>
-    </message>
-    <message numerus="yes">
-        <source>sends DIFF to %1, then %n transaction(s)</source>
-        <translation>
-            <numerusform>向 %1 发送 DIFF，随后 %n 个事务</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>sends TRUNC to %1, back to %2</source>
-        <translation>向 %1 发送 TRUNC，退回到 %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>sends TRUNC to %1, back to %2, then %n transaction(s)</source>
-        <translation>
-            <numerusform>向 %1 发送 TRUNC，退回到 %2，随后 %n 个事务</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>sends SNAP to %1 at %2</source>
-        <translation>向 %1 发送 %2 处的 SNAP</translation>
-    </message>
-    <message numerus="yes">
-        <source>sends SNAP to %1 at %2, then %n transaction(s)</source>
-        <translation>
-            <numerusform>向 %1 发送 %2 处的 SNAP，随后 %n 个事务</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>proposes %1</source>
-        <translation>提议 %1</translation>
-    </message>
-    <message>
-        <source>ack of %1 by %2</source>
-        <translation>%2 确认 %1</translation>
-    </message>
-    <message>
-        <source>commits %1 with the acks of %2</source>
-        <translation>凭 %2 的确认提交 %1</translation>
-    </message>
-    <message>
-        <source>applies %1</source>
-        <translation>应用 %1</translation>
-    </message>
-    <message>
-        <source>its tree stands at %1</source>
-        <translation>树位于 %1</translation>
-    </message>
-    <message>
-        <source>serves clients at %1</source>
-        <translation>自 %1 起为客户端提供服务</translation>
-    </message>
-    <message>
-        <source>stops serving clients</source>
-        <translation>停止为客户端提供服务</translation>
-    </message>
-    <message>
-        <source>no longer serves reads only</source>
-        <translation>不再只提供读服务</translation>
-    </message>
-    <message>
-        <source>serves reads only, without a leader, from %1</source>
-        <translation>没有领导者，自 %1 起只提供读服务</translation>
-    </message>
-    <message>
-        <source>record %1 is the message of record %2 a second time</source>
-        <translation>记录 %1 是记录 %2 的消息的又一次发送</translation>
-    </message>
-    <message>
-        <source>its timers wait until they are fired</source>
-        <translation>其定时器等待手动触发</translation>
-    </message>
-    <message>
-        <source>its timers run out as ever</source>
-        <translation>其定时器照常到期</translation>
-    </message>
-    <message>
-        <source>is killed</source>
-        <translation>崩溃</translation>
-    </message>
-    <message>
-        <source>message #%1 is lost: receiver down</source>
-        <translation>消息 #%1 丢失：接收者已崩溃</translation>
-    </message>
-    <message>
-        <source>is down</source>
-        <translation>已崩溃</translation>
-    </message>
-    <message>
-        <source>client %1 has no answer to its request %2: it may or may not be done</source>
-        <translation>客户端 %1 的请求 %2 没有答复：可能已完成，也可能没有</translation>
-    </message>
-    <message>
-        <source>client %1 withdraws its request %2, which was never sent: this node does not answer</source>
-        <translation>客户端 %1 撤回从未发出的请求 %2：此节点没有响应</translation>
-    </message>
-    <message>
-        <source>client %1 withdraws its request %2, which was never sent: this node reaches no quorum</source>
-        <translation>客户端 %1 撤回从未发出的请求 %2：此节点联系不到法定人数</translation>
-    </message>
-    <message>
-        <source>client %1 withdraws its request %2, which was never sent: this node has no leader yet</source>
-        <translation>客户端 %1 撤回从未发出的请求 %2：此节点尚无领导者</translation>
-    </message>
-    <message>
-        <source>refuses %1 of %2: %3</source>
-        <translation>拒绝 %2 的 %1：%3</translation>
-    </message>
-    <message>
-        <source>client connection %1</source>
-        <translation>客户端连接 %1</translation>
-    </message>
-    <message>
-        <source>session %1</source>
-        <translation>会话 %1</translation>
-    </message>
-    <message>
-        <source>session of %1</source>
-        <translation>%1 的会话</translation>
-    </message>
-    <message>
-        <source>%1, for %2</source>
-        <comment>a transaction, a client</comment>
-        <translation>%1，来自%2</translation>
-    </message>
-    <message>
-        <source>%1 arrives from outside</source>
-        <translation>%1从外部接入</translation>
-    </message>
-    <message>
-        <source>%1 arrives</source>
-        <translation>%1接入</translation>
-    </message>
-    <message>
-        <source>the connection of %1 ends: %2</source>
-        <translation>%1的连接结束：%2</translation>
-    </message>
-    <message>
-        <source>%1 asks %2</source>
-        <translation>%1请求 %2</translation>
-    </message>
-    <message>
-        <source>%1 asks %2 %3</source>
-        <translation>%1请求 %2 %3</translation>
-    </message>
-    <message>
-        <source>%1 gets %2 for %3 at %4</source>
-        <translation>%1的 %3 得到 %2（zxid %4）</translation>
-    </message>
-    <message>
-        <source>%1 asks %2, which is not served here: error -6</source>
-        <translation>%1请求 %2，此处不提供：错误 -6</translation>
-    </message>
-    <message>
-        <source>%1 is bound by no ACL</source>
-        <translation>%1不受任何 ACL 限制</translation>
-    </message>
-    <message>
-        <source>%1 has proved an identity</source>
-        <translation>%1已证明一个身份</translation>
-    </message>
-    <message>
-        <source>%1 has its answer: %2 at %3</source>
-        <translation>%1得到应答：%2（zxid %3）</translation>
-    </message>
-    <message>
-        <source>%1 moves here (%2 ms)</source>
-        <translation>%1移到此处（%2 ms）</translation>
-    </message>
-    <message>
-        <source>%1 opens (%2 ms)</source>
-        <translation>%1打开（%2 ms）</translation>
-    </message>
-    <message>
-        <source>%1 expires</source>
-        <translation>%1过期</translation>
-    </message>
-    <message>
-        <source>watch on %1 for %2</source>
-        <translation>%2监听 %1</translation>
-    </message>
-    <message>
-        <source>watch fires: %1 %2 for %3</source>
-        <translation>监听触发：%1 %2，%3</translation>
-    </message>
-    <message>
-        <source>watches on %1 are removed for %2</source>
-        <translation>%2对 %1 的监听被移除</translation>
-    </message>
-    <message>
-        <source>%1 still watches %2, seen up to %3</source>
-        <translation>%1仍在监听 %2，已见到 %3</translation>
-    </message>
-    <message>
-        <source>is to propose &quot;%1&quot;</source>
-        <translation>要提议“%1”</translation>
-    </message>
-    <message>
-        <source>begins ballot %1</source>
-        <translation>开始编号 %1</translation>
-    </message>
-    <message>
-        <source>proposes &quot;%1&quot; in ballot %2: no promise tells of another value</source>
-        <translation>在编号 %2 中提议“%1”：没有承诺提到别的值</translation>
-    </message>
-    <message>
-        <source>proposes &quot;%1&quot; in ballot %2, because %3 has accepted it in ballot %4</source>
-        <translation>在编号 %2 中提议“%1”，因为 %3 在编号 %4 中接受过它</translation>
-    </message>
-    <message>
-        <source>gives up ballot %1: %2 has promised ballot %3</source>
-        <translation>放弃编号 %1：%2 已承诺编号 %3</translation>
-    </message>
-    <message>
-        <source>promises ballot %1</source>
-        <translation>承诺编号 %1</translation>
-    </message>
-    <message>
-        <source>accepts &quot;%1&quot; in ballot %2</source>
-        <translation>在编号 %2 中接受“%1”</translation>
-    </message>
-    <message>
-        <source>completes a quorum: &quot;%1&quot; is chosen, accepted in ballot %2 by %3</source>
-        <translation>凑足法定人数：“%1”被选定，在编号 %2 中由 %3 接受</translation>
-    </message>
-    <message>
-        <source>has promised and accepted nothing</source>
-        <translation>没有承诺过，也没有接受过</translation>
-    </message>
-    <message>
-        <source>has promised ballot %1, and cannot read what it has accepted</source>
-        <translation>已承诺编号 %1，但读不出自己接受过什么</translation>
-    </message>
-    <message>
-        <source>has promised ballot %1, and accepted nothing</source>
-        <translation>已承诺编号 %1，什么都没有接受</translation>
-    </message>
-    <message>
-        <source>has promised ballot %1, and accepted &quot;%2&quot; in ballot %3</source>
-        <translation>已承诺编号 %1，并在编号 %3 中接受了“%2”</translation>
-    </message>
-    <message>
-        <source>knows that &quot;%1&quot; is chosen</source>
-        <translation>知道“%1”已被选定</translation>
-    </message>
-    <message>
-        <source>%1 for a ballot</source>
-        <translation>%1，请求开始新编号</translation>
-    </message>
-    <message>
-        <source>%1, cannot read what it has accepted</source>
-        <translation>%1，读不出自己接受过什么</translation>
-    </message>
-    <message>
-        <source>%1, has promised %2</source>
-        <translation>%1，已承诺 %2</translation>
-    </message>
-    <message>
-        <source>%1, has accepted &quot;%2&quot; in %3</source>
-        <translation>%1，在 %3 中接受过“%2”</translation>
-    </message>
-    <message>
-        <source>session %1 is that of client %2</source>
-        <translation>会话 %1 属于客户端 %2</translation>
-    </message>
-    <message>
-        <source>the lock %1 is shared by %2: a release wakes all</source>
-        <translation>%2 个客户端共用锁 %1：释放时唤醒全部</translation>
-    </message>
-    <message>
-        <source>the lock %1 is shared by %2: a release wakes the next</source>
-        <translation>%2 个客户端共用锁 %1：释放时唤醒下一个</translation>
-    </message>
-    <message>
-        <source>%1, without a fence</source>
-        <translation>%1，没有栅栏</translation>
-    </message>
-    <message>
-        <source>client %1 holds the lock no longer</source>
-        <translation>客户端 %1 不再持有锁</translation>
-    </message>
-    <message>
-        <source>client %1 holds the lock, with token %2</source>
-        <translation>客户端 %1 持有锁，令牌 %2</translation>
-    </message>
-    <message>
-        <source>the fence refuses client %1 with token %2: the file has seen %3</source>
-        <translation>栅栏拒绝客户端 %1 的令牌 %2：文件已见过 %3</translation>
-    </message>
-    <message>
-        <source>client %1 writes to the shared file with token %2, over what came with %3</source>
-        <translation>客户端 %1 用令牌 %2 写入共用文件，覆盖了令牌 %3 写的内容</translation>
-    </message>
-    <message>
-        <source>client %1 writes to the shared file with token %2</source>
-        <translation>客户端 %1 用令牌 %2 写入共用文件</translation>
-    </message>
-    <message>
-        <source>client %1 runs again</source>
-        <translation>客户端 %1 继续运行</translation>
-    </message>
-    <message>
-        <source>client %1 is frozen</source>
-        <translation>客户端 %1 被冻结</translation>
-    </message>
-    <message>
-        <source>client %1 is killed</source>
-        <translation>客户端 %1 已崩溃</translation>
-    </message>
-    <message>
-        <source>has %1 on disk</source>
-        <translation>%1 已落盘</translation>
-    </message>
-    <message>
-        <source>has %1 on disk, in place of %2</source>
-        <translation>%1 已落盘，取代 %2</translation>
-    </message>
-    <message>
-        <source>forgets %1</source>
-        <translation>忘记 %1</translation>
-    </message>
-    <message>
-        <source>finds no znode on its disk</source>
-        <translation>磁盘上没有 znode</translation>
-    </message>
-    <message numerus="yes">
-        <source>finds %n znode(s) on its disk</source>
-        <translation>
-            <numerusform>磁盘上有 %n 个 znode</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>keeps what it writes for node %1, which does not answer</source>
-        <translation>为没有回答的节点 %1 保留写入</translation>
-    </message>
-    <message numerus="yes">
-        <source>hears node %1 again, and hands over %n znode(s)</source>
-        <translation>
-            <numerusform>重新收到节点 %1 的消息，并移交 %n 个 znode</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>refuses: %1</source>
-        <translation>拒绝：%1</translation>
-    </message>
-    <message>
-        <source>clients that use the registry %1: %2</source>
-        <translation>使用注册中心 %1 的客户端：%2</translation>
-    </message>
-    <message>
-        <source>clients that use the configuration %1: %2</source>
-        <translation>使用配置 %1 的客户端：%2</translation>
-    </message>
-    <message>
-        <source>clients that take names below %1: %2, each %3</source>
-        <translation>在 %1 下取名字的客户端：%2，每个 %3 个</translation>
-    </message>
-    <message>
-        <source>candidates at %1: %2, a resignation wakes all</source>
-        <translation>%1 上的候选者：%2，辞职时唤醒所有候选者</translation>
-    </message>
-    <message>
-        <source>candidates at %1: %2, a resignation wakes the next</source>
-        <translation>%1 上的候选者：%2，辞职时唤醒下一个</translation>
-    </message>
-    <message>
-        <source>client %1 has the name %2</source>
-        <translation>客户端 %1 得到名字 %2</translation>
-    </message>
-    <message>
-        <source>client %1 knows of no service</source>
-        <translation>客户端 %1 不知道任何服务</translation>
-    </message>
-    <message>
-        <source>client %1 knows of the services %2</source>
-        <translation>客户端 %1 知道服务 %2</translation>
-    </message>
-    <message>
-        <source>client %1 knows of no value</source>
-        <translation>客户端 %1 还没有值</translation>
-    </message>
-    <message>
-        <source>client %1 has the value %2</source>
-        <translation>客户端 %1 的值是 %2</translation>
-    </message>
-    <message>
-        <source>client %1 leads no longer</source>
-        <translation>客户端 %1 不再领导</translation>
-    </message>
-    <message>
-        <source>client %1 leads, with token %2</source>
-        <translation>客户端 %1 领导，令牌 %2</translation>
-    </message>
-    <message>
-        <source>client %1 is cut off from %2</source>
-        <translation>客户端 %1 与%2的联系被切断</translation>
-    </message>
-    <message>
-        <source>client %1 is cut off from %2, and takes %3 longer</source>
-        <translation>客户端 %1 与%2的联系被切断，收发多花 %3</translation>
-    </message>
-    <message>
-        <source>client %1 takes %2 longer</source>
-        <translation>客户端 %1 的收发多花 %2</translation>
-    </message>
-    <message>
-        <source>client %1 is no longer cut off or delayed</source>
-        <translation>客户端 %1 不再被切断或延迟</translation>
-    </message>
-    <message>
-        <source>turns to %1</source>
-        <translation>连接到领导者 %1</translation>
-    </message>
-    <message>
         <source>%1 (%2 is now called %3)</source>
         <translation>%1（%2 现在叫 %3）</translation>
     </message>
@@ -14620,6 +13881,797 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
 </context>
 <context>
+    <name>Trace</name>
+    <message numerus="yes">
+        <source>%n byte(s)</source>
+        <translation>
+            <numerusform>%n 字节</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>null</source>
+        <translation>null</translation>
+    </message>
+    <message>
+        <source>create %1 (%2, ephemeral)</source>
+        <translation>创建 %1（%2，临时节点）</translation>
+    </message>
+    <message>
+        <source>create %1 (%2, container)</source>
+        <translation>创建 %1（%2，容器）</translation>
+    </message>
+    <message>
+        <source>create %1 (%2, TTL)</source>
+        <translation>创建 %1（%2，TTL）</translation>
+    </message>
+    <message>
+        <source>create %1 (%2)</source>
+        <translation>创建 %1（%2）</translation>
+    </message>
+    <message>
+        <source>clean up %1</source>
+        <translation>清理 %1</translation>
+    </message>
+    <message>
+        <source>delete %1</source>
+        <translation>删除 %1</translation>
+    </message>
+    <message>
+        <source>set %1 (%2, version %3)</source>
+        <translation>设置 %1（%2，版本 %3）</translation>
+    </message>
+    <message>
+        <source>set ACL of %1 (version %2)</source>
+        <translation>设置 %1 的 ACL（版本 %2）</translation>
+    </message>
+    <message>
+        <source>check %1</source>
+        <translation>检查 %1</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <translation>；</translation>
+    </message>
+    <message>
+        <source>multi [%1]</source>
+        <translation>multi [%1]</translation>
+    </message>
+    <message>
+        <source>open session (%1 ms)</source>
+        <translation>打开会话（%1 ms）</translation>
+    </message>
+    <message>
+        <source>close session</source>
+        <translation>关闭会话</translation>
+    </message>
+    <message numerus="yes">
+        <source>close session (%n ephemeral(s))</source>
+        <translation>
+            <numerusform>关闭会话（%n 个临时节点）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>refused: %1</source>
+        <translation>被拒绝：%1</translation>
+    </message>
+    <message>
+        <source>reconfigure the ensemble (%1)</source>
+        <translation>重新配置集群（%1）</translation>
+    </message>
+    <message>
+        <source>command (user): %1</source>
+        <translation>命令（用户）：%1</translation>
+    </message>
+    <message>
+        <source>command (scenario): %1</source>
+        <translation>命令（场景）：%1</translation>
+    </message>
+    <message>
+        <source>command (outside client): %1</source>
+        <translation>命令（外部客户端）：%1</translation>
+    </message>
+    <message>
+        <source>command (campaign): %1</source>
+        <translation>命令（批量测试）：%1</translation>
+    </message>
+    <message>
+        <source>starts</source>
+        <translation>启动</translation>
+    </message>
+    <message>
+        <source>starts again from its disk</source>
+        <translation>由磁盘重新启动</translation>
+    </message>
+    <message>
+        <source>loses its power</source>
+        <translation>断电</translation>
+    </message>
+    <message>
+        <source>is killed</source>
+        <translation>崩溃</translation>
+    </message>
+    <message>
+        <source>is frozen</source>
+        <translation>被冻结</translation>
+    </message>
+    <message>
+        <source>runs again</source>
+        <translation>恢复运行</translation>
+    </message>
+    <message>
+        <source>is as fast as usual</source>
+        <translation>速度恢复正常</translation>
+    </message>
+    <message>
+        <source>takes %1 for each event</source>
+        <translation>处理每个事件耗时 %1</translation>
+    </message>
+    <message>
+        <source>its wall clock is right</source>
+        <translation>墙上时钟准确</translation>
+    </message>
+    <message>
+        <source>its wall clock is %1 behind</source>
+        <translation>墙上时钟慢 %1</translation>
+    </message>
+    <message>
+        <source>its wall clock is %1 ahead</source>
+        <translation>墙上时钟快 %1</translation>
+    </message>
+    <message>
+        <source>%1, its clocks run at %2 thousandths</source>
+        <translation>%1，时钟速度为千分之 %2</translation>
+    </message>
+    <message>
+        <source>timer %1 set</source>
+        <translation>定时器 %1 已设置</translation>
+    </message>
+    <message>
+        <source>timer %1 fires</source>
+        <translation>定时器 %1 触发</translation>
+    </message>
+    <message>
+        <source>its timers wait until they are fired</source>
+        <translation>其定时器等待手动触发</translation>
+    </message>
+    <message>
+        <source>its timers run out as ever</source>
+        <translation>其定时器照常到期</translation>
+    </message>
+    <message>
+        <source>link %1-&gt;%2 cut</source>
+        <translation>链路 %1-&gt;%2 已切断</translation>
+    </message>
+    <message>
+        <source>link %1-&gt;%2 healed</source>
+        <translation>链路 %1-&gt;%2 已恢复</translation>
+    </message>
+    <message>
+        <source>messages</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <extracomment>%1 is a kind of message, and %2 is a path.</extracomment>
+        <translation>%2 的 %1</translation>
+    </message>
+    <message>
+        <source>%1 %2-&gt;%3 wait from here on</source>
+        <translation>%1（%2-&gt;%3）自此被拦截</translation>
+    </message>
+    <message>
+        <source>%1 %2-&gt;%3 wait no longer</source>
+        <translation>%1（%2-&gt;%3）不再拦截</translation>
+    </message>
+    <message>
+        <source>link %1-&gt;%2 takes no longer than usual</source>
+        <translation>链路 %1-&gt;%2 的延迟恢复正常</translation>
+    </message>
+    <message>
+        <source>link %1-&gt;%2 takes %3 longer</source>
+        <translation>链路 %1-&gt;%2 的延迟增加 %3</translation>
+    </message>
+    <message>
+        <source>link %1-&gt;%2 takes %3 longer, on average (%4)</source>
+        <translation>链路 %1-&gt;%2 的延迟平均增加 %3（%4）</translation>
+    </message>
+    <message>
+        <source>link %1-&gt;%2 clogged until %3</source>
+        <translation>链路 %1-&gt;%2 堵塞至 %3</translation>
+    </message>
+    <message>
+        <source>connected with %1</source>
+        <translation>已与 %1 建立连接</translation>
+    </message>
+    <message>
+        <source>connection with %1 closed</source>
+        <translation>与 %1 的连接已关闭</translation>
+    </message>
+    <message>
+        <source>asks who leads -&gt; %1</source>
+        <translation>询问谁是领导者 -&gt; %1</translation>
+    </message>
+    <message>
+        <source>asks who leads from one that is %1 -&gt; %2</source>
+        <translation>询问谁是领导者（发送者 %1）-&gt; %2</translation>
+    </message>
+    <message>
+        <source>vote for %1 (zxid %2, epoch %3, round %4) -&gt; %5</source>
+        <translation>投票给 %1（zxid %2，纪元 %3，第 %4 轮）-&gt; %5</translation>
+    </message>
+    <message>
+        <source>vote for %1 (zxid %2, epoch %3, round %4) from one that is %5 -&gt; %6</source>
+        <translation>投票给 %1（zxid %2，纪元 %3，第 %4 轮，发送者 %5）-&gt; %6</translation>
+    </message>
+    <message>
+        <source>%1 for a ballot</source>
+        <translation>%1，请求开始新编号</translation>
+    </message>
+    <message>
+        <source>%1, cannot read what it has accepted</source>
+        <translation>%1，读不出自己接受过什么</translation>
+    </message>
+    <message>
+        <source>%1, has promised %2</source>
+        <translation>%1，已承诺 %2</translation>
+    </message>
+    <message>
+        <source>%1, has accepted &quot;%2&quot; in %3</source>
+        <translation>%1，在 %3 中接受过“%2”</translation>
+    </message>
+    <message>
+        <source>message #%1 waits</source>
+        <translation>消息 #%1 等待</translation>
+    </message>
+    <message>
+        <source>message #%1 goes on</source>
+        <translation>消息 #%1 继续</translation>
+    </message>
+    <message>
+        <source>%1 received from %2</source>
+        <translation>收到 %2 的 %1</translation>
+    </message>
+    <message>
+        <source>message #%1 is lost: connection broken</source>
+        <translation>消息 #%1 丢失：连接断开</translation>
+    </message>
+    <message>
+        <source>message #%1 is lost: receiver down</source>
+        <translation>消息 #%1 丢失：接收者已崩溃</translation>
+    </message>
+    <message>
+        <source>message #%1 is lost: superseded</source>
+        <translation>消息 #%1 丢失：被更新的消息取代</translation>
+    </message>
+    <message>
+        <source>message #%1 is lost: dropped by a command</source>
+        <translation>消息 #%1 丢失：由命令丢弃</translation>
+    </message>
+    <message>
+        <source>record %1 is the message of record %2 a second time</source>
+        <translation>记录 %1 是记录 %2 的消息的又一次发送</translation>
+    </message>
+    <message>
+        <source>writes to its log: %1</source>
+        <translation>写入日志：%1</translation>
+    </message>
+    <message>
+        <source>on disk: %1</source>
+        <translation>已落盘：%1</translation>
+    </message>
+    <message>
+        <source>log cut back on disk to %1</source>
+        <translation>磁盘上的日志已截断到 %1</translation>
+    </message>
+    <message>
+        <source>snapshot on disk at %1</source>
+        <translation>%1 处的快照已落盘</translation>
+    </message>
+    <message>
+        <source>on disk: acceptedEpoch %1</source>
+        <translation>已落盘：acceptedEpoch %1</translation>
+    </message>
+    <message>
+        <source>on disk: currentEpoch %1</source>
+        <translation>已落盘：currentEpoch %1</translation>
+    </message>
+    <message>
+        <source>saves a snapshot at %1</source>
+        <translation>保存 %1 处的快照</translation>
+    </message>
+    <message>
+        <source>finds an empty disk</source>
+        <translation>磁盘为空</translation>
+    </message>
+    <message>
+        <source>finds its log up to %1</source>
+        <translation>找到日志，至 %1</translation>
+    </message>
+    <message>
+        <source>%1, from the snapshot at %2</source>
+        <translation>%1，以 %2 处的快照为起点</translation>
+    </message>
+    <message>
+        <source>%1, drops a record cut short</source>
+        <translation>%1，丢弃一条残缺记录</translation>
+    </message>
+    <message>
+        <source>%1, finishes what a crash cut short</source>
+        <translation>%1，补完因崩溃中断的操作</translation>
+    </message>
+    <message>
+        <source>its disk is ok</source>
+        <translation>磁盘正常</translation>
+    </message>
+    <message>
+        <source>its disk is full</source>
+        <translation>磁盘已满</translation>
+    </message>
+    <message>
+        <source>its disk is failing</source>
+        <translation>磁盘故障</translation>
+    </message>
+    <message>
+        <source>its disk is lying</source>
+        <translation>磁盘谎报</translation>
+    </message>
+    <message>
+        <source>its disk takes %1 times as long</source>
+        <translation>磁盘耗时为平常的 %1 倍</translation>
+    </message>
+    <message>
+        <source>its disk is held</source>
+        <translation>刷盘已暂停</translation>
+    </message>
+    <message>
+        <source>its disk opens no more files</source>
+        <translation>磁盘无法再打开文件</translation>
+    </message>
+    <message>
+        <source>its disk writes in pieces</source>
+        <translation>磁盘分段写入</translation>
+    </message>
+    <message>
+        <source>its disk: %1</source>
+        <translation>磁盘：%1</translation>
+    </message>
+    <message>
+        <source>its disk: %1; it will not start from it</source>
+        <translation>磁盘：%1；无法由此启动</translation>
+    </message>
+    <message>
+        <source>is down</source>
+        <translation>已崩溃</translation>
+    </message>
+    <message>
+        <source>looks for a leader (epoch %1, zxid %2)</source>
+        <translation>寻找领导者（纪元 %1，zxid %2）</translation>
+    </message>
+    <message>
+        <source>leads epoch %1</source>
+        <translation>领导纪元 %1</translation>
+    </message>
+    <message>
+        <source>brings followers to epoch %1</source>
+        <translation>将跟随者带入纪元 %1</translation>
+    </message>
+    <message>
+        <source>won the election, gathers followers</source>
+        <translation>赢得选举，召集跟随者</translation>
+    </message>
+    <message>
+        <source>follows %1 in epoch %2</source>
+        <translation>在纪元 %2 跟随 %1</translation>
+    </message>
+    <message>
+        <source>observes %1 in epoch %2</source>
+        <translation>在纪元 %2 观察 %1</translation>
+    </message>
+    <message>
+        <source>synchronises with %1</source>
+        <translation>与 %1 同步</translation>
+    </message>
+    <message>
+        <source>turns to %1</source>
+        <translation>连接到领导者 %1</translation>
+    </message>
+    <message>
+        <source>asks who leads</source>
+        <translation>询问谁是领导者</translation>
+    </message>
+    <message>
+        <source>votes for %1 (zxid %2, epoch %3)</source>
+        <translation>投票给 %1（zxid %2，纪元 %3）</translation>
+    </message>
+    <message>
+        <source>proposes epoch %1</source>
+        <translation>提议纪元 %1</translation>
+    </message>
+    <message>
+        <source>establishes epoch %1 with the acks of %2</source>
+        <translation>凭 %2 的确认确立纪元 %1</translation>
+    </message>
+    <message>
+        <source>sends DIFF to %1: nothing is missing</source>
+        <translation>向 %1 发送 DIFF：没有缺失</translation>
+    </message>
+    <message>
+        <source>sends DIFF to %1</source>
+        <translation>向 %1 发送 DIFF</translation>
+    </message>
+    <message>
+        <source>sends TRUNC to %1, back to %2</source>
+        <translation>向 %1 发送 TRUNC，退回到 %2</translation>
+    </message>
+    <message>
+        <source>sends SNAP to %1 at %2</source>
+        <translation>向 %1 发送 %2 处的 SNAP</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, then %n transaction(s)</source>
+        <translation>
+            <numerusform>%1，随后 %n 个事务</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>refuses %1 of %2: %3</source>
+        <translation>拒绝 %2 的 %1：%3</translation>
+    </message>
+    <message>
+        <source>proposes %1</source>
+        <translation>提议 %1</translation>
+    </message>
+    <message>
+        <source>ack of %1 by %2</source>
+        <translation>%2 确认 %1</translation>
+    </message>
+    <message>
+        <source>commits %1 with the acks of %2</source>
+        <translation>凭 %2 的确认提交 %1</translation>
+    </message>
+    <message>
+        <source>applies %1</source>
+        <translation>应用 %1</translation>
+    </message>
+    <message>
+        <source>its tree stands at %1</source>
+        <translation>树位于 %1</translation>
+    </message>
+    <message>
+        <source>serves clients at %1</source>
+        <translation>自 %1 起为客户端提供服务</translation>
+    </message>
+    <message>
+        <source>stops serving clients</source>
+        <translation>停止为客户端提供服务</translation>
+    </message>
+    <message>
+        <source>serves reads only, without a leader, from %1</source>
+        <translation>没有领导者，自 %1 起只提供读服务</translation>
+    </message>
+    <message>
+        <source>no longer serves reads only</source>
+        <translation>不再只提供读服务</translation>
+    </message>
+    <message>
+        <source>is to propose &quot;%1&quot;</source>
+        <translation>要提议“%1”</translation>
+    </message>
+    <message>
+        <source>begins ballot %1</source>
+        <translation>开始编号 %1</translation>
+    </message>
+    <message>
+        <source>proposes &quot;%1&quot; in ballot %2: no promise tells of another value</source>
+        <translation>在编号 %2 中提议“%1”：没有承诺提到别的值</translation>
+    </message>
+    <message>
+        <source>proposes &quot;%1&quot; in ballot %2, because %3 has accepted it in ballot %4</source>
+        <translation>在编号 %2 中提议“%1”，因为 %3 在编号 %4 中接受过它</translation>
+    </message>
+    <message>
+        <source>gives up ballot %1: %2 has promised ballot %3</source>
+        <translation>放弃编号 %1：%2 已承诺编号 %3</translation>
+    </message>
+    <message>
+        <source>promises ballot %1</source>
+        <translation>承诺编号 %1</translation>
+    </message>
+    <message>
+        <source>accepts &quot;%1&quot; in ballot %2</source>
+        <translation>在编号 %2 中接受“%1”</translation>
+    </message>
+    <message>
+        <source>completes a quorum: &quot;%1&quot; is chosen, accepted in ballot %2 by %3</source>
+        <translation>凑足法定人数：“%1”被选定，在编号 %2 中由 %3 接受</translation>
+    </message>
+    <message>
+        <source>knows that &quot;%1&quot; is chosen</source>
+        <translation>知道“%1”已被选定</translation>
+    </message>
+    <message>
+        <source>has promised ballot %1, and cannot read what it has accepted</source>
+        <translation>已承诺编号 %1，但读不出自己接受过什么</translation>
+    </message>
+    <message>
+        <source>has promised and accepted nothing</source>
+        <translation>没有承诺过，也没有接受过</translation>
+    </message>
+    <message>
+        <source>has promised ballot %1, and accepted nothing</source>
+        <translation>已承诺编号 %1，什么都没有接受</translation>
+    </message>
+    <message>
+        <source>has promised ballot %1, and accepted &quot;%2&quot; in ballot %3</source>
+        <translation>已承诺编号 %1，并在编号 %3 中接受了“%2”</translation>
+    </message>
+    <message>
+        <source>has %1 on disk</source>
+        <translation>%1 已落盘</translation>
+    </message>
+    <message>
+        <source>has %1 on disk, in place of %2</source>
+        <translation>%1 已落盘，取代 %2</translation>
+    </message>
+    <message>
+        <source>forgets %1</source>
+        <translation>忘记 %1</translation>
+    </message>
+    <message>
+        <source>finds no znode on its disk</source>
+        <translation>磁盘上没有 znode</translation>
+    </message>
+    <message numerus="yes">
+        <source>finds %n znode(s) on its disk</source>
+        <translation>
+            <numerusform>磁盘上有 %n 个 znode</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>keeps what it writes for node %1, which does not answer</source>
+        <translation>为没有回答的节点 %1 保留写入</translation>
+    </message>
+    <message numerus="yes">
+        <source>hears node %1 again, and hands over %n znode(s)</source>
+        <translation>
+            <numerusform>重新收到节点 %1 的消息，并移交 %n 个 znode</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>refuses: %1</source>
+        <translation>拒绝：%1</translation>
+    </message>
+    <message>
+        <source>%1 arrives from outside</source>
+        <translation>%1从外部接入</translation>
+    </message>
+    <message>
+        <source>%1 arrives</source>
+        <translation>%1接入</translation>
+    </message>
+    <message>
+        <source>client connection %1 ends: %2</source>
+        <translation>客户端连接 %1 结束：%2</translation>
+    </message>
+    <message>
+        <source>the connection of %1 ends: %2</source>
+        <translation>%1的连接结束：%2</translation>
+    </message>
+    <message>
+        <source>%1 asks %2</source>
+        <translation>%1请求 %2</translation>
+    </message>
+    <message>
+        <source>%1 asks %2 %3</source>
+        <translation>%1请求 %2 %3</translation>
+    </message>
+    <message>
+        <source>%1 gets %2 for %3 at %4</source>
+        <translation>%1的 %3 得到 %2（zxid %4）</translation>
+    </message>
+    <message>
+        <source>%1 asks %2, which is not served here: error -6</source>
+        <translation>%1请求 %2，此处不提供：错误 -6</translation>
+    </message>
+    <message>
+        <source>%1 is bound by no ACL</source>
+        <translation>%1不受任何 ACL 限制</translation>
+    </message>
+    <message>
+        <source>%1 has proved an identity</source>
+        <translation>%1已证明一个身份</translation>
+    </message>
+    <message>
+        <source>%1 has its answer: %2 at %3</source>
+        <translation>%1得到应答：%2（zxid %3）</translation>
+    </message>
+    <message>
+        <source>client %1 withdraws its request %2, which was never sent: %3</source>
+        <translation>客户端 %1 撤回从未发出的请求 %2：%3</translation>
+    </message>
+    <message>
+        <source>client %1 has no answer to its request %2: it may or may not be done</source>
+        <translation>客户端 %1 的请求 %2 没有答复：可能已完成，也可能没有</translation>
+    </message>
+    <message>
+        <source>this node does not answer</source>
+        <translation>此节点没有响应</translation>
+    </message>
+    <message>
+        <source>this node reaches no quorum</source>
+        <translation>此节点联系不到法定人数</translation>
+    </message>
+    <message>
+        <source>this node has no leader yet</source>
+        <translation>此节点尚无领导者</translation>
+    </message>
+    <message>
+        <source>%1 moves here (%2 ms)</source>
+        <translation>%1移到此处（%2 ms）</translation>
+    </message>
+    <message>
+        <source>%1 opens (%2 ms)</source>
+        <translation>%1打开（%2 ms）</translation>
+    </message>
+    <message>
+        <source>%1 expires</source>
+        <translation>%1过期</translation>
+    </message>
+    <message>
+        <source>watch on %1 for %2</source>
+        <translation>%2监听 %1</translation>
+    </message>
+    <message>
+        <source>watch fires: %1 %2 for %3</source>
+        <translation>监听触发：%1 %2，%3</translation>
+    </message>
+    <message>
+        <source>watches on %1 are removed for %2</source>
+        <translation>%2对 %1 的监听被移除</translation>
+    </message>
+    <message>
+        <source>%1 still watches %2, seen up to %3</source>
+        <translation>%1仍在监听 %2，已见到 %3</translation>
+    </message>
+    <message>
+        <source>client %1 is no longer cut off or delayed</source>
+        <translation>客户端 %1 不再被切断或延迟</translation>
+    </message>
+    <message>
+        <source>client %1 takes %2 longer</source>
+        <translation>客户端 %1 的收发多花 %2</translation>
+    </message>
+    <message>
+        <source>client %1 is cut off from %2</source>
+        <translation>客户端 %1 与%2的联系被切断</translation>
+    </message>
+    <message>
+        <source>client %1 is cut off from %2, and takes %3 longer</source>
+        <translation>客户端 %1 与%2的联系被切断，收发多花 %3</translation>
+    </message>
+    <message>
+        <source>session %1 is that of client %2</source>
+        <translation>会话 %1 属于客户端 %2</translation>
+    </message>
+    <message>
+        <source>clients that use the registry %1: %2</source>
+        <translation>使用注册中心 %1 的客户端：%2</translation>
+    </message>
+    <message>
+        <source>clients that use the configuration %1: %2</source>
+        <translation>使用配置 %1 的客户端：%2</translation>
+    </message>
+    <message>
+        <source>clients that take names below %1: %2, each %3</source>
+        <translation>在 %1 下取名字的客户端：%2，每个 %3 个</translation>
+    </message>
+    <message>
+        <source>candidates at %1: %2, a resignation wakes all</source>
+        <translation>%1 上的候选者：%2，辞职时唤醒所有候选者</translation>
+    </message>
+    <message>
+        <source>candidates at %1: %2, a resignation wakes the next</source>
+        <translation>%1 上的候选者：%2，辞职时唤醒下一个</translation>
+    </message>
+    <message>
+        <source>the lock %1 is shared by %2: a release wakes all</source>
+        <translation>%2 个客户端共用锁 %1：释放时唤醒全部</translation>
+    </message>
+    <message>
+        <source>the lock %1 is shared by %2: a release wakes the next</source>
+        <translation>%2 个客户端共用锁 %1：释放时唤醒下一个</translation>
+    </message>
+    <message>
+        <source>%1, without a fence</source>
+        <translation>%1，没有栅栏</translation>
+    </message>
+    <message>
+        <source>client %1 leads no longer</source>
+        <translation>客户端 %1 不再领导</translation>
+    </message>
+    <message>
+        <source>client %1 leads, with token %2</source>
+        <translation>客户端 %1 领导，令牌 %2</translation>
+    </message>
+    <message>
+        <source>client %1 holds the lock no longer</source>
+        <translation>客户端 %1 不再持有锁</translation>
+    </message>
+    <message>
+        <source>client %1 holds the lock, with token %2</source>
+        <translation>客户端 %1 持有锁，令牌 %2</translation>
+    </message>
+    <message>
+        <source>client %1 has the name %2</source>
+        <translation>客户端 %1 得到名字 %2</translation>
+    </message>
+    <message>
+        <source>client %1 knows of no service</source>
+        <translation>客户端 %1 不知道任何服务</translation>
+    </message>
+    <message>
+        <source>client %1 knows of the services %2</source>
+        <translation>客户端 %1 知道服务 %2</translation>
+    </message>
+    <message>
+        <source>client %1 knows of no value</source>
+        <translation>客户端 %1 还没有值</translation>
+    </message>
+    <message>
+        <source>client %1 has the value %2</source>
+        <translation>客户端 %1 的值是 %2</translation>
+    </message>
+    <message>
+        <source>the fence refuses client %1 with token %2: the file has seen %3</source>
+        <translation>栅栏拒绝客户端 %1 的令牌 %2：文件已见过 %3</translation>
+    </message>
+    <message>
+        <source>client %1 writes to the shared file with token %2</source>
+        <translation>客户端 %1 用令牌 %2 写入共用文件</translation>
+    </message>
+    <message>
+        <source>client %1 writes to the shared file with token %2, over what came with %3</source>
+        <translation>客户端 %1 用令牌 %2 写入共用文件，覆盖了令牌 %3 写的内容</translation>
+    </message>
+    <message>
+        <source>client %1 runs again</source>
+        <translation>客户端 %1 继续运行</translation>
+    </message>
+    <message>
+        <source>client %1 is frozen</source>
+        <translation>客户端 %1 被冻结</translation>
+    </message>
+    <message>
+        <source>client %1 is killed</source>
+        <translation>客户端 %1 已崩溃</translation>
+    </message>
+    <message>
+        <source>the empty history</source>
+        <translation>空历史</translation>
+    </message>
+    <message>
+        <source>%1, for %2</source>
+        <extracomment>%1 is a transaction, and %2 is a client.</extracomment>
+        <translation>%1，来自%2</translation>
+    </message>
+    <message>
+        <source>client connection %1</source>
+        <translation>客户端连接 %1</translation>
+    </message>
+    <message>
+        <source>session %1</source>
+        <translation>会话 %1</translation>
+    </message>
+    <message>
+        <source>session of %1</source>
+        <translation>%1 的会话</translation>
+    </message>
+    <message>
+        <source>%1  node %2  %3</source>
+        <translation>%1  节点 %2  %3</translation>
+    </message>
+</context>
+<context>
     <name>Transport</name>
     <message>
         <source>calm pace</source>
@@ -14795,90 +14847,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
 </context>
 <context>
     <name>TxnWords</name>
-    <message>
-        <source>the empty history</source>
-        <translation>空历史</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n byte(s)</source>
-        <translation>
-            <numerusform>%n 字节</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>null</source>
-        <translation>null</translation>
-    </message>
-    <message>
-        <source>create %1 (%2, ephemeral)</source>
-        <translation>创建 %1（%2，临时节点）</translation>
-    </message>
-    <message>
-        <source>create %1 (%2, container)</source>
-        <translation>创建 %1（%2，容器）</translation>
-    </message>
-    <message>
-        <source>create %1 (%2, TTL)</source>
-        <translation>创建 %1（%2，TTL）</translation>
-    </message>
-    <message>
-        <source>create %1 (%2)</source>
-        <translation>创建 %1（%2）</translation>
-    </message>
-    <message>
-        <source>clean up %1</source>
-        <translation>清理 %1</translation>
-    </message>
-    <message>
-        <source>delete %1</source>
-        <translation>删除 %1</translation>
-    </message>
-    <message>
-        <source>set %1 (%2, version %3)</source>
-        <translation>设置 %1（%2，版本 %3）</translation>
-    </message>
-    <message>
-        <source>set ACL of %1 (version %2)</source>
-        <translation>设置 %1 的 ACL（版本 %2）</translation>
-    </message>
-    <message>
-        <source>check %1</source>
-        <translation>检查 %1</translation>
-    </message>
-    <message>
-        <source>multi [%1]</source>
-        <translation>multi [%1]</translation>
-    </message>
-    <message>
-        <source>; </source>
-        <translation>；</translation>
-    </message>
-    <message>
-        <source>open session (%1 ms)</source>
-        <translation>打开会话（%1 ms）</translation>
-    </message>
-    <message>
-        <source>close session</source>
-        <translation>关闭会话</translation>
-    </message>
-    <message numerus="yes">
-        <source>close session (%n ephemeral(s))</source>
-        <translation>
-            <numerusform>关闭会话（%n 个临时节点）</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>refused: %1</source>
-        <translation>被拒绝：%1</translation>
-    </message>
-    <message>
-        <source>reconfigure the ensemble (%1)</source>
-        <translation>重新配置集群（%1）</translation>
-    </message>
     <message>
         <source>%1 = &quot;%2&quot;</source>
         <translation>%1 = &quot;%2&quot;</translation>

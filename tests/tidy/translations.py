@@ -18,6 +18,8 @@ LITERAL = r'((?:"(?:[^"\\]|\\.)*"\s*)+)'
 PHRASE = re.compile(r'PHRASE\(\w+,\s*' + LITERAL + r'\)')
 # Id, name and promise of a check, as its constructor gives them.
 CHECK = re.compile(r'Check\(\s*"[A-Z]-\d+",\s*' + LITERAL + r',\s*' + LITERAL)
+# A call of tr() or trPlural() (engine/trace/text/description.h), a comment for translators, or any other comment.
+PATTERN = re.compile(r'\btr(Plural)?\(\s*' + LITERAL + r'|(//:.*)|//.*')
 # Options of lupdate for each language. English needs only the plural forms.
 LANGUAGES = {"zh_CN": [], "en": ["-pluralonly"]}
 # Words that translations do not use, and those that they use instead.
@@ -33,19 +35,24 @@ def lupdate():
 
 
 def texts_of_engine(root):
-    """The phrases (engine/base/phrases.h) and the texts of the checks, as source code in which lupdate finds them."""
+    """The phrases (engine/base/phrases.h), the texts of the checks and the descriptions of records, as source code in
+    which lupdate finds them."""
     def found(files, pattern):
         for file in sorted(glob.glob(os.path.join(root, "engine", files))):
             with open(file) as text:
                 yield from pattern.findall(text.read())
     texts = [("Phrases", words) for words in found("base/phrases_*.def", PHRASE)]
     texts += [("Checks", words) for both in found("invariants/*.cpp", CHECK) for words in both]
-    return "".join('QT_TRANSLATE_NOOP("%s", %s)\n' % text for text in texts)
+    lines = ['QT_TRANSLATE_NOOP("%s", %s);' % text for text in texts]
+    for plural, words, comment in found("trace/text/*.cpp", PATTERN):
+        lines.append('QT_TRANSLATE%s_NOOP("Trace", %s);' % ("_N" if plural else "", words) if words else comment)
+    return "\n".join(lines) + "\n"
 
 
 def update(root, language, file):
     with tempfile.NamedTemporaryFile("w", suffix=".cpp") as engine:
-        engine.write(texts_of_engine(root))
+        if language != "en":  # the engine forms its own English plurals
+            engine.write(texts_of_engine(root))
         engine.flush()
         command = [lupdate(), "-silent", "-no-obsolete", "-locations", "none", "-no-ui-lines", "-source-language", "en", "-target-language",
                    language, *LANGUAGES[language], "-recursive", os.path.join(root, "app"), engine.name, "-ts", file]

@@ -3,8 +3,10 @@
 #include <QCoreApplication>
 #include <QLocale>
 #include <QStringList>
+#include <numeric>
 
 #include "engine/base/phrases.h"
+#include "engine/trace/text/description.h"
 
 namespace qs::app {
 
@@ -18,6 +20,19 @@ QString inWindowLanguage(const Text& text) {
     for (const Text& part : text.parts)
         parts.push_back(inWindowLanguage(part));
     return filled(QCoreApplication::translate("Phrases", englishOf(text.phrase)), parts);
+}
+
+QString inWindowLanguage(const trace::Description& description) {
+    std::vector<QString> arguments;
+    for (const trace::Description& argument : description.arguments)
+        arguments.push_back(inWindowLanguage(argument));
+    if (!description.pattern)
+        return std::accumulate(arguments.begin(), arguments.end(), inWindowLanguage(description.text));
+    const int count = description.count ? static_cast<int>(*description.count) : -1;
+    QString pattern = QCoreApplication::translate("Trace", description.pattern, nullptr, count);
+    // The English translation file does not repeat these patterns, so their plural forms follow trace::trPlural().
+    if (description.count) pattern.replace(QLatin1String("(s)"), QLatin1String(count == 1 ? "" : "s"));
+    return filled(pattern, arguments);
 }
 
 QString inWindowLanguage(const Error& error) {

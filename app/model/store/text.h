@@ -10,6 +10,10 @@
 #include "engine/base/membership.h"
 #include "engine/base/result.h"
 
+namespace qs::trace {
+struct Description;
+}
+
 namespace qs::app {
 
 /// Converts ASCII text, such as names of packets and roles.
@@ -35,6 +39,8 @@ QString spelt(const T& value) {
 QString inWindowLanguage(const BilingualText& words);
 /// The same text, made of the translation of its phrase.
 QString inWindowLanguage(const Text& text);
+/// Translates the description of a record or transaction.
+QString inWindowLanguage(const trace::Description& description);
 /// The error as text: its place, then what is wrong there.
 QString inWindowLanguage(const Error& error);
 /// Puts the parts in the places %1, %2 ... of the words. A part may itself contain a %1, which stays as it is.

@@ -1,23 +1,53 @@
 #include "app/model/text/record_words.h"
 
+#include "app/model/clients/client_facts.h"
+#include "app/model/store/command_sink.h"
 #include "app/model/store/text.h"
-#include "app/model/store/txn_words.h"
+#include "engine/trace/text/describe.h"
 
 namespace qs::app {
 
+namespace {
+
+/// Refers to clients by name and shortens long commands.
+class GuiPresentation : public trace::Presentation {
+public:
+    GuiPresentation(const ClientFacts* clients, std::uint64_t seq) : m_clients(clients), m_seq(seq) {}
+
+    std::string clientOf(SessionId session) const override {
+        return m_clients && session ? clientName(session, m_clients->requests).toStdString() : std::string();
+    }
+    SessionId sessionOf(ConnectionId connection) const override {
+        const ConnectionSpan* span = m_clients ? m_clients->sessions.connection(connection) : nullptr;
+        return span ? span->session : SessionId{};
+    }
+    std::string currentName(const std::string& client) const override {
+        return m_clients ? m_clients->requests.presentName(client, m_seq) : client;
+    }
+    std::string command(const std::string& text) const override {
+        QString brief = briefCommand(spelt(text));
+        if (m_clients && brief.startsWith(u"name conn ")) {
+            const QString name = brief.section(u' ', -1);
+            const QString before = spelt(m_clients->requests.nameAt(currentName(name.toStdString()), m_seq - 1));
+            if (before != name) brief = RecordWords::tr("%1 (%2 is now called %3)").arg(brief, before, name);
+        }
+        return brief.toStdString();
+    }
+    bool explainsKeywords() const override { return true; }
+
+private:
+    const ClientFacts* m_clients;  ///< null if the clients are unknown
+    std::uint64_t m_seq;           ///< the record being described
+};
+
+}  // namespace
+
 QString RecordWords::describe(const trace::Record& record, const trace::Tables& tables, const ClientFacts* clients) {
-    const RecordWords all(tables, clients, record.seq);
-    return std::visit([&](const auto& event) { return all.words(event); }, record.event);
+    return inWindowLanguage(trace::describe(record, tables, GuiPresentation(clients, record.seq)));
 }
 
 QString RecordWords::line(const trace::Record& record, const trace::Tables& tables, const ClientFacts* clients) {
-    const QString what = describe(record, tables, clients);
-    if (!record.node) return QStringLiteral("%1  -  %2").arg(spelt(record.at), what);
-    return tr("%1  node %2  %3").arg(spelt(record.at), spelt(record.node), what);
-}
-
-QString RecordWords::txn(trace::TxnRef ref) const {
-    return TxnWords::describe(ref, m_tables);
+    return inWindowLanguage(trace::describeLine(record, tables, GuiPresentation(clients, record.seq)));
 }
 
 }  // namespace qs::app

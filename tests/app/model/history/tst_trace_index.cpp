@@ -299,7 +299,7 @@ private slots:
             return std::ranges::any_of(rows, [text](const QString& row) { return row.endsWith(QLatin1String(text)); });
         };
         QVERIFY2(has(": client ada asks create2 /a"), qPrintable(rows.join(u'\n')));
-        QVERIFY(has(": proposes 1:2 create /a (1 byte(s)), for client ada"));
+        QVERIFY(has(": proposes 1:2 create /a (1 byte), for client ada"));
         QVERIFY(has(": session of client ada opens (4000 ms)"));
         QVERIFY(!rows.join(u' ').contains(QStringLiteral("bob")));
     }

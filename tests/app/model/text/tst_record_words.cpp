@@ -2,6 +2,7 @@
 // forms, and all records of the scenarios in resources/ and tests/. exceptions() lists the intended differences.
 #include <QDir>
 #include <QTest>
+#include <QTranslator>
 #include <set>
 
 #include "app/model/store/txn_words.h"
@@ -9,8 +10,8 @@
 #include "engine/base/phrases.h"
 #include "engine/simulation/scenario/runner.h"
 #include "engine/trace/record/kinds.h"
+#include "engine/trace/text/describe.h"
 #include "engine/trace/text/transcript.h"
-#include "tests/support/english_plurals.h"
 
 namespace tst_record_words {
 
@@ -38,7 +39,7 @@ const std::map<QString, QString>& exceptions() {
 }
 
 QString wanted(const trace::Record& record, const trace::Tables& tables) {
-    const QString english = QString::fromStdString(trace::describe(record, tables));
+    const QString english = QString::fromStdString(trace::describe(record, tables).english());
     const auto better = exceptions().find(english);
     return better == exceptions().end() ? english : better->second;
 }
@@ -327,14 +328,21 @@ std::optional<trace::TextRef> reasonOf(const trace::Record& r) {
     return std::nullopt;
 }
 
+/// Translates each pattern and phrase into itself, marked with the initial of its context.
+class MarkingTranslator : public QTranslator {
+public:
+    QString translate(const char* context, const char* source, const char*, int) const override {
+        return QString::fromUtf8(context, 1) + u'<' + QString::fromUtf8(source) + u'>';
+    }
+    bool isEmpty() const override { return false; }
+};
+
 }  // namespace
 
 class TstRecordWords : public QObject {
     Q_OBJECT
 
 private slots:
-    void initTestCase() { QVERIFY(QCoreApplication::installTranslator(&m_plurals)); }
-
     void everyKindHasTheWordsOfTheEngine() {
         const Samples samples;
         std::set<std::size_t> kinds;
@@ -352,14 +360,14 @@ private slots:
         const Samples samples;
         std::set<QString> english;
         for (const trace::Event& event : samples.events)
-            english.insert(QString::fromStdString(trace::describe({1, {}, 0, One, event}, samples.tables)));
+            english.insert(QString::fromStdString(trace::describe({1, {}, 0, One, event}, samples.tables).english()));
         for (const auto& [engine, window] : exceptions())
             QVERIFY2(english.contains(engine), qPrintable(engine));
     }
 
     void transactionsHaveTheWordsOfTheEngine() {
         for (const tree::TxnBody& body : bodies())
-            QCOMPARE(TxnWords::describe(body), QString::fromStdString(tree::describe(body)));
+            QCOMPARE(TxnWords::describe(body), QString::fromStdString(trace::describeTxn(body).english()));
     }
 
     void aLineHasTimeAndNode() {
@@ -368,6 +376,31 @@ private slots:
         QCOMPARE(RecordWords::line(ofNode, tables), u"12.345 s  node 3  is frozen"_s);
         const trace::Record ofNone{1, VirtualTime::ofMs(12345), 0, {}, trace::LinkChanged{One, Two, {}}};
         QCOMPARE(RecordWords::line(ofNone, tables), QString::fromStdString(trace::transcriptLine(ofNone, tables)));
+    }
+
+    void usesNamesOfPaxosNodes() {
+        trace::Tables tables;
+        tables.setRoles(PaxosRules::apart(1, 3, 1));
+        const trace::Record record{1, {}, 0, Two, trace::MessageReceived{9, One, MessageKind::Prepare, {}}};
+        QCOMPARE(RecordWords::line(record, tables), u"0.000 s  A1  PREPARE received from P1"_s);
+    }
+
+    void formsEnglishPlurals() {
+        const auto create = [](const char* data) {
+            return tree::CreateTxn{"/x(s)", tree::Data(data), tree::openAcl()};
+        };
+        QCOMPARE(TxnWords::describe(tree::MultiTxn{{create(""), create("a"), create("ab")}}),
+                 u"multi [create /x(s) (0 bytes); create /x(s) (1 byte); create /x(s) (2 bytes)]"_s);
+    }
+
+    void translatesNestedPatternsAndPhrases() {
+        MarkingTranslator translator;
+        QVERIFY(QCoreApplication::installTranslator(&translator));
+        QCOMPARE(TxnWords::describe(tree::SetDataTxn{"/%2", tree::Data("ab"), 3}),
+                 u"T<set /%2 (T<2 bytes>, version 3)>"_s);
+        const trace::Record record{1, {}, 0, One, trace::PacketRefused{Two, MessageKind::Ack, trace::Refusal::Stale}};
+        QCOMPARE(RecordWords::describe(record, trace::Tables()),
+                 u"T<refuses ACK of 2: P<%1>>"_s.arg(QString::fromUtf8(englishOf(Phrase::RefusedStale))));
     }
 
     void recordsOfScenarios_data() {
@@ -400,9 +433,6 @@ private slots:
             }
         }
     }
-
-private:
-    test::EnglishPlurals m_plurals;
 };
 
 QTEST_GUILESS_MAIN(TstRecordWords)

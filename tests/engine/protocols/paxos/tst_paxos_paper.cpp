@@ -5,7 +5,7 @@
 #include "engine/base/overload.h"
 #include "engine/protocols/paxos/node.h"
 #include "engine/trace/record/journal.h"
-#include "engine/trace/text/transcript.h"
+#include "engine/trace/text/describe.h"
 #include "tests/engine/protocols/common/paper_cases.h"
 
 namespace tst_paxos_paper {
@@ -145,7 +145,7 @@ private:
                 [](const CancelTimer& e) { return "no timer " + std::string(toString(e.timer)); },
                 [&](const Emit& e) {
                     m_journal.write(m_node->config().self, e.what);
-                    return "event: " + trace::describe(m_journal.take().records.back(), m_journal.tables());
+                    return "event: " + trace::describe(m_journal.take().records.back(), m_journal.tables()).english();
                 },
             },
             effect);

@@ -7,7 +7,7 @@
 #include "engine/protocols/zab/leader.h"
 #include "engine/protocols/zab/learner.h"
 #include "engine/trace/record/journal.h"
-#include "engine/trace/text/transcript.h"
+#include "engine/trace/text/describe.h"
 #include "tests/engine/protocols/common/paper_cases.h"
 
 namespace tst_paper {
@@ -107,7 +107,7 @@ private:
 
     std::string described(const trace::Emitted& what) {
         m_journal.write(m_core.config.self, what);
-        return trace::describe(m_journal.take().records.back(), m_journal.tables());
+        return trace::describe(m_journal.take().records.back(), m_journal.tables()).english();
     }
     std::string textOf(const Effect& effect) {
         return std::visit(

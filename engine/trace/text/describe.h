@@ -1,0 +1,35 @@
+// Describes trace records and transactions for transcripts, the command line and the GUI.
+#pragma once
+
+#include <string>
+
+#include "engine/trace/record/tables.h"
+#include "engine/trace/text/description.h"
+
+namespace qs::trace {
+
+/// Adapts descriptions to their reader. The defaults suit transcripts, which show only what is in the record. The GUI
+/// overrides them, because it knows the clients of the whole run.
+class Presentation {
+public:
+    virtual ~Presentation() = default;
+    /// Returns the display name of the session's client, such as "client ada", or an empty string if it is unknown.
+    virtual std::string clientOf(SessionId) const { return {}; }
+    /// Returns the session of a connection, or no session if it is unknown.
+    virtual SessionId sessionOf(ConnectionId) const { return {}; }
+    /// Returns the current name of a client that may have been renamed since the record.
+    virtual std::string currentName(const std::string& client) const { return client; }
+    /// Returns the text to show for a command.
+    virtual std::string command(const std::string& text) const { return text; }
+    /// Returns true to explain the disk states "nofiles" and "short" instead of printing these keywords.
+    virtual bool explainsKeywords() const { return false; }
+};
+
+/// Describes the event of a record: "PROPOSAL 1:5 create /x (3 bytes) -> 2", "leads epoch 2".
+Description describe(const Record& record, const Tables& tables, const Presentation& presentation = {});
+/// Describes a record with its time and node: "12.345 s  node 3  leads epoch 2". Prints "-" if there is no node.
+Description describeLine(const Record& record, const Tables& tables, const Presentation& presentation = {});
+/// Describes a transaction: "create /a (3 bytes, ephemeral)", "refused: NoNode".
+Description describeTxn(const tree::TxnBody& body);
+
+}  // namespace qs::trace
