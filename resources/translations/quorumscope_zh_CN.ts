@@ -8208,22 +8208,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>它询问接收者接受过什么。</translation>
     </message>
     <message>
-        <source>%1↔%2</source>
-        <translation>%1↔%2</translation>
-    </message>
-    <message>
-        <source>%1→%2</source>
-        <translation>%1→%2</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>、</translation>
-    </message>
-    <message>
-        <source>%1 and others</source>
-        <translation>%1 等</translation>
-    </message>
-    <message>
         <source>A quorum has promised: %1 may propose a value once it hears from them.</source>
         <translation>承诺已达到法定人数：%1 收到后就可以提议一个值。</translation>
     </message>

@@ -100,20 +100,8 @@ private:
     }
     static QString inOrder() { return tr("What waited arrives in its old order, unless its connection was closed."); }
 
-    QString linkText() const { return linkText(m_c.links); }
-    /// Two opposite directions are joined in one double arrow.
-    QString linkText(const std::vector<Link>& all) const {
-        constexpr qsizetype Most = 4;
-        const std::set<Link> links(all.begin(), all.end());
-        QStringList out;
-        for (const auto& [from, to] : links) {
-            const bool both = links.contains({to, from});
-            if (both && to < from) continue;
-            out << (both ? tr("%1↔%2") : tr("%1→%2")).arg(nameOf(from, m_index.tables()), nameOf(to, m_index.tables()));
-        }
-        if (out.size() <= Most) return out.join(tr(", "));
-        return tr("%1 and others").arg(out.first(Most).join(tr(", ")));
-    }
+    int linkCount() const { return countLinks(m_c.links); }
+    QString linkText() const { return listLinks(m_c.links, m_index.tables()); }
 
     // --- Faults of nodes -------------------------------------------------------------------------------------------
 
@@ -165,7 +153,7 @@ private:
     std::vector<Link> disturbed() const { return disturbedLinks(m_c, m_index.shown()); }
     CaptionText oneOfSeveral() const {
         return {tr("One fault of a link is over"),
-                tr("Another one still stops or slows messages on %1.").arg(linkText(disturbed())),
+                tr("Another one still stops or slows messages on %1.").arg(listLinks(disturbed(), m_index.tables())),
                 {}};
     }
 
@@ -293,14 +281,6 @@ private:
         return own.size() < other.size() ? own : other;
     }
 
-    /// Number of the caption's links; both directions between two nodes count as one.
-    int linkCount() const {
-        std::set<Link> pairs;
-        for (const auto& [a, b] : m_c.links)
-            pairs.insert(a < b ? Link{a, b} : Link{b, a});
-        return static_cast<int>(pairs.size());
-    }
-
     CaptionText linksHealed() const {
         if (!disturbed().empty()) return oneOfSeveral();
         if (m_c.quorum) return {tr("Every link works again"), tr("What waited arrives in its old order."), standing()};
@@ -339,6 +319,28 @@ std::vector<Link> disturbedLinks(const Caption& caption, const Picture& picture)
                });
     });
     return out;
+}
+
+int countLinks(const std::vector<Link>& links) {
+    std::set<Link> pairs;
+    for (const auto& [a, b] : links)
+        pairs.insert(a < b ? Link{a, b} : Link{b, a});
+    return static_cast<int>(pairs.size());
+}
+
+QString listLinks(const std::vector<Link>& links, const trace::Tables& tables) {
+    constexpr qsizetype MaxListed = 4;
+    const std::set<Link> sorted(links.begin(), links.end());
+    QStringList out;
+    for (const auto& [from, to] : sorted) {
+        const bool both = sorted.contains({to, from});
+        if (both && to < from) continue;
+        const QString arrow =
+            both ? QCoreApplication::translate("Captions", "%1↔%2") : QCoreApplication::translate("Captions", "%1→%2");
+        out << arrow.arg(nameOf(from, tables), nameOf(to, tables));
+    }
+    const QString list = out.mid(0, MaxListed).join(QCoreApplication::translate("Captions", ", "));
+    return out.size() <= MaxListed ? list : QCoreApplication::translate("Captions", "%1 and others").arg(list);
 }
 
 CaptionText faultWordsOf(const Caption& caption, const TraceIndex& index) {

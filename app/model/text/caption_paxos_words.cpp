@@ -307,29 +307,8 @@ private:
         return isKept ? Ballot{} : last->first;
     }
 
-    /// The caption's links; two opposite directions are one.
-    std::set<Link> links() const {
-        std::set<Link> out;
-        for (const auto& [a, b] : m_c.links)
-            out.insert(a < b ? Link{a, b} : Link{b, a});
-        return out;
-    }
-
-    int linkCount() const { return static_cast<int>(links().size()); }
-
-    QString linkText() const {
-        constexpr qsizetype Most = 4;
-        const std::set<Link> all(m_c.links.begin(), m_c.links.end());
-        QStringList out;
-        for (const auto& [a, b] : links()) {
-            const bool there = all.contains({a, b});
-            const bool both = there && all.contains({b, a});
-            out << (both ? tr("%1↔%2") : tr("%1→%2"))
-                       .arg(nameOf(there ? a : b, m_tables), nameOf(there ? b : a, m_tables));
-        }
-        if (out.size() <= Most) return out.join(tr(", "));
-        return tr("%1 and others").arg(out.first(Most).join(tr(", ")));
-    }
+    int linkCount() const { return countLinks(m_c.links); }
+    QString linkText() const { return listLinks(m_c.links, m_tables); }
 
     const Caption& m_c;
     const TraceIndex& m_index;
