@@ -8,6 +8,7 @@
 #include "app/model/run/arrival.h"
 #include "app/model/state/role_timers.h"
 #include "app/model/store/text.h"
+#include "app/model/store/txn_words.h"
 
 namespace qs::app {
 
@@ -261,7 +262,7 @@ QString inboxWords(const InboxItem& item, const TraceIndex& index) {
     if (const auto* ballot = m.ballot()) return ballotWords(m.kind, *ballot, index.tables());
     QString out = latin(toString(m.kind));
     if (m.zxid() != Zxid{}) out += u' ' + QString::fromStdString(toString(m.zxid()));
-    if (m.txn()) out += u' ' + QString::fromStdString(tree::describe(index.tables().txn(m.txn())->body));
+    if (m.txn()) out += u' ' + TxnWords::describe(index.tables().txn(m.txn())->body);
     return out;
 }
 

@@ -4,6 +4,7 @@
 
 #include "engine/base/printable.h"
 #include "engine/trace/record/fields.h"
+#include "engine/trace/text/describe.h"
 
 namespace qs::campaign {
 
@@ -18,7 +19,7 @@ Json txnJson(trace::TxnRef ref, const trace::Tables& tables) {
             {"zxid", toString(txn.zxid)},
             {"previous", tables.previous(ref).index},
             {"session", toString(txn.session)},
-            {"what", tree::describe(txn.body)}};
+            {"what", trace::describeTxn(txn.body).english()}};
 }
 
 template <class T>

@@ -110,11 +110,6 @@ private:
     std::uint64_t m_hash = 0x51ca9e0dULL;
 };
 
-std::string bytesOf(const Data& data) {
-    if (!data) return "null";
-    return std::to_string(data.size()) + (data.size() == 1 ? " byte" : " bytes");
-}
-
 /// Bytes of memory that the body of a transaction, or a part of a multi, holds outside its own fields.
 template <class Body>
 std::size_t memoryOfFields(const Body& body) {
@@ -195,46 +190,6 @@ TxnBody bodyOf(TxnPart part) {
                           [](auto& p) -> TxnBody { return std::move(p); },
                       },
                       part);
-}
-
-namespace {
-
-/// Readable text for each kind of transaction and of part of a multi.
-struct Words {
-    static std::string describe(const CreateTxn& b) {
-        static constexpr const char* Suffix[] = {")", ", ephemeral)", ", container)", ", TTL)"};
-        return "create " + b.path + " (" + bytesOf(b.data) + Suffix[static_cast<std::size_t>(b.kind)];
-    }
-    static std::string describe(const DeleteTxn& b) { return (b.container ? "clean up " : "delete ") + b.path; }
-    static std::string describe(const SetDataTxn& b) {
-        return "set " + b.path + " (" + bytesOf(b.data) + ", version " + std::to_string(b.version) + ")";
-    }
-    static std::string describe(const SetAclTxn& b) {
-        return "set ACL of " + b.path + " (version " + std::to_string(b.version) + ")";
-    }
-    static std::string describe(const CheckTxn& b) { return "check " + b.path; }
-    static std::string describe(const MultiTxn& b) {
-        std::string out;
-        for (const TxnPart& part : b.parts)
-            out += (out.empty() ? "" : "; ") + std::visit([](const auto& p) { return describe(p); }, part);
-        return "multi [" + out + "]";
-    }
-    static std::string describe(const CreateSessionTxn& b) {
-        return "open session (" + std::to_string(b.timeoutMs) + " ms)";
-    }
-    static std::string describe(const CloseSessionTxn& b) {
-        const auto n = b.paths.size();
-        if (n == 0) return "close session";
-        return "close session (" + std::to_string(n) + (n == 1 ? " ephemeral)" : " ephemerals)");
-    }
-    static std::string describe(const ReconfigTxn& b) { return "reconfigure the ensemble (" + bytesOf(b.text) + ")"; }
-    static std::string describe(const ErrorTxn& b) { return "refused: " + toString(b.code); }
-};
-
-}  // namespace
-
-std::string describe(const TxnBody& body) {
-    return std::visit([](const auto& b) { return Words::describe(b); }, body);
 }
 
 std::string_view kindName(const TxnBody& body) {

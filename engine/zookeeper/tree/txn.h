@@ -140,8 +140,6 @@ std::uint64_t contentHash(const Txn& txn);
 /// Bytes of memory that the body holds outside its own fields.
 std::size_t memoryOf(const TxnBody& body);
 
-/// The transaction as one readable line: "create /a (3 bytes, ephemeral)", "refused: NoNode".
-std::string describe(const TxnBody& body);
 /// Name of the kind: "create", "delete", "setData", "setACL", "multi", "createSession", "closeSession", "error",
 /// "reconfig".
 std::string_view kindName(const TxnBody& body);

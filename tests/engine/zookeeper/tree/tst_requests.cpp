@@ -315,7 +315,6 @@ private slots:
         QVERIFY(contentHash(a) != contentHash(b));
         b.body = CreateTxn{"/x", Data(""), openAcl(), ZnodeKind::Persistent, 1};
         QVERIFY(contentHash(a) != contentHash(b));
-        QCOMPARE(describe(a.body), std::string("multi [create /x (0 bytes)]"));
     }
 };
 
