@@ -64,13 +64,11 @@ bool marks(const storage::FileOp& op) {
 /// Makes a directory, and its parents where they are missing. Also syncs the directory in which it stands, or a loss of
 /// power could take it with all its files. Does so even if the directory exists, because the process that made it may
 /// have died before its sync. Requires: an absolute path.
-void makeDirectory(const fs::path& path, std::error_code& error) {
+void makeDirectory(FileSystem& fileSystem, const fs::path& path, std::error_code& error) {
     const fs::path parent = path.parent_path();
-    if (!fs::is_directory(parent, error)) makeDirectory(parent, error);
+    if (!fs::is_directory(parent, error)) makeDirectory(fileSystem, parent, error);
     if (!error) fs::create_directory(path, error);
-    if (error || QS_MUTANT(NewDirectoryNotSynced)) return;
-    const Descriptor names(::open(parent.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (!names.ok() || ::fsync(names.get()) != 0) error.assign(errno, std::generic_category());
+    if (!error && !QS_MUTANT(NewDirectoryNotSynced)) error = fileSystem.syncDirectory(parent);
 }
 
 bool holdsLogs(const fs::path& directory) {
@@ -223,7 +221,8 @@ DataDirectory& DataDirectory::operator=(DataDirectory&&) noexcept = default;
 DataDirectory::~DataDirectory() = default;
 
 Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std::string& dataLogDir, bool forceSync,
-                                          std::uint64_t setAside, std::chrono::milliseconds patience) {
+                                          std::uint64_t setAside, std::chrono::milliseconds patience,
+                                          FileSystem& fileSystem) {
     auto out = std::make_unique<Open>();
     out->data = versionDirectory(dataDir);
     out->logs = dataLogDir.empty() ? out->data : versionDirectory(dataLogDir);
@@ -232,7 +231,7 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
     std::error_code error;
     if (auto problem = missLogs(out->data, out->logs)) return *problem;
     for (const fs::path& each : {out->data, out->logs}) {
-        makeDirectory(fs::absolute(each), error);
+        makeDirectory(fileSystem, fs::absolute(each), error);
         if (error) return Error{each.string(), "cannot be made: " + error.message()};
     }
     if (fs::equivalent(out->data, out->logs, error)) out->logs = out->data;  // two names of one directory

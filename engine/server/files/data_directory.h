@@ -9,6 +9,7 @@
 #include <string>
 
 #include "engine/base/result.h"
+#include "engine/server/files/file_system.h"
 #include "engine/server/storage/file_op.h"
 #include "engine/server/storage/recover.h"
 
@@ -26,9 +27,10 @@ public:
     /// end of a log, so that it grows in few steps. The reserve does not count in the file's size, but the last sector
     /// of a growing log may be filled up with zeros. `patience`: how long to wait for another server that uses the
     /// directory. Errors name the path: it cannot be made or read, another server still uses it, or the logs are
-    /// missing.
+    /// missing. `fileSystem` syncs the parents of the directories.
     static Result<DataDirectory> open(const std::string& dataDir, const std::string& dataLogDir, bool forceSync,
-                                      std::uint64_t setAside = 0, std::chrono::milliseconds patience = {});
+                                      std::uint64_t setAside = 0, std::chrono::milliseconds patience = {},
+                                      FileSystem& fileSystem = posixFileSystem());
     DataDirectory(DataDirectory&&) noexcept;
     DataDirectory& operator=(DataDirectory&&) noexcept;
     ~DataDirectory() override;

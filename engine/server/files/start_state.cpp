@@ -52,7 +52,8 @@ node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, 
     return out;
 }
 
-Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono::milliseconds patience) {
+Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono::milliseconds patience,
+                                    FileSystem& fileSystem) {
     for (const std::string& directory : {config.dataDir, config.dataLogDir}) {
         if (directory.empty()) continue;
         if (const auto unsafe = io::checkLinkOwners(versionDirectory(directory))) return *unsafe;
@@ -62,7 +63,8 @@ Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono
     }
     const std::string problem = BeforeAlone(config.dataDir, config.dataLogDir).finish();
     if (!problem.empty()) return Error{{}, problem};
-    return DataDirectory::open(config.dataDir, config.dataLogDir, config.forceSync, config.preAllocBytes, patience);
+    return DataDirectory::open(config.dataDir, config.dataLogDir, config.forceSync, config.preAllocBytes, patience,
+                               fileSystem);
 }
 
 Result<storage::Recovered> readDisk(const config::ZooConfig& config, DataDirectory& files, storage::Keep keep) {

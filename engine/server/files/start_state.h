@@ -14,9 +14,10 @@ namespace qs::host {
 /// clock, in ms since 1970.
 node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs);
 
-/// Opens the data directories. Completes a BeforeAlone::takeBack() that a crash has interrupted. `patience`: see
-/// DataDirectory::open(). Errors name the path.
-Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono::milliseconds patience);
+/// Opens the data directories. Completes a BeforeAlone::takeBack() that a crash has interrupted. See
+/// DataDirectory::open() for `patience` and `fileSystem`. Errors name the path.
+Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono::milliseconds patience,
+                                    FileSystem& fileSystem = posixFileSystem());
 
 /// Reads the disk and changes nothing there. For a member of an ensemble, DurableState::beforeAlone is filled in.
 /// Errors name the file.

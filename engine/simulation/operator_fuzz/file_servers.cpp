@@ -9,7 +9,6 @@
 #include "engine/server/files/ensemble_files.h"
 #include "engine/server/files/start_state.h"
 #include "engine/server/files/whole_file.h"
-#include "engine/simulation/operator_fuzz/synced_names.h"
 
 namespace qs::campaign {
 
@@ -31,6 +30,15 @@ Result<std::string> readText(const std::string& path) {
 void fix(const fs::path& file) {
     fs::create_directory(file.string() + ".tmp");
 }
+
+/// Records which directories are synced.
+struct RecordingFileSystem : host::FileSystem {
+    std::error_code syncDirectory(const fs::path& directory) override {
+        synced.insert(directory);
+        return {};
+    }
+    std::set<fs::path> synced;
+};
 
 }  // namespace
 
@@ -131,9 +139,9 @@ void FileServers::start(NodeId id, Start how) {
     const auto config = config::parseZooConfig(host::textOf(file), file, readText);
     if (!config) return m_reports.refused(s, config.error().message());
     const bool isNew = !fs::exists(s.disk());
-    const SyncedNames synced;
-    auto files = host::openDirectory(*config, {});
-    s.diskIsNamed = (s.diskIsNamed && !isNew) || synced.contains(s.folder / "data");
+    RecordingFileSystem fileSystem;
+    auto files = host::openDirectory(*config, {}, fileSystem);
+    s.diskIsNamed = (s.diskIsNamed && !isNew) || fileSystem.synced.contains(fs::absolute(s.folder / "data"));
     if (!files) return m_reports.refused(s, files.error().message());
     if (s.listIsFixed) fix(s.folder / "zoo.cfg");
     if (s.keepsNothing) fix(s.disk() / "zoo.cfg.kept");
