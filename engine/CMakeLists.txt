@@ -74,8 +74,8 @@ qs_module(simulation/model_check USES base zookeeper/tree trace/record protocols
           simulation/scenario LINKS nlohmann_json::nlohmann_json)
 qs_module(simulation/fuzz USES base zookeeper/tree zookeeper/codec trace/record trace/stream invariants
           simulation/simulator simulation/scenario)
-qs_module(simulation/operator_fuzz USES base zookeeper/codec zookeeper/config protocols/common server/replica
-          server/storage server/wire server/files server/net simulation/fuzz)
+qs_module(simulation/operator_fuzz USES base zookeeper/codec zookeeper/config protocols/common protocols/zab
+          server/replica server/storage server/wire server/files server/net simulation/fuzz)
 qs_module(simulation/cli USES base base/io trace/record trace/stream trace/text invariants server/replay
           simulation/scenario simulation/compare simulation/model_check simulation/fuzz simulation/operator_fuzz LINKS nlohmann_json::nlohmann_json)
 

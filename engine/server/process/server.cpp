@@ -102,6 +102,7 @@ Server::Server(asio::io_context& loop, const config::ZooConfig& config, const no
       m_speaker{replica.zab.self, replica.zab.ensemble ? replica.zab.ensemble->text : std::string()},
       m_members(replica.zab.self, config.ensemble),
       m_replica(replica, found.state, VirtualTime{}),
+      m_timers([this](TimerKind kind, VirtualTime time) { wakeAt(kind, time); }),
       m_clients(
           loop, m_config, [this](const node::Input& input) { feed(input); }, m_replica),
       m_turns(loop, longestHold(config),
@@ -119,8 +120,8 @@ Server::Server(asio::io_context& loop, const config::ZooConfig& config, const no
         const zab::EnsemblePtr& proposed = core.proposedEnsemble();
         m_members.follow(inForce->list, proposed ? &proposed->list : nullptr);
     }
-    for (Timer& each : m_timers)
-        each.timer = std::make_unique<asio::steady_timer>(loop);
+    for (auto& wakeUp : m_wakeUps)
+        wakeUp.emplace(loop);
     if (!config.isEnsemble()) return;
     ElectionLinks::Reports votes;
     votes.received = [this](NodeId from, const codec::ElectionNotification& n) {
@@ -300,11 +301,11 @@ void Server::carryOut(node::Effect& effect) {
             [&](zab::Persist& e) { order(std::move(e)); },
             [&](zab::SetTimer& e) {
                 if (m_recorder) m_recorder->timerSet(e);
-                setTimer(e);
+                m_timers.set(e.timer, now() + e.delay);
             },
             [&](zab::CancelTimer& e) {
                 if (m_recorder) m_recorder->timerCancelled(e.timer);
-                m_timers.at(static_cast<std::size_t>(e.timer)).due.reset();
+                m_timers.cancel(e.timer);
             },
             [&](zab::Dial& e) { m_quorum->dial(e.peer); },
             [&](zab::CloseConnection& e) {
@@ -398,28 +399,12 @@ void Server::saveSnapshotWhenDue() {
     m_disk->saveSnapshot(snapshot);
 }
 
-void Server::setTimer(const zab::SetTimer& set) {
-    Timer& timer = m_timers.at(static_cast<std::size_t>(set.timer));
-    timer.due = Clock::now() + std::chrono::microseconds(set.delay.us);
-    if (!timer.armed || *timer.armed > *timer.due) arm(set.timer);
-}
-
-void Server::arm(TimerKind kind) {
-    Timer& timer = m_timers.at(static_cast<std::size_t>(kind));
-    timer.armed = timer.due;
-    timer.timer->expires_at(*timer.due);
-    timer.timer->async_wait([this, kind](const asio::error_code& error) {
-        if (!error) onTimer(kind);
+void Server::wakeAt(TimerKind kind, VirtualTime time) {
+    asio::steady_timer& wakeUp = *m_wakeUps.at(static_cast<std::size_t>(kind));
+    wakeUp.expires_at(m_begin + std::chrono::microseconds(time.us));
+    wakeUp.async_wait([this, kind](const asio::error_code& error) {
+        if (!error && m_timers.expire(kind, now())) feed(zab::Input{zab::TimerFired{kind}});
     });
-}
-
-void Server::onTimer(TimerKind kind) {
-    Timer& timer = m_timers.at(static_cast<std::size_t>(kind));
-    timer.armed.reset();
-    if (!timer.due) return;
-    if (Clock::now() < *timer.due) return arm(kind);
-    timer.due.reset();
-    feed(zab::Input{zab::TimerFired{kind}});
 }
 
 /// Keeps a copy of the disk before the leader's snapshot replaces data that differs from the leader's: the leader may

@@ -14,6 +14,7 @@
 #include "engine/server/net/election_links.h"
 #include "engine/server/net/members.h"
 #include "engine/server/net/quorum_links.h"
+#include "engine/server/net/replica_timers.h"
 #include "engine/server/net/socket_transport.h"
 #include "engine/server/net/turns.h"
 #include "engine/server/process/commit_stops.h"
@@ -63,7 +64,6 @@ public:
     std::optional<zab::StartAgain::With> startsAgain() const { return m_startsAgain; }
 
 private:
-    static constexpr std::size_t Timers = static_cast<std::size_t>(TimerKind::ReadOnlyWait) + 1;
     using Clock = std::chrono::steady_clock;
 
     Server(asio::io_context& loop, const config::ZooConfig& config, const node::ReplicaConfig& replica,
@@ -82,9 +82,7 @@ private:
     void onDurable(std::uint64_t id);
     bool reportDurable();
     bool doChores();
-    void setTimer(const zab::SetTimer& timer);
-    void arm(TimerKind timer);
-    void onTimer(TimerKind timer);
+    void wakeAt(TimerKind kind, VirtualTime time);
     void keepOtherData();
     void noteStatus();
     void flushSoon();
@@ -93,14 +91,6 @@ private:
     void saveSnapshotWhenDue();
     void fail(const std::string& why);
     VirtualTime now() const;
-
-    /// A timer of the replica. Most are set again long before they are due, so the loop's timer keeps running and `due`
-    /// is checked when it fires.
-    struct Timer {
-        std::unique_ptr<asio::steady_timer> timer;
-        std::optional<Clock::time_point> due;    ///< time at which the replica's timer fires; nullopt: not set
-        std::optional<Clock::time_point> armed;  ///< time at which the loop's timer fires; nullopt: not running
-    };
 
     asio::io_context& m_loop;
     Readiness& m_readiness;
@@ -111,7 +101,8 @@ private:
     wire::Speaker m_speaker;
     Members m_members;
     node::Replica m_replica;
-    std::array<Timer, Timers> m_timers;
+    ReplicaTimers m_timers;
+    std::array<std::optional<asio::steady_timer>, ReplicaTimers::Count> m_wakeUps;
     ClientLinks m_clients;
     Turns m_turns;
     LinkFaults m_faults;

@@ -4,7 +4,6 @@
 
 #include "engine/base/printable.h"
 #include "engine/simulation/fuzz/meta_checks.h"
-#include "engine/simulation/operator_fuzz/operators_run.h"
 
 namespace qs::campaign {
 

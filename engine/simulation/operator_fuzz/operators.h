@@ -1,6 +1,6 @@
 // Random campaigns of what operators do with servers: data directories that are moved, exchanged and restored, servers
 // that run alone for a while, reconfigurations whose files cannot be written; between crashes, cut links and power
-// failures. The servers run on real files (file_servers.h). Seeds are independent of each other.
+// failures. The servers run on real files (file_server.h). Seeds are independent of each other.
 #pragma once
 
 #include <array>

@@ -50,17 +50,17 @@ bool ServedHistory::holdsAll(const FileServer& s, Promise promise) {
         if (++lost == 1) first = path + " of " + toString(zxid);
     }
     if (lost == 0) return true;
-    broken(promise, "server " + toString(s.id) + " lacks " + std::to_string(lost) + " of " +
+    broken(promise, "server " + toString(s.id()) + " lacks " + std::to_string(lost) + " of " +
                         std::to_string(m_owed.size()) + " committed writes, first " + first);
     return false;
 }
 
 void ServedHistory::observe(const FileServer& s, const trace::Emitted& emitted) {
     const trace::Event& event = emitted.event;
-    Member& member = m_members[s.id];
+    Member& member = m_members[s.id()];
     if (const auto* applied = std::get_if<trace::Applied>(&event)) {
-        const Served served{tree::contentHash(*emitted.txn), applied->digest, s.id};
-        m_hash = mixHash(m_hash ^ served.content, applied->digest + s.id.value);
+        const Served served{tree::contentHash(*emitted.txn), applied->digest, s.id()};
+        m_hash = mixHash(m_hash ^ served.content, applied->digest + s.id().value);
         if (member.serves) {
             serve(applied->zxid, served);
         } else {

@@ -10,8 +10,8 @@ using host::Transport;
 /// One end of a connection. The system takes flushed bytes at once, so only gathered ones are unsent.
 class VoteNetwork::End : public host::Connection, public std::enable_shared_from_this<End> {
 public:
-    End(const Surroundings& around, NodeId own, NodeId other, std::uint16_t ownPort, std::uint16_t port)
-        : self(own), peer(other), m_around(around), m_ownPort(ownPort), m_port(port) {}
+    End(Scheduler& scheduler, NodeId own, NodeId other, std::uint16_t ownPort, std::uint16_t port)
+        : self(own), peer(other), m_scheduler(scheduler), m_ownPort(ownPort), m_port(port) {}
     void join(const std::shared_ptr<End>& other) { m_other = other; }
 
     void start(OnBytes onBytes, OnEnd onEnd) override {
@@ -61,8 +61,8 @@ public:
 private:
     /// `bytes`: empty stands for the end of the connection.
     void send(std::string bytes) {
-        m_arrives = std::max(m_arrives, m_around.now() + m_around.way());
-        m_around.later(m_arrives - m_around.now(), [to = m_other, bytes = std::move(bytes)] {
+        m_arrives = std::max(m_arrives, m_scheduler.now() + m_scheduler.networkLatency());
+        m_scheduler.later(m_arrives - m_scheduler.now(), [to = m_other, bytes = std::move(bytes)] {
             if (const auto end = to.lock()) end->receive(bytes);
         });
     }
@@ -73,7 +73,7 @@ private:
         if (onBytes) onBytes(bytes);
     }
 
-    const Surroundings& m_around;
+    Scheduler& m_scheduler;
     std::weak_ptr<End> m_other;
     std::string m_address = "h";
     std::uint16_t m_ownPort;
@@ -97,18 +97,18 @@ public:
         return at.host + ':' + std::to_string(at.port);
     }
     Pending dial(const config::HostPort& to, OnConnection onDone) override {
-        return soon(m_network.m_around.way(),
+        return soon(m_network.m_scheduler.networkLatency(),
                     [this, port = to.port, onDone = std::move(onDone)] { m_network.connect(m_self, port, onDone); });
     }
     Pending after(std::chrono::milliseconds pause, std::function<void()> then) override {
         return soon(VirtualTime::ofMs(pause.count()), std::move(then));
     }
-    std::chrono::microseconds now() const override { return std::chrono::microseconds(m_network.m_around.now().us); }
+    std::chrono::microseconds now() const override { return std::chrono::microseconds(m_network.m_scheduler.now().us); }
 
 private:
     Pending soon(VirtualTime delay, std::function<void()> then) {
         auto pending = std::make_shared<std::function<void()>>(std::move(then));
-        m_network.m_around.later(delay, [waits = std::weak_ptr(pending)] {
+        m_network.m_scheduler.later(delay, [waits = std::weak_ptr(pending)] {
             if (const auto left = waits.lock()) (*left)();
         });
         return pending;
@@ -124,11 +124,11 @@ std::unique_ptr<Transport> VoteNetwork::portOf(NodeId server) {
 
 void VoteNetwork::connect(NodeId from, std::uint16_t port, const Transport::OnConnection& onDone) {
     const auto it = m_listening.find(port);
-    if (it == m_listening.end() || m_around.isCut(from, it->second.server)) return onDone(nullptr);
+    if (it == m_listening.end() || m_isCut(from, it->second.server)) return onDone(nullptr);
     const Listening to = it->second;
     const std::uint16_t own = ++m_lastPort;
-    const auto dialled = std::make_shared<End>(m_around, from, to.server, own, port);
-    const auto accepted = std::make_shared<End>(m_around, to.server, from, port, own);
+    const auto dialled = std::make_shared<End>(m_scheduler, from, to.server, own, port);
+    const auto accepted = std::make_shared<End>(m_scheduler, to.server, from, port, own);
     dialled->join(accepted);
     accepted->join(dialled);
     std::erase_if(m_ends, [](const auto& each) { return each.expired(); });

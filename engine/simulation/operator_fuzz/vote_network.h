@@ -6,20 +6,15 @@
 #include <vector>
 
 #include "engine/base/ids.h"
-#include "engine/base/virtual_time.h"
 #include "engine/server/net/transport.h"
+#include "engine/simulation/operator_fuzz/scheduler.h"
 
 namespace qs::campaign {
 
 class VoteNetwork {
 public:
-    struct Surroundings {
-        std::function<VirtualTime()> now;
-        std::function<void(VirtualTime delay, std::function<void()>)> later;
-        std::function<VirtualTime()> way;  ///< draws the time that bytes take from one server to another
-        std::function<bool(NodeId, NodeId)> isCut;
-    };
-    explicit VoteNetwork(Surroundings around) : m_around(std::move(around)) {}
+    VoteNetwork(Scheduler& scheduler, std::function<bool(NodeId, NodeId)> isCut)
+        : m_scheduler(scheduler), m_isCut(std::move(isCut)) {}
 
     /// The network as a new process of the server sees it. Requires: the server's last process has ended.
     std::unique_ptr<host::Transport> portOf(NodeId server);
@@ -37,7 +32,8 @@ private:
     };
     void connect(NodeId from, std::uint16_t port, const host::Transport::OnConnection& onDone);
 
-    const Surroundings m_around;
+    Scheduler& m_scheduler;
+    const std::function<bool(NodeId, NodeId)> m_isCut;
     std::map<std::uint16_t, Listening> m_listening;  ///< by port, because all servers have the same host
     std::vector<std::weak_ptr<End>> m_ends;
     std::uint16_t m_lastPort = 0;

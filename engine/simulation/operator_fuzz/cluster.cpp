@@ -1,0 +1,110 @@
+#include "engine/simulation/operator_fuzz/cluster.h"
+
+#include <unistd.h>
+
+#include <cstdlib>
+
+namespace qs::campaign {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr std::uint8_t ServerCount = 5;
+
+FileServer::Settings randomSettings(Rng& rng) {
+    FileServer::Settings settings;
+    const std::int64_t members = rng.chance(2, 3) ? 3 : rng.between(2, ServerCount);
+    for (std::uint8_t id = 1; id <= members; ++id)
+        settings.members.insert(NodeId{id});
+    settings.window = static_cast<std::size_t>(rng.between(8, 60));
+    settings.snapCount = static_cast<std::size_t>(rng.between(15, 120));
+    return settings;
+}
+
+}  // namespace
+
+ScratchFolder::ScratchFolder() {
+    const fs::path memory = "/dev/shm";
+    const fs::path parent = ::access(memory.c_str(), W_OK) == 0 ? memory : fs::temp_directory_path();
+    std::string name = (parent / "quorumscope-operators-XXXXXX").string();
+    QS_CHECK(::mkdtemp(name.data()) != nullptr);
+    m_path = name;
+}
+
+ScratchFolder::~ScratchFolder() {
+    std::error_code ignored;
+    fs::remove_all(m_path, ignored);
+}
+
+Cluster::Cluster(Rng& rng, FileServer::Observer& observer, OperatorsSeed& result, bool keepLog)
+    : m_rng(rng),
+      m_result(result),
+      m_keepLog(keepLog),
+      m_settings(randomSettings(rng)),
+      m_scheduler(rng.fork()),
+      m_network(m_scheduler, {[this](NodeId id, zab::Input input) { at(id).feed(std::move(input)); },
+                              [this](NodeId id) { return at(id).acceptsLearners(); }}) {
+    for (NodeId id{1}; id.value <= ServerCount; ++id.value)
+        m_servers.try_emplace(id, id, m_folder.path() / toString(id), m_settings, m_scheduler, m_network, observer);
+}
+
+FileServer* Cluster::leader() {
+    FileServer* out = nullptr;
+    for (auto& [id, s] : m_servers)
+        if (s.isServing() && s.peer().leading() && (!out || s.peer().epoch() > out->peer().epoch())) out = &s;
+    return out;
+}
+
+NodeId Cluster::randomServer() {
+    return NodeId{static_cast<std::uint8_t>(m_rng.between(1, ServerCount))};
+}
+
+void Cluster::after(std::int64_t minMs, std::int64_t maxMs, std::function<void()> task) {
+    m_scheduler.later(VirtualTime{m_rng.between(minMs * 1000, maxMs * 1000)}, std::move(task));
+}
+
+void Cluster::startSoon(NodeId id, std::int64_t maxMs) {
+    after(0, maxMs, [this, id] {
+        if (!at(id).isRunning() && !m_reserved.contains(id)) at(id).start();
+    });
+}
+
+void Cluster::startAll(std::int64_t maxMs) {
+    for (const auto& [id, s] : m_servers)
+        if (!s.isRunning()) startSoon(id, maxMs);
+}
+
+void Cluster::isolate(NodeId id) {
+    for (const auto& [other, s] : m_servers)
+        m_network.cut(id, other);
+}
+
+void Cluster::losePower() {
+    record(Act::PowerFailed, "power fails everywhere");
+    for (auto& [id, s] : m_servers)
+        s.losePower();
+}
+
+void Cluster::write(NodeId id, const std::string& prefix) {
+    const std::string path = uniquePath(prefix);
+    at(id).send(tree::CreateRequest{path, tree::Data(prefix), *tree::openAcl()}, path);
+}
+
+void Cluster::log(const std::string& text) {
+    if (m_keepLog) m_result.log.push_back(toString(m_scheduler.now()) + "  " + text);
+}
+
+void Cluster::record(Act act, const std::string& text) {
+    ++m_result.acts[static_cast<std::size_t>(act)];
+    log(text);
+}
+
+std::string Cluster::withRelativePaths(std::string text) const {
+    const std::string folder = m_folder.path().string() + "/";
+    for (std::size_t at = text.find(folder); at != std::string::npos; at = text.find(folder))
+        text.erase(at, folder.size());
+    return text;
+}
+
+}  // namespace qs::campaign

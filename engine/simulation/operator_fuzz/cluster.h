@@ -1,0 +1,69 @@
+// The five servers of one operator fuzzer run, with their network, their temporary directory and the run's log.
+#pragma once
+
+#include "engine/simulation/operator_fuzz/file_server.h"
+#include "engine/simulation/operator_fuzz/operators.h"
+
+namespace qs::campaign {
+
+/// A temporary directory, in memory if possible. The destructor removes it with its contents.
+class ScratchFolder {
+public:
+    ScratchFolder();
+    ~ScratchFolder();
+    ScratchFolder(const ScratchFolder&) = delete;
+    ScratchFolder& operator=(const ScratchFolder&) = delete;
+    const std::filesystem::path& path() const { return m_path; }
+
+private:
+    std::filesystem::path m_path;
+};
+
+class Cluster {
+public:
+    /// Draws the settings from `rng`, which also makes all later random choices. All servers are down at first.
+    /// Actions are counted in `result`, and logged there if `keepLog` is set.
+    Cluster(Rng& rng, FileServer::Observer& observer, OperatorsSeed& result, bool keepLog);
+
+    Scheduler& scheduler() { return m_scheduler; }
+    PeerNetwork& network() { return m_network; }
+    std::map<NodeId, FileServer>& servers() { return m_servers; }
+    FileServer& at(NodeId id) { return m_servers.at(id); }
+    const NodeSet& initialMembers() const { return m_settings.members; }
+    /// Returns the serving leader with the highest epoch, or null if there is none.
+    FileServer* leader();
+    NodeId randomServer();
+
+    /// Schedules a task after a random delay.
+    void after(std::int64_t minMs, std::int64_t maxMs, std::function<void()> task);
+    /// Starts a server after a random delay, unless it is running or reserved by then.
+    void startSoon(NodeId id, std::int64_t maxMs);
+    void startAll(std::int64_t maxMs);
+    /// The servers that only the current operator action may start or crash.
+    NodeSet& reserved() { return m_reserved; }
+    void isolate(NodeId id);
+    void losePower();
+    std::string uniquePath(const std::string& prefix) { return "/" + prefix + std::to_string(++m_paths); }
+    /// Sends a request to create a new persistent znode.
+    void write(NodeId id, const std::string& prefix);
+
+    void log(const std::string& text);
+    /// Counts and logs an action.
+    void record(Act act, const std::string& text);
+    /// Removes the name of the temporary directory, which differs between runs, from a message.
+    std::string withRelativePaths(std::string text) const;
+
+private:
+    Rng& m_rng;
+    OperatorsSeed& m_result;
+    const bool m_keepLog;
+    const ScratchFolder m_folder;
+    const FileServer::Settings m_settings;
+    Scheduler m_scheduler;
+    PeerNetwork m_network;
+    std::map<NodeId, FileServer> m_servers;
+    NodeSet m_reserved;
+    int m_paths = 0;
+};
+
+}  // namespace qs::campaign

@@ -1,0 +1,404 @@
+#include "engine/simulation/operator_fuzz/file_server.h"
+
+#include <fstream>
+#include <sstream>
+#include <utility>
+
+#include "engine/base/overload.h"
+#include "engine/protocols/common/outbox.h"
+#include "engine/server/files/before_alone.h"
+#include "engine/server/files/ensemble_files.h"
+#include "engine/server/files/start_state.h"
+#include "engine/server/files/whole_file.h"
+#include "engine/server/net/election_links.h"
+#include "engine/server/net/replica_timers.h"
+#include "engine/server/storage/memory_files.h"
+#include "engine/server/wire/peer_packets.h"
+
+namespace qs::campaign {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr std::int64_t WallMs = 1'700'000'000'000;  ///< the wall clock at virtual time 0
+/// The maximum interval between the votes of a LOOKING server. ZooKeeper's default is longer than a whole run.
+constexpr VirtualTime VoteInterval = VirtualTime::ofMs(1000);
+constexpr std::int32_t SessionMs = 600'000;  ///< long enough that no session expires during a run
+constexpr std::int64_t MaxWriteMs = 15;
+
+Result<std::string> readText(const std::string& path) {
+    return host::textOf(path);
+}
+
+/// Records which directories are synced.
+struct RecordingFileSystem : host::FileSystem {
+    std::error_code syncDirectory(const fs::path& directory) override {
+        synced.insert(directory);
+        return {};
+    }
+    std::set<fs::path> synced;
+};
+
+}  // namespace
+
+struct FileServer::Process {
+    /// The connection of the server's only client.
+    struct Client {
+        ConnectionId connection;  ///< unset while disconnected
+        codec::FrameReader replies;
+        bool hasConnectResponse = false;
+        std::int32_t lastXid = 0;
+        std::map<std::int32_t, std::string> createdPaths;  ///< by xid, for pending requests
+    };
+    /// The election connections, and the objects that they refer to.
+    struct Election {
+        wire::Speaker speaker;
+        host::Members members;
+        std::unique_ptr<host::Transport> port;
+        host::LinkFaults faults = {};  ///< always empty, because PeerNetwork injects the faults
+        std::unique_ptr<host::ElectionLinks> links = {};
+    };
+
+    /// Executes the first `count` file operations.
+    void write(const storage::Steps& steps, std::size_t count = SIZE_MAX) {
+        for (std::size_t i = 0; i < std::min(count, steps.size()); ++i) {
+            const std::string problem = files.carryOut(steps[i].op);
+            QS_CHECK(problem.empty());
+        }
+    }
+    storage::Steps snapshotSteps() { return store.roll(*replica.peer().core().snapshotNow()); }
+
+    Mode mode;
+    config::ZooConfig config;
+    host::DataDirectory files;
+    storage::Store store;
+    std::size_t sinceSnapshot = 0;
+    node::Replica replica;
+    host::ReplicaTimers timers;
+    bool isExiting = false;  ///< the replica receives no more inputs
+    std::vector<zab::Persist> pendingWrites = {};
+    bool isWriteScheduled = false;
+    machine::Outbox<zab::PeerMessage> outbox = {};
+    Client client = {};
+    std::optional<Election> election = {};  ///< nullopt for a standalone server
+};
+
+FileServer::FileServer(NodeId id, fs::path folder, const Settings& settings, Scheduler& scheduler, PeerNetwork& network,
+                       Observer& observer)
+    : m_id(id),
+      m_folder(std::move(folder)),
+      m_settings(settings),
+      m_scheduler(scheduler),
+      m_network(network),
+      m_observer(observer) {
+    fs::create_directories(m_folder / "data");
+    std::ofstream(m_folder / "zoo.cfg") << configText(Mode::Member);
+    std::ofstream(m_folder / "alone.cfg") << configText(Mode::Standalone);
+}
+
+FileServer::~FileServer() {
+    terminate();
+}
+
+bool FileServer::isStandalone() const {
+    return m_process && m_process->mode == Mode::Standalone;
+}
+
+bool FileServer::isServing() const {
+    return m_process && !isStandalone() && !m_process->isExiting && peer().serving();
+}
+
+bool FileServer::acceptsLearners() const {
+    return m_process && !isStandalone() && m_process->replica.acceptsLearners();
+}
+
+const zab::Peer& FileServer::peer() const {
+    return m_process->replica.peer();
+}
+
+bool FileServer::hasPendingWrites() const {
+    return !m_process->pendingWrites.empty();
+}
+
+// --- Configuration -------------------------------------------------------------------------------------------------
+
+config::ServerLine FileServer::lineOf(NodeId id, bool observer) {
+    const auto port = static_cast<std::uint16_t>(100 * id.value);
+    return {id, {"h", port}, {"h", static_cast<std::uint16_t>(port + 1)}, observer, {}};
+}
+
+std::string FileServer::configText(Mode mode) const {
+    std::ostringstream out;
+    out << "tickTime=100\ninitLimit=20\nsyncLimit=4\nmaxSessionTimeout=" << SessionMs << "\nclientPort=2181\n"
+        << "forceSync=no\npreAllocSize=0\nsnapCount=" << m_settings.snapCount << "\nskipACL=yes\n"
+        << "jute.maxbuffer=" << PeerNetwork::MaxTxnBytes / 2 << "\ndataDir=" << (m_folder / "data").string() << "\n";
+    if (mode == Mode::Standalone) return out.str();
+    out << "reconfigEnabled=true\nstandaloneEnabled=false\n";
+    NodeSet known = m_settings.members;
+    known.insert(m_id);
+    for (const NodeId n : known.nodes())
+        out << "server." << toString(n) << "=h:" << 100 * n.value << ":" << 100 * n.value + 1 << "\n";
+    return out.str();
+}
+
+/// A directory with the name of the temporary file makes host::replaceFile() fail, even for root.
+void FileServer::makeConfigReadOnly() {
+    fs::create_directory(m_folder / "zoo.cfg.tmp");
+}
+
+void FileServer::setFallbackConfigReadOnly(bool readOnly) {
+    m_fallbackConfigIsReadOnly = readOnly;
+    std::error_code ignored;
+    if (!readOnly) fs::remove(disk() / "zoo.cfg.kept.tmp", ignored);
+    if (readOnly && m_process) fs::create_directory(disk() / "zoo.cfg.kept.tmp");
+}
+
+void FileServer::saveConfiguration(const zab::EnsembleChanged& ensemble) {
+    Process& p = *m_process;
+    p.election->members.follow(ensemble.inForce->list, ensemble.proposed ? &ensemble.proposed->list : nullptr);
+    p.election->links->heedEnsemble(ensemble.inForce);
+    m_observer.onConfiguration(*ensemble.inForce);
+    if (ensemble.proposed) m_observer.onConfiguration(*ensemble.proposed);
+    if (host::saveEnsemble(p.config, m_id, ensemble).empty()) return;
+    if (!host::keepEnsemble(p.config, *ensemble.inForce).empty()) return exitAfterStep(std::nullopt);
+    m_observer.onConfigSavedInDataDir(*this);
+}
+
+// --- Process -------------------------------------------------------------------------------------------------------
+
+void FileServer::start(Mode mode) {
+    QS_CHECK(!m_process);
+    ++m_starts;
+    const bool standalone = mode == Mode::Standalone;
+    const std::string file = (m_folder / (standalone ? "alone.cfg" : "zoo.cfg")).string();
+    const auto config = config::parseZooConfig(host::textOf(file), file, readText);
+    if (!config) return m_observer.onStartFailed(*this, config.error().message());
+    if (!fs::exists(disk())) m_diskEntryIsSynced = false;
+    RecordingFileSystem fileSystem;
+    auto opened = host::openDirectory(*config, {}, fileSystem);
+    if (fileSystem.synced.contains(fs::absolute(m_folder / "data"))) m_diskEntryIsSynced = true;
+    if (!opened) return m_observer.onStartFailed(*this, opened.error().message());
+    if (m_fallbackConfigIsReadOnly) fs::create_directory(disk() / "zoo.cfg.kept.tmp");
+
+    node::ReplicaConfig replica = host::replicaConfig(*config, standalone ? NodeId{1} : m_id, WallMs);
+    replica.zab.committedWindow = m_settings.window;
+    replica.zab.maxNotificationInterval = VoteInterval;
+    if (!standalone) replica.zab.newEnsembleId = m_scheduler.rng().next() | 1U;
+    const storage::Keep keep = mode == Mode::WholeLog ? storage::Keep{} : storage::Keep{m_settings.window};
+    host::DataDirectory files = std::move(opened).value();
+    auto recovered = host::readDisk(*config, files, keep);
+    if (!recovered) return m_observer.onStartFailed(*this, recovered.error().message());
+    storage::Recovered found = std::move(recovered).value();
+    const std::string problem = host::settleDisk(*config, files, found);
+    if (!problem.empty()) return m_observer.onStartFailed(*this, problem);
+
+    const auto wakeAt = [this](TimerKind kind, VirtualTime time) {
+        later(time - m_scheduler.now(), [this, kind] {
+            if (m_process->timers.expire(kind, m_scheduler.now())) feed(zab::Input{zab::TimerFired{kind}});
+        });
+    };
+    m_process.reset(new Process{mode, *config, std::move(files), std::move(found.store), found.sinceSnapshot,
+                                node::Replica(replica, found.state, m_scheduler.now()), host::ReplicaTimers(wakeAt)});
+    if (!standalone) openElectionPort(replica.zab.ensemble);
+    node::Effects effects;
+    m_process->replica.start(effects);
+    execute(effects);
+}
+
+void FileServer::openElectionPort(const zab::EnsemblePtr& ensemble) {
+    // An operator who starts a server that was removed from the ensemble adds the server to its zoo.cfg.
+    config::ServerList list = m_process->config.ensemble;
+    list.servers.emplace(m_id, lineOf(m_id, false));
+    m_process->election =
+        Process::Election{{m_id, ensemble->text}, host::Members(m_id, list), m_network.electionPort(m_id)};
+    Process::Election& e = *m_process->election;
+    const zab::EnsemblePtr& proposed = peer().core().proposedEnsemble();
+    e.members.follow(peer().core().ensemble()->list, proposed ? &proposed->list : nullptr);
+    host::ElectionLinks::Reports reports;
+    reports.received = [this](NodeId from, const codec::ElectionNotification& n) {
+        if (const auto vote = wire::decodeVote(n)) feed(zab::Input{zab::Received{from, 0, *vote}});
+    };
+    reports.unreachable = [this](NodeId other) { feed(zab::Input{zab::Unreachable{other}}); };
+    reports.connected = [](NodeId, auto) {};
+    reports.sent = [](NodeId, const zab::Notification&, bool) { return std::uint64_t{0}; };
+    reports.left = [](std::uint64_t) {};
+    reports.lost = [](std::uint64_t, trace::DropReason) {};
+    e.links =
+        std::make_unique<host::ElectionLinks>(*e.port, m_process->config, e.speaker, e.members, e.faults, reports);
+    QS_CHECK(e.links->listen().empty());
+}
+
+void FileServer::later(VirtualTime delay, std::function<void()> task) {
+    m_scheduler.later(delay, [this, starts = m_starts, task = std::move(task)] {
+        if (m_process && m_starts == starts) task();
+    });
+}
+
+void FileServer::feed(const node::Input& input) {
+    if (!m_process || m_process->isExiting) return;
+    node::Effects effects;
+    m_process->replica.step(input, m_scheduler.now(), effects);
+    execute(effects);
+}
+
+void FileServer::execute(node::Effects& effects) {
+    Process& p = *m_process;
+    const auto handlers = overload{
+        [&](zab::Send& e) { p.outbox.send(std::move(e), [this](const zab::Send& message) { transmit(message); }); },
+        [&](zab::Persist& e) {
+            if (std::holds_alternative<zab::AppendTxn>(e.op)) ++p.sinceSnapshot;
+            p.pendingWrites.push_back(std::move(e));
+        },
+        [&](const zab::SetTimer& e) { p.timers.set(e.timer, m_scheduler.now() + e.delay); },
+        [&](const zab::CancelTimer& e) { p.timers.cancel(e.timer); },
+        [&](const zab::Dial& e) {
+            later(m_scheduler.networkLatency(), [this, e] { m_network.connect(m_id, e.peer); });
+        },
+        [&](const zab::CloseConnection& e) {
+            p.outbox.onClosed(e.peer, e.connection);
+            m_network.close(e.connection, m_id);
+        },
+        [&](const zab::Emit& e) { m_observer.onEvent(*this, e.what); },
+        [&](const zab::StartAgain& e) { exitAfterStep(e.with); },
+        [&](const zab::EnsembleChanged& e) { saveConfiguration(e); },
+        [&](const node::ClientSend& e) { onReply(e.bytes); },
+        [&](const node::ClientClose&) { p.client = {}; },
+        [](const node::AskSurroundings&) {},
+    };
+    for (node::Effect& effect : effects)
+        std::visit(handlers, effect);
+    scheduleWrite();
+}
+
+void FileServer::transmit(const zab::Send& message) {
+    const auto* vote = std::get_if<zab::Notification>(&message.message);
+    if (vote) return m_process->election->links->send(message.to, *vote);
+    m_network.send(m_id, message);
+}
+
+/// Ends the process after the current step. If `restart` is set, starts a new process with that history.
+void FileServer::exitAfterStep(std::optional<zab::StartAgain::With> restart) {
+    if (std::exchange(m_process->isExiting, true)) return;
+    later({}, [this, restart] {
+        const config::ZooConfig config = m_process->config;
+        crash();
+        m_observer.onExited(*this, restart);
+        if (!restart) return;
+        if (*restart == zab::StartAgain::With::WholeHistory) return start(Mode::WholeLog);
+        const std::string problem = host::BeforeAlone(config.dataDir, config.dataLogDir).takeBack();
+        if (!problem.empty()) return m_observer.onStartFailed(*this, problem);
+        start();
+    });
+}
+
+/// Ends the process without any further file operation.
+void FileServer::terminate() {
+    m_network.disconnect(m_id);
+    m_process.reset();
+}
+
+// --- Disk ----------------------------------------------------------------------------------------------------------
+
+void FileServer::scheduleWrite() {
+    Process& p = *m_process;
+    if (p.pendingWrites.empty() || std::exchange(p.isWriteScheduled, true)) return;
+    later(m_scheduler.randomDelay(MaxWriteMs), [this, &p] {
+        if (p.isExiting) return;
+        p.isWriteScheduled = false;
+        const std::vector<zab::Persist> batch = std::exchange(p.pendingWrites, {});
+        p.write(p.store.write(batch));
+        p.outbox.onPersisted(batch.back().id, [this](const zab::Send& message) { transmit(message); });
+        feed(zab::Input{zab::Persisted{batch.back().id}});
+        if (p.isExiting || !p.replica.serving() || hasPendingWrites() || p.sinceSnapshot < p.config.snapCount) return;
+        p.sinceSnapshot = 0;
+        p.write(p.snapshotSteps());
+    });
+}
+
+/// Returns the file operations of the pending writes. A serving replica may also be about to save a snapshot.
+storage::Steps FileServer::pendingSteps() {
+    storage::Steps steps = m_process->store.write(m_process->pendingWrites);
+    if (m_process->replica.serving() && m_scheduler.rng().chance(1, 4)) {
+        const storage::Steps snapshot = m_process->snapshotSteps();
+        steps.insert(steps.end(), snapshot.begin(), snapshot.end());
+    }
+    return steps;
+}
+
+void FileServer::crash() {
+    if (!m_process) return;
+    storage::Steps steps = pendingSteps();
+    std::size_t done = m_scheduler.rng().below(steps.size() + 1);
+    if (auto* append = done < steps.size() ? std::get_if<storage::Append>(&steps[done].op) : nullptr) {
+        append->bytes.resize(m_scheduler.rng().below(append->bytes.size() + 1));  // a torn write
+        ++done;
+    }
+    m_process->write(steps, done);
+    terminate();
+}
+
+void FileServer::losePower() {
+    if (m_process) losePendingSteps();
+    if (m_diskEntryIsSynced || !fs::exists(disk()) || m_scheduler.rng().chance(1, 2)) return;
+    fs::remove_all(disk());
+    m_observer.onUnsyncedDataLost(*this);
+}
+
+/// Ends the process during its pending file operations. storage::MemoryFiles decides what remains on the disk.
+void FileServer::losePendingSteps() {
+    const storage::Steps steps = pendingSteps();
+    const std::size_t done = m_scheduler.rng().below(steps.size() + 1);
+    storage::MemoryFiles model;
+    const std::vector<std::string> names = m_process->files.names().value();
+    for (const std::string& name : names) {
+        model.carryOut(storage::Create{name});
+        model.overwrite(name, host::textOf(disk() / name));
+    }
+    model.carryOut(storage::SyncDirectory{});
+    for (std::size_t i = 0; i < done; ++i)
+        model.carryOut(steps[i].op);
+    m_process->write(steps, done);
+    const storage::Files written = model.read();
+    model.losePower(m_scheduler.rng());
+    const storage::Files remaining = model.read();
+    terminate();
+    if (remaining == written) return;
+    for (const auto& [name, bytes] : written)
+        if (!remaining.contains(name)) fs::remove(disk() / name);
+    for (const auto& [name, bytes] : remaining)
+        std::ofstream(disk() / name, std::ios::binary) << bytes;
+    m_observer.onUnsyncedDataLost(*this);
+}
+
+// --- Client --------------------------------------------------------------------------------------------------------
+
+void FileServer::send(const codec::Request& request, const std::string& createdPath) {
+    if (!m_process || m_process->isExiting) return;
+    Process::Client& client = m_process->client;
+    if (!client.connection) {
+        client.connection = ConnectionId{++m_lastClient};
+        feed(node::ClientOpened{client.connection});
+        codec::ConnectRequest hello;
+        hello.timeoutMs = SessionMs;
+        feed(node::ClientReceived{client.connection, codec::encodeConnectRequest(hello)});
+    }
+    if (!client.connection) return;  // The server is not serving and has closed the connection.
+    const std::int32_t xid = ++client.lastXid;
+    if (!createdPath.empty()) client.createdPaths[xid] = createdPath;
+    feed(node::ClientReceived{client.connection, codec::encodeRequest(xid, request)});
+}
+
+void FileServer::onReply(const std::string& bytes) {
+    Process::Client& client = m_process->client;
+    client.replies.feed(bytes);
+    while (const auto payload = client.replies.next()) {
+        if (!std::exchange(client.hasConnectResponse, true)) continue;
+        const auto header = codec::decodeReplyHeader(*payload);
+        if (!header) continue;
+        const auto path = client.createdPaths.extract(header->xid);
+        if (path && header->error == tree::ErrorCode::Ok) m_observer.onAcknowledged(*this, path.mapped(), header->zxid);
+    }
+}
+
+}  // namespace qs::campaign

@@ -1,0 +1,110 @@
+// A server that runs in virtual time on real files. It reads and writes zoo.cfg and its data directory through the same
+// functions as a server process (engine/server/files). The network, the clock and its client are simulated.
+//
+// A crash or a power failure can occur between any two file operations on the log and the snapshots. A crash keeps
+// everything that was written. A power failure loses any part of what the process had not synced.
+#pragma once
+
+#include <filesystem>
+#include <functional>
+#include <memory>
+
+#include "engine/server/replica/replica.h"
+#include "engine/server/storage/store.h"
+#include "engine/simulation/operator_fuzz/peer_network.h"
+#include "engine/zookeeper/config/server_list.h"
+
+namespace qs::campaign {
+
+class FileServer {
+public:
+    /// WholeLog is the same as Member, but the server reads its whole log into memory.
+    enum class Mode : std::uint8_t { Member, WholeLog, Standalone };
+    struct Settings {
+        NodeSet members;         ///< the initial voters; any other server adds itself to its own zoo.cfg
+        std::size_t window = 0;  ///< Config::committedWindow, and the length of the log that a start reads
+        std::size_t snapCount = 0;
+    };
+    class Observer {
+    public:
+        virtual ~Observer() = default;
+        virtual void onEvent(const FileServer& server, const trace::Emitted& emitted) = 0;
+        /// The server's client received a successful reply to the creation of `path`.
+        virtual void onAcknowledged(const FileServer& server, const std::string& path, Zxid zxid) = 0;
+        virtual void onStartFailed(const FileServer& server, const std::string& error) = 0;
+        /// The process exited to restart with another history, or (nullopt) because it cannot save its configuration.
+        virtual void onExited(const FileServer& server, std::optional<zab::StartAgain::With> restart) = 0;
+        virtual void onConfiguration(const zab::Ensemble& ensemble) = 0;
+        /// The server saved its configuration in the data directory, because zoo.cfg is read-only.
+        virtual void onConfigSavedInDataDir(const FileServer& server) = 0;
+        virtual void onUnsyncedDataLost(const FileServer& server) = 0;
+    };
+
+    /// Returns a server's entry in the server list.
+    static config::ServerLine lineOf(NodeId id, bool observer);
+
+    /// Creates `folder` with the configuration files. The server is down at first.
+    FileServer(NodeId id, std::filesystem::path folder, const Settings& settings, Scheduler& scheduler,
+               PeerNetwork& network, Observer& observer);
+    ~FileServer();
+
+    NodeId id() const { return m_id; }
+    const std::filesystem::path& folder() const { return m_folder; }
+    std::filesystem::path disk() const { return m_folder / "data" / "version-2"; }
+    std::uint32_t starts() const { return m_starts; }
+    bool isRunning() const { return m_process != nullptr; }
+    bool isStandalone() const;
+    /// Returns true if the server is serving as a member of the ensemble.
+    bool isServing() const;
+    bool acceptsLearners() const;
+    // These two require a running server.
+    const zab::Peer& peer() const;
+    bool hasPendingWrites() const;
+
+    /// Starts a process. The server must be down.
+    void start(Mode mode = Mode::Member);
+    /// Kills the process, if there is one, after a random number of its pending file operations.
+    void crash();
+    /// Kills the process, if there is one, and discards a random part of the unsynced data.
+    void losePower();
+    /// Makes every future replacement of zoo.cfg fail.
+    void makeConfigReadOnly();
+    /// Controls whether saving the configuration in the data directory fails.
+    void setFallbackConfigReadOnly(bool readOnly);
+    /// Passes an input to the replica, unless the server is down.
+    void feed(const node::Input& input);
+    /// Sends a request from the server's client, unless the server is down. `createdPath` names the persistent znode
+    /// that the request creates, if any.
+    void send(const codec::Request& request, const std::string& createdPath = {});
+
+private:
+    struct Process;
+
+    std::string configText(Mode mode) const;
+    /// Schedules a task that is dropped if the current process ends first.
+    void later(VirtualTime delay, std::function<void()> task);
+    void openElectionPort(const zab::EnsemblePtr& ensemble);
+    void execute(node::Effects& effects);
+    void transmit(const zab::Send& message);
+    void onReply(const std::string& bytes);
+    void saveConfiguration(const zab::EnsembleChanged& ensemble);
+    void exitAfterStep(std::optional<zab::StartAgain::With> restart);
+    void terminate();
+    void scheduleWrite();
+    storage::Steps pendingSteps();
+    void losePendingSteps();
+
+    const NodeId m_id;
+    const std::filesystem::path m_folder;
+    const Settings m_settings;
+    Scheduler& m_scheduler;
+    PeerNetwork& m_network;
+    Observer& m_observer;
+    bool m_fallbackConfigIsReadOnly = false;
+    bool m_diskEntryIsSynced = false;  ///< the directory entry of disk() survives a power failure
+    std::uint32_t m_starts = 0;
+    std::uint32_t m_lastClient = 0;
+    std::unique_ptr<Process> m_process;  ///< null while the server is down
+};
+
+}  // namespace qs::campaign

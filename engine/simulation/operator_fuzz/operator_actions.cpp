@@ -1,0 +1,456 @@
+#include "engine/simulation/operator_fuzz/operator_actions.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/server/files/start_state.h"
+#include "engine/server/files/whole_file.h"
+#include "engine/server/storage/names.h"
+#include "engine/simulation/operator_fuzz/made_disk.h"
+#include "engine/zookeeper/codec/txn_log.h"
+
+namespace qs::campaign {
+
+namespace fs = std::filesystem;
+
+void OperatorActions::startRandomAction() {
+    if (std::exchange(m_busy, true)) return;
+    switch (m_rng.below(12)) {
+        case 0:
+        case 1:
+            return runStandalone();
+        case 2:
+            // A disk without an ensemble id, such as Apache ZooKeeper's, is recognized only by its later epochs. It is
+            // safe only while a quorum of the other servers keeps serving.
+            return m_rng.chance(2, 3) ? insertForeignDisk(true) : whenIdle([this] { insertForeignDisk(false); });
+        case 3:
+            return exchangeDisks();
+        case 4:
+        case 5:
+            return restoreBackup();
+        case 6:
+            return removeLog();
+        case 7:
+            return sendOversizedTxn();
+        case 8:
+        case 9:
+            return reconfigureAndRevert();
+        default:
+            return reconfigure();
+    }
+}
+
+void OperatorActions::finish() {
+    m_busy = false;
+    m_suppressesFaults = false;
+    m_cluster.reserved() = {};
+}
+
+/// Returns true if all servers follow one leader, have the same history on disk and have no pending work.
+bool OperatorActions::isIdle() {
+    const FileServer* leader = m_cluster.leader();
+    if (!leader || leader->peer().core().proposedEnsemble()) return false;
+    const zab::Core& core = leader->peer().core();
+    return std::ranges::all_of(m_cluster.servers(), [&](const auto& each) {
+        const FileServer& s = each.second;
+        if (!s.isServing() || s.peer().leader() != leader->id() || s.hasPendingWrites()) return false;
+        const zab::Core& own = s.peer().core();
+        return own.allDurable() && own.history().lastZxid() == core.appliedZxid() &&
+               own.acceptedEpoch() == core.acceptedEpoch() && own.currentEpoch() == core.currentEpoch() &&
+               own.ensemble()->version() == core.ensemble()->version();
+    });
+}
+
+void OperatorActions::await(std::function<bool()> ready, std::function<void()> then) {
+    const VirtualTime until = m_cluster.scheduler().now() + VirtualTime::ofMs(5000);
+    const auto look = std::make_shared<std::function<void()>>();
+    *look = [this, until, ready = std::move(ready), then = std::move(then), again = std::weak_ptr(look)] {
+        if (ready()) return then();
+        if (m_cluster.scheduler().now() > until) return finish();
+        m_cluster.scheduler().later(VirtualTime::ofMs(3), [look = again.lock()] { (*look)(); });
+    };
+    m_cluster.scheduler().later({}, [look] { (*look)(); });
+}
+
+void OperatorActions::whenIdle(std::function<void()> then) {
+    m_suppressesFaults = true;
+    m_cluster.network().heal();
+    m_cluster.startAll(100);
+    await([this] { return isIdle(); }, std::move(then));
+}
+
+void OperatorActions::onConfiguration(const Membership& membership) {
+    if (std::ranges::find(m_configurations, membership) == m_configurations.end())
+        m_configurations.push_back(membership);
+}
+
+// --- Standalone servers --------------------------------------------------------------------------------------------
+
+void OperatorActions::startStandalone(NodeId id, int times, std::function<void()> then) {
+    m_cluster.at(id).start(FileServer::Mode::Standalone);
+    const std::int64_t writes = m_rng.chance(1, 3) ? 0 : m_rng.between(1, 12);
+    for (std::int64_t i = 0; i < writes; ++i)
+        m_cluster.after(70, 300, [this, id] {
+            if (m_cluster.at(id).isStandalone()) m_cluster.write(id, "alone");
+        });
+    m_cluster.after(50, 400, [this, id, times, then = std::move(then)] {
+        m_cluster.at(id).crash();
+        if (times <= 1) return then();
+        startStandalone(id, times - 1, then);
+    });
+}
+
+void OperatorActions::runStandalone() {
+    const bool dark = m_rng.chance(1, 3);
+    const NodeId id = m_cluster.randomServer();
+    if (dark) {
+        m_cluster.losePower();
+        m_suppressesFaults = true;
+        for (const auto& [other, s] : m_cluster.servers())
+            m_cluster.reserved().insert(other);
+    }
+    m_cluster.reserved().insert(id);
+    m_cluster.at(id).crash();
+    m_cluster.log("server " + toString(id) + " runs alone");
+    startStandalone(id, static_cast<int>(m_rng.between(1, 3)), [this, id, dark] {
+        m_cluster.record(dark ? Act::RanAloneInTheDark : Act::RanAlone,
+                         "server " + toString(id) + " is a member again");
+        finish();
+        if (dark) return m_cluster.startAll(m_rng.chance(1, 2) ? 10 : 2000);
+        m_cluster.startSoon(id, 500);
+    });
+}
+
+// --- Disks that move -----------------------------------------------------------------------------------------------
+
+/// Returns true if the disks of all other servers have an agreed ensemble id. A server without one could elect a leader
+/// together with a foreign disk.
+bool OperatorActions::othersHaveEnsembleId(NodeId id) {
+    return std::ranges::all_of(m_cluster.servers(), [id](const auto& each) {
+        return each.first == id || host::textOf(each.second.disk() / storage::EnsembleIdName).ends_with(" 1");
+    });
+}
+
+/// Returns true if a quorum without this server is serving.
+bool OperatorActions::othersServe(NodeId id) {
+    const FileServer* leader = m_cluster.leader();
+    NodeSet others;
+    for (const auto& [other, s] : m_cluster.servers())
+        if (other != id) others.insert(other);
+    return leader && leader->id() != id && leader->peer().core().isQuorum(others);
+}
+
+void OperatorActions::insertForeignDisk(bool hasEnsembleId) {
+    const NodeId id = m_cluster.randomServer();
+    if (isQuorumAlone(id) || !(hasEnsembleId ? othersHaveEnsembleId(id) : othersServe(id))) return finish();
+    const FileServer* leader = m_cluster.leader();
+    const std::uint32_t now = leader ? leader->peer().epoch().value : 3;
+    MadeDisk other;
+    other.name = "other" + std::to_string(++m_foreignDisks) + "-";
+    other.epochs = static_cast<int>(m_rng.between(1, 3));
+    other.txnsAnEpoch = static_cast<int>(m_rng.between(4, 60));
+    if (hasEnsembleId) other.ensemble = m_rng.next() | 1U;
+    const bool earlier = hasEnsembleId && m_rng.chance(1, 2);
+    other.first = Epoch{earlier ? 1 : now + static_cast<std::uint32_t>(m_rng.between(1, 4))};
+    const fs::path disk = m_cluster.at(id).disk();
+    const fs::path own = disk.parent_path() / "own";
+    m_cluster.reserved().insert(id);
+    m_cluster.at(id).crash();
+    fs::rename(disk, own);
+    makeDisk(disk, other);
+    m_cluster.record(Act::Stranger, "server " + toString(id) + " gets a disk of another ensemble, from epoch " +
+                                        toString(other.first) + " on");
+    m_cluster.at(id).start();
+    m_cluster.after(100, 4000, [this, id, disk, own] {
+        m_cluster.at(id).crash();
+        fs::remove_all(disk);
+        fs::rename(own, disk);
+        m_cluster.record(Act::OwnDiskBack, "server " + toString(id) + " gets its own disk back");
+        finish();
+        m_cluster.startSoon(id, 500);
+    });
+}
+
+/// Returns true if the two servers have the same role in every known configuration.
+bool OperatorActions::areInterchangeable(NodeId a, NodeId b) const {
+    return m_cluster.initialMembers().contains(a) && m_cluster.initialMembers().contains(b) &&
+           std::ranges::all_of(m_configurations, [&](const auto& each) {
+               return each.voters.contains(a) == each.voters.contains(b) &&
+                      each.observers.contains(a) == each.observers.contains(b);
+           });
+}
+
+/// Stops all servers first. A leader that kept running would count the acks of one disk twice.
+void OperatorActions::exchangeDisks() {
+    const NodeId a = m_cluster.randomServer();
+    const NodeId b = m_cluster.randomServer();
+    if (a == b || !areInterchangeable(a, b)) return finish();
+    m_cluster.losePower();
+    const fs::path first = m_cluster.at(a).disk();
+    const fs::path second = m_cluster.at(b).disk();
+    if (fs::exists(first) && fs::exists(second)) {
+        const fs::path between = first.string() + ".between";
+        fs::rename(first, between);
+        fs::rename(second, first);
+        fs::rename(between, second);
+        m_cluster.record(Act::Exchange, "servers " + toString(a) + " and " + toString(b) + " exchange their disks");
+    }
+    finish();
+    m_cluster.startAll(2000);
+}
+
+/// Returns true if the server is a quorum by itself in any configuration that a backup could contain.
+bool OperatorActions::isQuorumAlone(NodeId id) const {
+    NodeSet only;
+    only.insert(id);
+    return std::ranges::any_of(m_configurations, [&](const Membership& each) { return each.isQuorum(only); });
+}
+
+/// Restores a server's backup, or takes one if there is none. All other servers must be idle and hold the data that the
+/// restored disk loses (see outside_faults.h).
+void OperatorActions::restoreBackup() {
+    const NodeId id = m_cluster.randomServer();
+    const fs::path copy = m_cluster.at(id).folder() / "copy";
+    const fs::path disk = m_cluster.at(id).disk();
+    if (!m_backups.contains(id)) {
+        m_cluster.at(id).crash();
+        if (fs::exists(disk)) {
+            fs::copy(disk, copy, fs::copy_options::recursive);
+            m_backups.insert(id);
+            m_cluster.log("server " + toString(id) + ": its disk is copied");
+        }
+        finish();
+        return m_cluster.startSoon(id, 500);
+    }
+    whenIdle([this, id, copy, disk] {
+        if (isQuorumAlone(id)) return finish();
+        m_cluster.at(id).crash();
+        fs::remove_all(disk);
+        fs::rename(copy, disk);
+        m_backups.erase(id);
+        m_cluster.record(Act::Backup, "server " + toString(id) + " gets an earlier copy of its disk");
+        finish();
+        m_cluster.startSoon(id, 500);
+    });
+}
+
+namespace {
+
+struct End {
+    Zxid last;
+    std::uint64_t digest = 0;
+    bool operator==(const End&) const = default;
+};
+
+/// Copies `disk` to `place` without the file `without`, and returns the end of the history that is recovered from it.
+Result<End> endOf(const fs::path& disk, const std::string& without, const fs::path& place) {
+    config::ZooConfig config;
+    config.forceSync = false;
+    config.preAllocBytes = 0;
+    config.dataDir = place.string();
+    fs::remove_all(place);
+    fs::create_directory(place);
+    fs::copy(disk, host::versionDirectory(config.dataDir), fs::copy_options::recursive);
+    if (!without.empty()) fs::remove(host::versionDirectory(config.dataDir) / without);
+    auto files = host::openDirectory(config, {});
+    if (!files) return files.error();
+    host::DataDirectory directory = std::move(files).value();
+    const auto found = host::readDisk(config, directory, {});
+    if (!found) return found.error();
+    const zab::History& history = found->state.history;
+    tree::Tree tree = history.base().tree;
+    for (std::size_t i = 0; i < history.log().size(); ++i)
+        tree.apply(*history.log()[i]);
+    return End{history.lastZxid(), tree.digest()};
+}
+
+/// Returns true if the log identifies the preceding transaction. After a crash or a power failure, a new log may have a
+/// missing or partial header.
+bool namesPreviousTxn(const fs::path& log) {
+    const std::string bytes = host::textOf(log);
+    const auto content = codec::readLog(bytes, true);
+    return !content || !content->records.empty() ||
+           (content->validBytes > 0 && bytes[codec::LogHeaderBytes - 1] != '\0');
+}
+
+}  // namespace
+
+/// Recovers from a copy of a disk that lacks one log. The newest log is never removed, because no file refers to it.
+void OperatorActions::removeLog() {
+    FileServer& s = m_cluster.at(m_cluster.randomServer());
+    s.crash();
+    const fs::path copy = s.folder() / "without";
+    std::vector<std::pair<Zxid, std::string>> logs;
+    for (const auto& entry : fs::directory_iterator(s.disk())) {
+        const std::string name = entry.path().filename().string();
+        const auto first = storage::zxidOf(name, storage::LogPrefix);
+        if (first && namesPreviousTxn(entry.path())) logs.emplace_back(*first, name);
+    }
+    std::ranges::sort(logs);
+    if (logs.size() > 1) {
+        const std::string& gone = logs[m_rng.below(logs.size() - 1)].second;
+        const auto rest = endOf(s.disk(), gone, copy);
+        m_cluster.record(Act::LogRemoved, "server " + toString(s.id()) + " lacks " + gone + ": " +
+                                              (rest ? "it reads up to " + toString(rest->last)
+                                                    : m_cluster.withRelativePaths(rest.error().message())));
+        m_history.exercised(Promise::Noticed);
+        if (rest && !(endOf(s.disk(), {}, copy).value() == *rest))
+            m_history.broken(Promise::Noticed,
+                             "without " + gone + " server " + toString(s.id()) + " reads another history");
+    }
+    finish();
+    m_cluster.startSoon(s.id(), 500);
+}
+
+// --- Configurations ------------------------------------------------------------------------------------------------
+
+Membership OperatorActions::randomMembership() {
+    Membership out;
+    while (out.voters.empty()) {
+        for (const auto& [id, s] : m_cluster.servers()) {
+            const std::uint64_t place = m_rng.below(10);
+            out.voters.erase(id);
+            out.observers.erase(id);
+            if (place < 6) out.voters.insert(id);
+            if (place >= 8) out.observers.insert(id);
+        }
+    }
+    return out;
+}
+
+void OperatorActions::requestMembership(const Membership& members) {
+    FileServer* leader = m_cluster.leader();
+    if (!leader) return;
+    config::ServerList list;
+    for (const NodeId n : members.all().nodes())
+        list.servers[n] = FileServer::lineOf(n, members.observers.contains(n));
+    tree::ReconfigRequest request;
+    request.newMembers = tree::Data(list.text());
+    leader->send(request);
+}
+
+void OperatorActions::reconfigure() {
+    requestMembership(randomMembership());
+    m_cluster.after(20, 300, [this] { finish(); });
+}
+
+/// Moves the ensemble to other servers and back. Power fails while the second reconfiguration is uncommitted, and
+/// perhaps logged only by the original servers. Some servers cannot save any configuration.
+void OperatorActions::reconfigureAndRevert() {
+    whenIdle([this] {
+        const NodeId pivot = m_cluster.leader()->id();
+        const Membership here = m_cluster.at(pivot).peer().core().membership();
+        Membership there;
+        for (auto& [id, s] : m_cluster.servers()) {
+            if (m_rng.chance(1, 6)) {
+                s.makeConfigReadOnly();
+                s.setFallbackConfigReadOnly(true);
+            }
+            if (!here.voters.contains(id)) there.voters.insert(id);
+        }
+        there.voters.insert(m_rng.chance(2, 3) ? pivot : m_cluster.randomServer());
+        requestMembership(there);
+        const auto mayReturn = [this, here, there] {
+            const FileServer* leader = m_cluster.leader();
+            if (!leader || !leader->peer().proposes() || !(leader->peer().core().membership() == there)) return false;
+            NodeSet synced = leader->peer().asLeader()->syncedFollowers();
+            synced.insert(leader->id());
+            return here.isQuorum(synced);
+        };
+        const auto isOnItsWay = [this] {
+            const FileServer* leader = m_cluster.leader();
+            return leader && leader->peer().core().proposedEnsemble();
+        };
+        const auto fail = [this, here, there] {
+            m_cluster.record(Act::ThereAndBack, "on the way to an earlier configuration");
+            m_cluster.losePower();
+            m_cluster.network().heal();
+            restartSeparately(here.voters.intersect(there.voters));
+        };
+        await(mayReturn, [this, here, there, pivot, isOnItsWay, fail] {
+            requestMembership(here);
+            await(isOnItsWay, [this, here, there, pivot, fail] {
+                if (m_rng.chance(1, 2)) {
+                    for (const NodeId id : there.voters.without(here.voters).nodes())
+                        m_cluster.network().cut(pivot, id);
+                }
+                m_cluster.after(1, 40, fail);
+            });
+        });
+    });
+}
+
+/// Restarts the servers after a power failure. The servers in `shared` belong to both configurations. They usually
+/// start last, so that the other servers could form two ensembles.
+void OperatorActions::restartSeparately(const NodeSet& shared) {
+    m_suppressesFaults = false;
+    const bool late = m_rng.chance(2, 3);
+    for (const auto& [id, s] : m_cluster.servers()) {
+        if (late && shared.contains(id)) m_cluster.reserved().insert(id);
+        m_cluster.startSoon(id, 500);
+    }
+    m_cluster.after(1000, 4000, [this] {
+        for (auto& [id, s] : m_cluster.servers())
+            s.setFallbackConfigReadOnly(false);
+        finish();
+        m_cluster.startAll(500);
+    });
+}
+
+// --- Load ----------------------------------------------------------------------------------------------------------
+
+/// Sends small requests that produce large transactions.
+void OperatorActions::sendOversizedTxn() {
+    const NodeId id = m_cluster.randomServer();
+    if (!m_cluster.at(id).isServing()) return finish();
+    if (m_rng.chance(1, 2)) {
+        const std::string tail(200, 'e');
+        for (int i = 0; i < 14; ++i) {
+            tree::CreateRequest request{m_cluster.uniquePath("e") + tail, {}, *tree::openAcl()};
+            request.flags = static_cast<std::int32_t>(tree::CreateMode::Ephemeral);
+            m_cluster.at(id).send(request);
+        }
+        m_cluster.at(id).send(tree::CloseSessionRequest{});
+        m_cluster.record(Act::LongTxn, "a session with a long list of ephemerals ends");
+    } else {
+        for (int i = 0; i < 10; ++i)
+            m_cluster.at(id).send(codec::AuthRequest{0, "digest", tree::Data("user" + std::to_string(i) + ":secret")});
+        tree::MultiRequest request;
+        for (int i = 0; i < 10; ++i)
+            request.parts.push_back(tree::CreateRequest{m_cluster.uniquePath("m"), {}, {{tree::AllPerms, "auth", ""}}});
+        m_cluster.at(id).send(request);
+        m_cluster.record(Act::LongTxn, "a multi asks for long access lists");
+    }
+    m_cluster.after(20, 300, [this] { finish(); });
+}
+
+void OperatorActions::isolateNextLeader() {
+    m_busy = true;
+    whenIdle([this] {
+        const NodeId id = m_cluster.leader()->id();
+        m_cluster.isolate(id);
+        for (int i = 0; i < 150; ++i)
+            m_cluster.write(id, "vain");
+        m_cluster.log("server " + toString(id) + " gets writes that nobody else has");
+        m_cluster.after(50, 100, [this, id] {
+            for (auto& [other, s] : m_cluster.servers())
+                s.crash();
+            m_cluster.network().heal();
+            m_leaderToIsolate = id;
+            m_cluster.startAll(10);
+            m_cluster.after(2000, 4000, [this] { finish(); });
+        });
+    });
+}
+
+void OperatorActions::onSynchronizing(NodeId leader) {
+    if (leader != m_leaderToIsolate) return;
+    cancelIsolation();
+    m_cluster.scheduler().later({}, [this, leader] {
+        m_cluster.record(Act::LedInVain,
+                         "server " + toString(leader) + " is cut off while it synchronises its learners");
+        m_cluster.isolate(leader);
+    });
+}
+
+}  // namespace qs::campaign
