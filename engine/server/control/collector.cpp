@@ -233,7 +233,7 @@ void Collector::tell(Run& run) {
         const auto ordered = m_ending.extract(expired->session);
         if (ordered && m_journal.cause() == 0) m_journal.setCause(seqOf(m_runs.at(Outside), ordered.mapped()));
     }
-    std::visit([&](auto& e) { trace::fields(rename, e); }, record.event);
+    trace::visitFields(record.event, rename);
     run.seqs.push_back(write(run, record));
     if (hears) hears->heard = run.seqs.back();
 }

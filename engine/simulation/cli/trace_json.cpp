@@ -53,8 +53,7 @@ std::string toJsonLines(const trace::Batch& batch, const trace::Tables& tables) 
         Json line = {{"seq", r.seq}, {"us", r.at.us}, {"cause", r.cause}, {"node", r.node.byte()}};
         line["event"] = std::string(trace::eventName(r.event));
         trace::Event event = r.event;
-        const auto put = [&](const char* name, const auto& field) { line[name] = value(field, tables); };
-        std::visit([&](auto& e) { trace::fields(put, e); }, event);
+        trace::visitFields(event, [&](const char* name, const auto& field) { line[name] = value(field, tables); });
         out += printableJson(line) + "\n";
     }
     return out;

@@ -4,6 +4,7 @@
 
 #include "engine/base/ids.h"
 #include "engine/trace/command/command.h"
+#include "engine/trace/record/field_list.h"
 #include "engine/trace/record/refs.h"
 
 namespace qs::trace {
@@ -16,6 +17,7 @@ struct SessionNamed {
     SessionId session;
     command::Recipe recipe;
 };
+QS_FIELDS(SessionNamed, client, session, recipe);
 /// Clients of this program run the recipe at `path` in this way from here on. The fields that another recipe has are as
 /// at first.
 struct RecipeChanged {
@@ -26,12 +28,14 @@ struct RecipeChanged {
     bool hasFence;          ///< Lock: the file of the holder refuses a token below the highest one that it has seen
     std::uint32_t each;     ///< Names: names that each client takes
 };
+QS_FIELDS(RecipeChanged, recipe, path, clients, wakesAll, hasFence, each);
 /// The client takes the lock for its own, or itself for the leader, from here on, whether or not the ensemble agrees.
 struct LockBelieved {
     TextRef client;
     command::Recipe recipe;  ///< Lock or Election
     Zxid token;  ///< czxid of the znode by which the client holds the lock; 0: the client does not hold it any more
 };
+QS_FIELDS(LockBelieved, client, recipe, token);
 /// The client takes this for true from here on. Registry: the names of the services, joined by blanks. Config: the
 /// value. Names: the path of a znode that it has got as a name.
 struct ClientLearned {
@@ -39,6 +43,7 @@ struct ClientLearned {
     command::Recipe recipe;
     TextRef what;
 };
+QS_FIELDS(ClientLearned, client, recipe, what);
 /// The client writes to the file that the lock protects.
 struct FileWritten {
     TextRef client;
@@ -46,11 +51,13 @@ struct FileWritten {
     Zxid highest;  ///< highest token that the file had seen before; 0: none
     bool refused;  ///< the fence kept the write out
 };
+QS_FIELDS(FileWritten, client, token, highest, refused);
 /// The process of the client was frozen, goes on, or was killed.
 struct ClientChanged {
     TextRef client;
     ClientState state;
 };
+QS_FIELDS(ClientChanged, client, state);
 /// From here on bytes between the client and the nodes `cutFrom` (NodeSet bits) wait, and those between it and the
 /// others take `delay` longer, in each direction. `client`: name of a client of this program or of an outside one.
 struct ClientLinkChanged {
@@ -58,5 +65,6 @@ struct ClientLinkChanged {
     std::uint64_t cutFrom;
     VirtualTime delay;
 };
+QS_FIELDS(ClientLinkChanged, client, cutFrom, delay);
 
 }  // namespace qs::trace

@@ -19,6 +19,7 @@
 #include "engine/base/timer_kind.h"
 #include "engine/base/virtual_time.h"
 #include "engine/trace/command/command.h"
+#include "engine/trace/record/field_list.h"
 #include "engine/trace/record/recipe_events.h"
 #include "engine/trace/record/store_events.h"
 #include "engine/zookeeper/tree/txn.h"
@@ -70,21 +71,27 @@ struct CommandIssued {
     CommandSource source;
     TextRef text;
 };
+QS_FIELDS(CommandIssued, source, text);
 struct NodeStarted {
     std::uint32_t incarnation;
 };
+QS_FIELDS(NodeStarted, incarnation);
 struct NodeKilled {
     std::uint32_t incarnation;
     bool power = false;  ///< power failure of the whole computer: peers and clients see no connection closed
 };
+QS_FIELDS(NodeKilled, incarnation, power);
 struct NodeFrozen {};
+QS_FIELDS(NodeFrozen);
 struct NodeThawed {};
+QS_FIELDS(NodeThawed);
 /// The direction `from` -> `to` of a link was cut or healed. A cut direction holds its bytes until it is healed.
 struct LinkChanged {
     NodeId from;
     NodeId to;
     LinkState state;
 };
+QS_FIELDS(LinkChanged, from, to, state);
 
 /// Content of a Notification.
 struct SentVote {
@@ -94,6 +101,7 @@ struct SentVote {
     Role senderRole;
     NodeId voteFor;  ///< leader voted for; no node: the sender is an observer and only asks for votes
 };
+QS_FIELDS(SentVote, zxid, epoch, round, senderRole, voteFor);
 /// Content of a packet on a ZAB quorum connection.
 struct SentPacket {
     Zxid zxid;
@@ -103,6 +111,7 @@ struct SentPacket {
     std::uint32_t touches;  ///< PING: number of sessions touched
     TxnRef txn;             ///< PROPOSAL, INFORM: transaction in the packet
 };
+QS_FIELDS(SentPacket, zxid, epoch, touches, txn);
 /// Content of a message of Paxos.
 struct SentBallot {
     Ballot ballot;  ///< no ballot: ASK, or ACCEPTED from an acceptor that has accepted nothing
@@ -113,6 +122,7 @@ struct SentBallot {
     bool isFaulty;    ///< PROMISE: the acceptor cannot read what it has accepted, so the promise does not count
     bool asksBallot;  ///< ASK: the learner asks a proposer for a ballot, not an acceptor for its vote
 };
+QS_FIELDS(SentBallot, ballot, other, value, isFaulty, asksBallot);
 struct MessageSent {
     NodeId to;
     Channel channel;
@@ -136,17 +146,20 @@ struct MessageSent {
     /// Transaction in the message; 0: none.
     TxnRef txn() const { return packet() ? packet()->txn : version() ? version()->txn : TxnRef{}; }
 };
+QS_FIELDS(MessageSent, to, channel, kind, opensSession, connection, expectedAt, content);
 /// Gives the message empty content of the type that messages of its kind have, unless it has content of that type.
 void setContentFor(MessageSent& message);
 /// A cut or a hold stopped a message in flight. The message waits for a MessageReleased or a MessageDropped.
 struct MessageHeld {
     std::uint64_t sent;
 };
+QS_FIELDS(MessageHeld, sent);
 /// A held or waiting message travels on, or a message in flight gets another time of arrival.
 struct MessageReleased {
     std::uint64_t sent;
     VirtualTime expectedAt;
 };
+QS_FIELDS(MessageReleased, sent, expectedAt);
 /// The node received the message whose MessageSent record is `sent`; that record is also the cause.
 struct MessageReceived {
     std::uint64_t sent;
@@ -154,36 +167,43 @@ struct MessageReceived {
     MessageKind kind;
     Channel channel;
 };
+QS_FIELDS(MessageReceived, sent, from, kind, channel);
 struct MessageDropped {
     std::uint64_t sent;
     DropReason reason;
     Channel channel = Channel::Quorum;
 };
+QS_FIELDS(MessageDropped, sent, reason, channel);
 
 struct ConnectionOpened {
     NodeId peer;
     Channel channel;
     std::uint32_t connection;
 };
+QS_FIELDS(ConnectionOpened, peer, channel, connection);
 struct ConnectionClosed {
     NodeId peer;
     Channel channel;
     std::uint32_t connection;
 };
+QS_FIELDS(ConnectionClosed, peer, channel, connection);
 
 struct TimerSet {
     TimerKind timer;
     VirtualTime due;
 };
+QS_FIELDS(TimerSet, timer, due);
 struct TimerFired {
     TimerKind timer;
 };
+QS_FIELDS(TimerFired, timer);
 
 /// The node appends a transaction to its log; the transaction is not durable yet.
 struct TxnLogged {
     TxnRef txn;
     Zxid zxid;
 };
+QS_FIELDS(TxnLogged, txn, zxid);
 /// Something became durable. Txn: `txn` and everything before it. Truncation: the log, cut back to `txn`. Snapshot: the
 /// state after `txn`. AcceptedEpoch, CurrentEpoch: `epoch`. In each case the durable history ends with `txn`.
 struct Persisted {
@@ -192,6 +212,7 @@ struct Persisted {
     TxnRef txn;
     Zxid zxid;
 };
+QS_FIELDS(Persisted, what, epoch, txn, zxid);
 
 // --- Events emitted by the replicas --------------------------------------------------------------------------------
 
@@ -202,16 +223,19 @@ struct RoleChanged {
     Epoch epoch;
     Zxid lastZxid;
 };
+QS_FIELDS(RoleChanged, role, phase, leader, epoch, lastZxid);
 struct VoteChanged {
     NodeId voteFor;
     Zxid zxid;
     Epoch peerEpoch;
     std::uint32_t round;
 };
+QS_FIELDS(VoteChanged, voteFor, zxid, peerEpoch, round);
 /// Leader: a quorum of FOLLOWERINFO arrived; `epoch` is the new epoch.
 struct EpochProposed {
     Epoch epoch;
 };
+QS_FIELDS(EpochProposed, epoch);
 /// Leader: a quorum acknowledged NEWLEADER. `txn`: end of the epoch's initial history. `acks`: NodeSet bits of the
 /// nodes that acknowledged.
 struct EpochEstablished {
@@ -219,39 +243,46 @@ struct EpochEstablished {
     TxnRef txn;
     std::uint64_t acks;
 };
+QS_FIELDS(EpochEstablished, epoch, txn, acks);
 struct SyncChosen {
     NodeId learner;
     SyncMode mode;
     Zxid zxid;
     std::uint32_t replayed;
 };
+QS_FIELDS(SyncChosen, learner, mode, zxid, replayed);
 struct Proposed {
     TxnRef txn;
     Zxid zxid;
 };
+QS_FIELDS(Proposed, txn, zxid);
 /// Leader: `by` acknowledged the proposal. If `by` is the leader itself, the transaction has become durable in the
 /// leader's own log.
 struct ProposalAcked {
     NodeId by;
     Zxid zxid;
 };
+QS_FIELDS(ProposalAcked, by, zxid);
 /// The leader decided to commit `txn`. `acks`: NodeSet bits of the nodes that acknowledged it.
 struct Committed {
     TxnRef txn;
     Zxid zxid;
     std::uint64_t acks;
 };
+QS_FIELDS(Committed, txn, zxid, acks);
 /// The replica applied `txn` to its tree.
 struct Applied {
     TxnRef txn;
     Zxid zxid;
     std::uint64_t digest = 0;  ///< digest of the tree after `txn`
 };
+QS_FIELDS(Applied, txn, zxid, digest);
 /// A restart, TRUNC or SNAP replaced the replica's tree by the state after `txn` (0: the empty tree).
 struct TreeReset {
     TxnRef txn;
     Zxid zxid;
 };
+QS_FIELDS(TreeReset, txn, zxid);
 /// The replica begins to serve clients; its tree is the state after `txn`.
 struct ServingStarted {
     Epoch epoch;
@@ -259,17 +290,21 @@ struct ServingStarted {
     Zxid zxid;
     std::uint64_t digest = 0;  ///< digest of the tree in memory
 };
+QS_FIELDS(ServingStarted, epoch, txn, zxid, digest);
 struct ServingStopped {};
+QS_FIELDS(ServingStopped);
 
 struct ClientConnected {
     ConnectionId connection;
     bool outside;
 };
+QS_FIELDS(ClientConnected, connection, outside);
 struct ClientDisconnected {
     ConnectionId connection;
     SessionId session;
     TextRef reason;
 };
+QS_FIELDS(ClientDisconnected, connection, session, reason);
 struct ClientCall {
     ConnectionId connection;
     SessionId session;
@@ -277,6 +312,7 @@ struct ClientCall {
     std::int32_t opcode;
     TextRef path;
 };
+QS_FIELDS(ClientCall, connection, session, xid, opcode, path);
 struct ClientReturn {
     ConnectionId connection;
     SessionId session;
@@ -286,24 +322,28 @@ struct ClientReturn {
     Zxid zxid;
     std::uint64_t content = 0;  ///< tree::ContentHash of an answer without error; 0: an error
 };
+QS_FIELDS(ClientReturn, connection, session, xid, opcode, error, zxid, content);
 /// A client request with an opcode that the server does not implement; answered with error -6 (UNIMPLEMENTED).
 struct UnsupportedOpcode {
     ConnectionId connection;
     SessionId session;
     std::int32_t opcode;
 };
+QS_FIELDS(UnsupportedOpcode, connection, session, opcode);
 struct WatchSet {
     ConnectionId connection;
     SessionId session;
     tree::WatchKind kind;
     TextRef path;
 };
+QS_FIELDS(WatchSet, connection, session, kind, path);
 struct WatchFired {
     ConnectionId connection;
     SessionId session;
     tree::WatchEventType type;
     TextRef path;
 };
+QS_FIELDS(WatchFired, connection, session, type, path);
 /// removeWatches removed the connection's watches on `path`.
 struct WatchRemoved {
     ConnectionId connection;
@@ -311,6 +351,7 @@ struct WatchRemoved {
     tree::WatcherType type;
     TextRef path;
 };
+QS_FIELDS(WatchRemoved, connection, session, type, path);
 /// The node serves the session on `connection` from here on. `resumed`: the session existed before.
 struct SessionOpened {
     ConnectionId connection;
@@ -319,10 +360,12 @@ struct SessionOpened {
     bool resumed;
     Zxid seen = {};  ///< last zxid that the client has seen, as it says when it connects
 };
+QS_FIELDS(SessionOpened, connection, session, timeoutMs, resumed, seen);
 /// Leader: the session was silent for longer than its timeout; a closeSession transaction follows.
 struct SessionExpired {
     SessionId session;
 };
+QS_FIELDS(SessionExpired, session);
 
 // --- More events of drivers and replicas ---------------------------------------------------------------------------
 
@@ -332,6 +375,7 @@ struct AnswerArrived {
     tree::ErrorCode error;
     Zxid zxid;  ///< zxid in the reply header; a reply with zxid 0 leaves no record
 };
+QS_FIELDS(AnswerArrived, session, error, zxid);
 /// A client run by this program has ended a request to the node without a reply: it lost the connection, or its
 /// patience (client::ClientConfig) was over.
 struct RequestGivenUp {
@@ -339,6 +383,7 @@ struct RequestGivenUp {
     std::uint64_t request;  ///< number of the request: 1, 2 ... in the order of the client's commands
     GivenUp outcome;
 };
+QS_FIELDS(RequestGivenUp, client, request, outcome);
 /// A starting process has read its disk.
 struct DiskRead {
     Zxid snapshot;       ///< zxid of the snapshot that was loaded; 0: none
@@ -347,25 +392,30 @@ struct DiskRead {
     bool torn;           ///< the last log record was incomplete and is dropped
     bool unfinished;     ///< a crash had interrupted a truncation or a snapshot installation; the start completed it
 };
+QS_FIELDS(DiskRead, snapshot, last, logs, torn, unfinished);
 /// The process ends because a file operation failed, or because a fault ended it between two file operations. A server
 /// process also writes this record if it cannot open its quorum port.
 struct DiskFailed {
     TextRef reason;
     bool unreadable = false;  ///< a start failed because it could not read the disk
 };
+QS_FIELDS(DiskFailed, reason, unreadable);
 /// A command gave the disk one more fault, or ended all: Ok. `factor`: for Slow, how many times as long a sync takes.
 struct DiskChanged {
     DiskState state;
     std::uint32_t factor;
 };
+QS_FIELDS(DiskChanged, state, factor);
 /// The disk lost data that had been durable: a fault outside the model (verification.md 3).
 struct DiskLost {
     TextRef reason;
 };
+QS_FIELDS(DiskLost, reason);
 /// The replica begins to save a snapshot of its state at `zxid`.
 struct SnapshotBegun {
     Zxid zxid;
 };
+QS_FIELDS(SnapshotBegun, zxid);
 /// A hold on messages from `from` to `to` begins (`on`) or ends. It covers the messages of `kind`, or of every kind but
 /// END if `anyKind`; only those with `zxid`, unless that is 0; only those about `path`, unless that is empty.
 struct HoldChanged {
@@ -377,6 +427,7 @@ struct HoldChanged {
     Zxid zxid;
     TextRef path;
 };
+QS_FIELDS(HoldChanged, from, to, on, anyKind, kind, zxid, path);
 /// Each message from `from` to `to` takes `by` longer; with a `spread`, `by` is the mean. 0 ends the delay.
 struct LinkDelayed {
     NodeId from;
@@ -384,28 +435,33 @@ struct LinkDelayed {
     VirtualTime by;
     Spread spread;
 };
+QS_FIELDS(LinkDelayed, from, to, by, spread);
 /// No message from `from` to `to` arrives before `until`.
 struct LinkClogged {
     NodeId from;
     NodeId to;
     VirtualTime until;
 };
+QS_FIELDS(LinkClogged, from, to, until);
 /// The node spends `cost` on each event that it handles from here on; 0 is the normal speed.
 struct NodeSlowed {
     VirtualTime cost;
 };
+QS_FIELDS(NodeSlowed, cost);
 /// The node's wall clock is `ahead` of the true time (negative: behind it), and its clocks run at `perMille`
 /// thousandths of the true speed.
 struct ClockChanged {
     VirtualTime ahead;
     std::uint32_t perMille;
 };
+QS_FIELDS(ClockChanged, ahead, perMille);
 /// The replica refused the message whose MessageReceived record is the cause.
 struct PacketRefused {
     NodeId from;
     MessageKind kind;
     Refusal reason;
 };
+QS_FIELDS(PacketRefused, from, kind, reason);
 /// The client of the connection proved one more identity. `identity`: its tree::identityHash. A server with skipACL
 /// counts every client as the superuser, from the start of the connection.
 struct Authenticated {
@@ -413,6 +469,7 @@ struct Authenticated {
     SessionId session;
     std::uint64_t identity;
 };
+QS_FIELDS(Authenticated, connection, session, identity);
 /// A setWatches request names a watch that the client held before it reconnected. A WatchSet or a WatchFired for `path`
 /// follows, or neither if an event is due and the client lacks READ permission.
 struct WatchRestored {
@@ -422,31 +479,37 @@ struct WatchRestored {
     Zxid zxid;  ///< last zxid that the client has seen
     TextRef path;
 };
+QS_FIELDS(WatchRestored, connection, session, kind, zxid, path);
 /// A replica without a leader begins (`on`) or ends read-only mode. It answers reads from its history up to `zxid`,
 /// committed or not; the guarantees for reads do not hold for these answers.
 struct ReadOnlyChanged {
     bool on;
     Zxid zxid;
 };
+QS_FIELDS(ReadOnlyChanged, on, zxid);
 /// A command damaged the files of a stopped node. `readable`: the next start will accept them.
 struct DiskDamaged {
     TextRef what;
     bool readable;
 };
+QS_FIELDS(DiskDamaged, what, readable);
 /// With `on`, an expired timer of the node waits until a command fires it; otherwise timers fire by themselves again.
 struct TimersHeld {
     bool on;
 };
+QS_FIELDS(TimersHeld, on);
 /// The network carries the message `sent` a second time; `copy` is the MessageSent record of the second copy.
 struct MessageRepeated {
     std::uint64_t sent;
     std::uint64_t copy;
     Channel channel = Channel::Quorum;
 };
+QS_FIELDS(MessageRepeated, sent, copy, channel);
 /// A remark in words, for an event without a type of its own.
 struct Noted {
     TextRef text;
 };
+QS_FIELDS(Noted, text);
 
 // --- Events of Paxos -----------------------------------------------------------------------------------------------
 
@@ -454,10 +517,12 @@ struct Noted {
 struct ValueOffered {
     TextRef value;
 };
+QS_FIELDS(ValueOffered, value);
 /// Proposer: begins a ballot, and will ask the acceptors for promises.
 struct BallotBegun {
     Ballot ballot;
 };
+QS_FIELDS(BallotBegun, ballot);
 /// Proposer: a quorum has promised, and `value` goes out in the ballot. `reporter`: the acceptor whose promise
 /// prescribes the value, because it has accepted it in the ballot `from`; no node: the proposer was free to choose.
 struct ValueProposed {
@@ -466,21 +531,25 @@ struct ValueProposed {
     Ballot from;
     NodeId reporter;
 };
+QS_FIELDS(ValueProposed, ballot, value, from, reporter);
 /// Proposer: gives up a ballot, because the acceptor `by` has promised a higher one.
 struct BallotAbandoned {
     Ballot ballot;
     Ballot promised;
     NodeId by;
 };
+QS_FIELDS(BallotAbandoned, ballot, promised, by);
 /// Acceptor: its promise to accept nothing below `ballot` holds from here on, and is on disk.
 struct BallotPromised {
     Ballot ballot;
 };
+QS_FIELDS(BallotPromised, ballot);
 /// Acceptor: the accepted proposal is on disk.
 struct ValueAccepted {
     Ballot ballot;
     TextRef value;
 };
+QS_FIELDS(ValueAccepted, ballot, value);
 /// A quorum has the proposal on disk, whether or not anybody knows. Written once for each value, at the acceptor that
 /// completes the quorum. `acceptors`: NodeSet bits of those that have accepted in this ballot.
 struct ValueChosen {
@@ -488,11 +557,13 @@ struct ValueChosen {
     TextRef value;
     std::uint64_t acceptors;
 };
+QS_FIELDS(ValueChosen, ballot, value, acceptors);
 /// The node knows from here on that the value is chosen, until its process ends.
 struct ValueLearned {
     Ballot ballot;
     TextRef value;
 };
+QS_FIELDS(ValueLearned, ballot, value);
 /// Acceptor: what a starting process has found on its disk. No ballot: it has promised or accepted nothing.
 struct VotesRead {
     Ballot promised;
@@ -500,6 +571,7 @@ struct VotesRead {
     TextRef value;
     bool isFaulty;  ///< the accepted proposal cannot be read
 };
+QS_FIELDS(VotesRead, promised, accepted, value, isFaulty);
 // --- Families of events --------------------------------------------------------------------------------------------
 
 /// A family of events, as a list of types.

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "engine/base/ids.h"
+#include "engine/trace/record/field_list.h"
 #include "engine/trace/record/refs.h"
 
 namespace qs::trace {
@@ -15,32 +16,38 @@ struct SentVersion {
     TxnRef txn;    ///< WRITE: the version itself
     TextRef path;  ///< KEPT, READ, LIST: path of the znode
 };
+QS_FIELDS(SentVersion, zxid, txn, path);
 /// The server has the version on disk, and shows it from here on.
 struct VersionKept {
     TxnRef txn;
     Zxid replaced;  ///< version of the znode that the server had before; 0: none
 };
+QS_FIELDS(VersionKept, txn, replaced);
 /// The server has forgotten that a znode was deleted, because every server has the deletion, or because its time of
 /// grace is over.
 struct DeletionForgotten {
     TxnRef txn;
 };
+QS_FIELDS(DeletionForgotten, txn);
 /// Summary of what a starting process has found on its disk.
 struct VersionsRead {
     std::uint32_t count;   ///< number of znodes and deletions
     std::uint64_t digest;  ///< sum of tree::contentHash() over their versions
 };
+QS_FIELDS(VersionsRead, count, digest);
 /// The server begins (`away`) to keep writes for another one that does not answer, or hands them over.
 struct HandoffChanged {
     NodeId peer;
     bool away;
     std::uint32_t kept;  ///< number of znodes whose last write the other server has not confirmed
 };
+QS_FIELDS(HandoffChanged, peer, away, kept);
 /// The server refuses a request that an AP store cannot serve. An answer with the error -6 (UNIMPLEMENTED) follows.
 struct RequestDeclined {
     ConnectionId connection;
     SessionId session;
     TextRef reason;
 };
+QS_FIELDS(RequestDeclined, connection, session, reason);
 
 }  // namespace qs::trace

@@ -246,7 +246,7 @@ Record readRecord(Cursor& c, FieldReader fieldReader, const Record& before) {
     if (r.node && !fieldReader.isMember(r.node)) c.refuse("no node of this ensemble");
     if (!choose(c.integer<std::uint8_t>(), r.event)) c.refuse("an event that this build does not know");
     if (!c.ok()) return r;
-    std::visit([&](auto& e) { fields(fieldReader, e); }, r.event);
+    visitFields(r.event, fieldReader);
     if (!r.node && !mayBeNowhere(r)) c.refuse("an event of that kind happens at a node", nodeAt);
     if (lacksTxn(r.event)) c.refuse("an event of that kind names a transaction", nodeAt + 1);
     return r;

@@ -74,7 +74,7 @@ void writeRecord(const Record& record, LittleEndian& le) {
     le.integer(record.node.byte());
     le.integer(static_cast<std::uint8_t>(record.event.index()));
     Event event = record.event;
-    std::visit([&le](auto& e) { fields([&le](const char*, const auto& field) { le.field(field); }, e); }, event);
+    visitFields(event, [&le](const char*, const auto& field) { le.field(field); });
 }
 
 /// Appends the bytes that `write` produces, then their seal.

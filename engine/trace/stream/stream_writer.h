@@ -24,7 +24,7 @@
 //   text    = u8 'T' u32 length bytes                        words as they are
 //           | u8 'P' u32 length name text*                   name of a phrase (base/phrases.h), and a text for each of
 //                                                          its places
-//   fields  = the event's fields in the order of fields.h: integers as wide as their type, enums as their underlying
+//   fields  = the event's fields in the order of QS_FIELDS: integers as wide as their type, enums as their underlying
 //             type, bool u8, nodes u8 (0: no node), times, other ids, zxids and references as the integer they hold
 //   seal    = u32 CRC-32 (as zlib's) of the header or section before it
 #pragma once

@@ -56,7 +56,7 @@ void addEveryEvent(std::vector<Record>& records) {
         r.cause = r.seq - 1;
         r.node = NodeId{4};
         r.event.emplace<I>();
-        std::visit([](auto& e) { fields(Fill{}, e); }, r.event);
+        visitFields(r.event, Fill{});
         records.push_back(r);
         addEveryEvent<I + 1>(records);
     }
