@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "engine/base/for_each_member.h"
 #include "engine/base/phrases.h"
 
 namespace qs::app::kept {
@@ -15,74 +16,18 @@ namespace {
 /// Protects against damaged lengths. No Trace message is longer, because the keeper stores at most this much in all.
 constexpr qint64 LongestMessage = qint64{512} << 20;
 
-// The fields of each message, in their order on the wire. V is Put, which writes them, or Take, which reads them.
-
-template <class V>
-void fields(V& v, Endpoint& each) {
-    v(each.node);
-    v(each.port);
-}
-template <class V>
-void fields(V& v, ReplicaUsage& each) {
-    v(each.node);
-    v(each.usage.cores);
-    v(each.usage.bytes);
-}
-template <class V>
-void fields(V& v, Hello& m) {
-    v(m.version);
-}
-template <class V>
-void fields(V& v, Trace& m) {
-    v(m.upTo);
-    v(m.sections);
-}
-template <class V>
-void fields(V& v, Answer& m) {
-    v(m.ok);
-    v(m.text);
-}
-template <class V>
-void fields(V& v, Endpoints& m) {
-    v(m.endpoints);
-}
-template <class V>
-void fields(V& v, Leader& m) {
-    v(m.leader);
-}
-template <class V>
-void fields(V& v, Rate& m) {
-    v(m.records);
-}
-template <class V>
-void fields(V& v, Usage& m) {
-    v(m.usage);
-}
-template <class V>
-void fields(V& v, Line& m) {
-    v(m.text);
-}
-template <class V>
-void fields(V& v, Unseen& m) {
-    v(m.why);
-}
-template <class V>
-void fields(V& v, Over& m) {
-    v(m.why);
-}
-template <class V>
-void fields(V& v, Ask& m) {
-    v(m.command);
-}
-template <class V>
-void fields(V&, End&) {}
+// A message is serialized member by member, in declaration order. Put writes the members and Take reads them.
 
 class Put {
 public:
     explicit Put(QDataStream& out) : m_out(out) {}
     template <class T>
     void operator()(const T& value) {
-        m_out << value;
+        if constexpr (std::is_aggregate_v<T>) {
+            forEachMember(value, *this);
+        } else {
+            m_out << value;
+        }
     }
     void operator()(const NodeId& value) { m_out << quint8{value.byte()}; }
     void operator()(const VirtualTime& value) { m_out << qint64{value.us}; }
@@ -94,10 +39,10 @@ public:
             (*this)(part);
     }
     template <class T>
-    void operator()(QList<T>& list) {
+    void operator()(const QList<T>& list) {
         m_out << static_cast<quint32>(list.size());
-        for (T& each : list)
-            fields(*this, each);
+        for (const T& each : list)
+            (*this)(each);
     }
 
 private:
@@ -109,7 +54,11 @@ public:
     explicit Take(QDataStream& in) : m_in(in) {}
     template <class T>
     void operator()(T& value) {
-        m_in >> value;
+        if constexpr (std::is_aggregate_v<T>) {
+            forEachMember(value, *this);
+        } else {
+            m_in >> value;
+        }
     }
     void operator()(NodeId& value) {
         quint8 number = 0;
@@ -128,7 +77,7 @@ public:
         quint32 count = 0;
         m_in >> count;
         for (quint32 i = 0; i < count && m_in.status() == QDataStream::Ok; ++i)
-            fields(*this, list.emplaceBack());
+            (*this)(list.emplaceBack());
     }
 
 private:
@@ -172,8 +121,7 @@ QByteArray encode(Message message) {
     QDataStream stream(&out, QIODevice::WriteOnly);
     stream.setVersion(streamVersion());
     stream << quint32{0} << quint8(message.index());
-    Put put(stream);
-    std::visit([&put](auto& m) { fields(put, m); }, message);
+    std::visit(Put(stream), message);
     qToBigEndian(static_cast<quint32>(out.size() - LengthBytes), out.data());
     return out;
 }
@@ -198,8 +146,7 @@ Result<std::optional<Message>> Decoder::next() {
     stream >> kind;
     auto message = empty(kind, std::make_index_sequence<std::variant_size_v<Message>>());
     if (!message) return Error{{}, "a message of unknown kind " + std::to_string(kind)};
-    Take take(stream);
-    std::visit([&take](auto& m) { fields(take, m); }, *message);
+    std::visit(Take(stream), *message);
     if (stream.status() != QDataStream::Ok || !stream.atEnd())
         return Error{{}, "a message of kind " + std::to_string(kind) + " that cannot be read"};
     m_at += length;

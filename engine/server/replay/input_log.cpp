@@ -3,8 +3,8 @@
 #include <limits>
 #include <utility>
 
+#include "engine/base/for_each_member.h"
 #include "engine/base/overload.h"
-#include "engine/server/replay/config_fields.h"
 #include "engine/server/wire/peer_packets.h"
 #include "engine/zookeeper/codec/frame.h"
 #include "engine/zookeeper/codec/jute.h"
@@ -40,6 +40,23 @@ enum class Kind : std::int32_t {
 };
 
 // --- Configuration -------------------------------------------------------------------------------------------------
+
+/// Calls visit(setting) for each setting of a node::ReplicaConfig, in declaration order. A new setting therefore
+/// changes the format, and needs a new version in Magic.
+template <class Config, class Visit>
+void forEachSetting(Config& config, Visit visit) {
+    // Only the simulator sets these two. The trace level is omitted as well, because a replay writes no trace.
+    const std::set<const void*> omitted{&config.zab.acksEarly, &config.takesHashes};
+    const auto visitSetting = [&]<class T>(T& setting) {
+        if constexpr (std::is_same_v<const T, const Membership> || std::is_same_v<const T, const tree::Rules>) {
+            forEachMember(setting, visit);
+        } else if constexpr (!std::is_same_v<const T, const trace::Level>) {
+            if (!omitted.contains(&setting)) visit(setting);
+        }
+    };
+    forEachMember(config,
+                  overload{[&](decltype((config.zab)) zab) { forEachMember(zab, visitSetting); }, visitSetting});
+}
 
 struct Put {
     Writer& w;
@@ -441,7 +458,7 @@ std::uint64_t fingerprintOf(const node::Effects& effects, const zab::Config& con
 std::string encode(const Begin& begin) {
     Writer w;
     w.string(Magic);
-    configFields(Put{w}, begin.config);
+    forEachSetting(begin.config, Put{w});
     put(w, begin.durable);
     w.i64(static_cast<std::int64_t>(begin.fingerprint));
     return w.frame();
@@ -465,7 +482,7 @@ Result<Begin> decodeBegin(std::string_view frame) {
     Reader r(frame);
     Begin out;
     if (r.string() != Magic || !r.ok()) return Error{{}, "not a log of inputs"};
-    configFields(Get{r}, out.config);
+    forEachSetting(out.config, Get{r});
     if (!r.ok()) return r.error("the configuration");
     const Text problem = out.config.zab.membership.problem();
     if (!problem.empty()) return Error{{}, "the configuration: " + problem.english};
