@@ -5,7 +5,8 @@ add_compile_definitions(QT_NO_CAST_FROM_ASCII QT_NO_FOREACH)
 # The application spends its time in Qt and in the engine. -O1 compiles much faster than -O2.
 add_compile_options($<$<CONFIG:Release>:-O1>)
 
-set(headers "\"engine/trace/record/record.h\"" <QColor> <QCoreApplication> <QDir> <QElapsedTimer> <QPointer> <QTimer>)
+set(headers "\"engine/trace/command/command.h\"" "\"engine/trace/record/record.h\""
+            <QColor> <QCoreApplication> <QDir> <QElapsedTimer> <QPointer> <QTimer>)
 qs_precompile(qt_gui LINKS Qt6::Gui HEADERS ${headers})
 qs_precompile(qt_widgets LINKS Qt6::Widgets HEADERS ${headers} <QAbstractItemView> <QAction> <QApplication> <QBoxLayout>
               <QComboBox> <QDialog> <QKeyEvent> <QLabel> <QLineEdit> <QMenu> <QPainter> <QPainterPath> <QPushButton>

@@ -39,7 +39,7 @@ qs_module(zookeeper/config USES base)
 
 qs_module(trace/command USES base zookeeper/tree)
 set(precompiled trace)
-qs_module(trace/record USES base zookeeper/tree trace/command)
+qs_module(trace/record USES base zookeeper/tree)
 qs_module(trace/stream USES base zookeeper/codec trace/record)
 qs_module(trace/text USES base zookeeper/tree trace/record)
 

@@ -4,7 +4,8 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 qt_standard_project_setup()
 add_compile_options($<$<CONFIG:Release>:-O1>)
 
-set(headers "\"engine/trace/record/record.h\"" <QTest> <QSignalSpy> <QTemporaryDir>)
+set(headers "\"engine/trace/command/command.h\"" "\"engine/trace/record/record.h\""
+            <QTest> <QSignalSpy> <QTemporaryDir>)
 qs_precompile(engine_test LINKS Qt6::Test HEADERS ${headers})
 qs_precompile(app_test LINKS Qt6::Test Qt6::Widgets Qt6::Network HEADERS ${headers} <QAbstractItemView> <QAction>
               <QBoxLayout> <QComboBox> <QDialog> <QLabel> <QLineEdit> <QMenu> <QPainter> <QPushButton> <QToolButton>)

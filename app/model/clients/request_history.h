@@ -8,6 +8,7 @@
 #include <string>
 
 #include "app/model/store/read_result.h"
+#include "engine/trace/command/command.h"
 
 namespace qs::app {
 

@@ -131,6 +131,7 @@
 #include <variant>
 #include <vector>
 
+#include "engine/base/command_enums.h"
 #include "engine/base/ids.h"
 #include "engine/base/message_kind.h"
 #include "engine/base/result.h"
@@ -279,9 +280,6 @@ struct Duplicate {
     MessageSelector messages;
     bool operator==(const Duplicate&) const = default;
 };
-/// Distribution of a latency around its mean: none, exponential, or Pareto with shape 3/2.
-enum class Spread : std::uint8_t { None, Exponential, Pareto };
-std::string_view toString(Spread spread);  ///< "exactly", "exp", "pareto"
 struct Delay {
     Selection from;
     Selection to;
@@ -450,9 +448,6 @@ struct ClientRequest {
     bool operator==(const ClientRequest&) const = default;
 };
 
-/// A use of ZooKeeper for which the Lab has clients (engine/client/recipes/member.h).
-enum class Recipe : std::uint8_t { Lock, Election, Registry, Config, Names };
-std::string_view toString(Recipe recipe);  ///< the word in a command: "lock", "election", "registry" ...
 /// Lets clients of this program run a recipe, or changes how they run it. A setting without a value stays as it is.
 struct RunRecipe {
     static constexpr std::uint32_t MostClients = 100;

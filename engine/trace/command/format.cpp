@@ -159,22 +159,6 @@ std::string actText(const ClientAct& a) {
 
 }  // namespace
 
-std::string_view toString(Recipe recipe) {
-    switch (recipe) {
-        case Recipe::Lock:
-            return "lock";
-        case Recipe::Election:
-            return "election";
-        case Recipe::Registry:
-            return "registry";
-        case Recipe::Config:
-            return "config";
-        case Recipe::Names:
-            return "names";
-    }
-    return "?";
-}
-
 std::string_view toString(DiskFault::What what) {
     using enum DiskFault::What;
     switch (what) {
@@ -214,18 +198,6 @@ std::string_view toString(DiskFault::What what) {
             return "wipe";
         case Swap:
             return "swap";
-    }
-    return "?";
-}
-
-std::string_view toString(Spread spread) {
-    switch (spread) {
-        case Spread::None:
-            return "exactly";
-        case Spread::Exponential:
-            return "exp";
-        case Spread::Pareto:
-            return "pareto";
     }
     return "?";
 }

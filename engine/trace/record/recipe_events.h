@@ -2,8 +2,8 @@
 // They are of no node. Part of record.h.
 #pragma once
 
+#include "engine/base/command_enums.h"
 #include "engine/base/ids.h"
-#include "engine/trace/command/command.h"
 #include "engine/trace/record/field_list.h"
 #include "engine/trace/record/refs.h"
 

@@ -12,13 +12,13 @@
 #include <variant>
 
 #include "engine/base/ballot.h"
+#include "engine/base/command_enums.h"
 #include "engine/base/ids.h"
 #include "engine/base/message_kind.h"
 #include "engine/base/overload.h"
 #include "engine/base/text.h"
 #include "engine/base/timer_kind.h"
 #include "engine/base/virtual_time.h"
-#include "engine/trace/command/command.h"
 #include "engine/trace/record/field_list.h"
 #include "engine/trace/record/recipe_events.h"
 #include "engine/trace/record/store_events.h"
