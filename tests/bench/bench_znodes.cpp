@@ -17,14 +17,11 @@
 #include <algorithm>
 
 #include "app/views/znodes/actions/znode_actions.h"
+#include "app/views/znodes/browser/tree_page.h"
 #include "app/views/znodes/browser/znode_panel.h"
-#include "app/views/znodes/browser/znode_search.h"
-#include "app/views/znodes/browser/znode_tree_model.h"
 #include "app/views/znodes/editor/merge_dialog.h"
 #include "app/views/znodes/editor/side_by_side.h"
 #include "app/views/znodes/editor/znode_editor.h"
-#include "app/workspaces/remote/remote_finder.h"
-#include "app/workspaces/remote/remote_tree.h"
 #include "app/workspaces/remote/remote_znodes.h"
 #include "tests/support/allocations.h"
 #include "tests/support/cpu_clock.h"
@@ -312,14 +309,14 @@ private slots:
         RemoteZnodes znodes(client, {});
         Typist typist(znodes);
         auto* view = znodes.findChild<QTreeView*>(u"attachTree"_s);
-        const auto* model = static_cast<const RemoteTree*>(view->model());
+        const auto* model = static_cast<const ZnodeTreeModel*>(view->model());
         QTRY_VERIFY(model->indexOf("/folder").isValid());
         const QPersistentModelIndex folder = model->indexOf("/folder");
         view->setCurrentIndex(folder);
         const auto list = [&](const char* title, std::vector<std::string> names, const std::function<void()>& deed) {
             bool isRead = false;
             const QObject scope;
-            connect(model, &RemoteTree::read, &scope, [&isRead] { isRead = true; });
+            connect(model, &ZnodeTreeModel::fetchFinished, &scope, [&isRead] { isRead = true; });
             server.setNames(names);
             typist.act(title, deed, [&isRead] { return isRead; });
             std::ranges::sort(names);
@@ -334,9 +331,9 @@ private slots:
         list("3,000 children are replaced", namesWithOthers(100), [] {});
         QVERIFY(chosen.isValid() && chosen == view->currentIndex());
         auto* search = znodes.findChild<ZnodeSearch*>();
-        auto* words = znodes.findChild<RemoteFinder*>()->findChild<QLineEdit*>();
-        znodes.findChild<RemoteFinder*>()->setTop("/folder");
-        znodes.findChild<RemoteFinder*>()->open();
+        auto* words = znodes.findChild<ZnodeBrowser*>()->findChild<QLineEdit*>();
+        znodes.findChild<ZnodeBrowser*>()->setSearchRoot("/folder", u"/folder"_s);
+        znodes.findChild<ZnodeBrowser*>()->openSearch();
         words->setText(u"订单"_s);
         typist.act(
             "searching", [words] { send(words, Key_Return); }, [search] { return !search->running(); });
@@ -514,21 +511,21 @@ private slots:
         Bench b(300'000, "订单-");
         b.ensemble.followed = false;
         Typist typist(b.panel, &b);
-        const auto* model = static_cast<const ZnodeTreeModel*>(b.view->model());
+        const TraceZnodeSource* source = &b.panel.findChild<TreePage*>()->source();
         const auto choose = [&](const char* title, const QString& name, int node) {
             auto* box = b.panel.findChild<QComboBox*>(name);
             const auto deed = [box, node] {
                 box->setCurrentIndex(box->findData(node));
                 emit box->activated(box->currentIndex());
             };
-            typist.act(title, deed, [model] { return !model->comparing() || model->comparison().isKnown(); });
+            typist.act(title, deed, [source] { return !source->comparing() || source->comparison().isKnown(); });
         };
         typist.press("opening the folder", b.view, {Key_Right});
         choose("comparing with a node that lags", u"znodeOther"_s, 2);
-        QCOMPARE(model->comparison().diff().kindOf("/folder/新-7919"), DifferenceKind::OnlyHere);
+        QCOMPARE(source->comparison().diff().kindOf("/folder/新-7919"), DifferenceKind::OnlyHere);
         typist.press("from difference to difference", b.view, {Key_F8, Key_F8, Key_End, Key_F8});
         choose("comparing with an empty node", u"znodeOther"_s, 3);
-        QVERIFY(model->comparison().diff().below("/folder") >= 300'000);
+        QVERIFY(source->comparison().diff().below("/folder") >= 300'000);
         typist.press("from difference to difference", b.view, {Key_F8, Key_F8, Key_End, Key_F8});
         choose("ending the comparison", u"znodeOther"_s, 0);
         choose("showing another node", u"znodeReplica"_s, 2);

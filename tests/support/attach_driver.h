@@ -9,9 +9,9 @@
 #include <QTest>
 #include <QTreeView>
 
+#include "app/views/znodes/browser/znode_tree_model.h"
 #include "app/views/znodes/editor/znode_editor.h"
 #include "app/workspaces/remote/attach_window.h"
-#include "app/workspaces/remote/remote_tree.h"
 
 namespace qs::test {
 
@@ -56,7 +56,7 @@ protected:
     void showSessions() { part<QTabWidget>("attachPages")->setCurrentIndex(2); }
 
     QModelIndex rowOf(const std::string& path) const {
-        return static_cast<const app::RemoteTree*>(m_tree->model())->indexOf(path);
+        return static_cast<const app::ZnodeTreeModel*>(m_tree->model())->indexOf(path);
     }
     QStringList below(const std::string& path) const { return textsOf(*m_tree->model(), rowOf(path)); }
     QStringList columnOf(const char* table, int column) const {

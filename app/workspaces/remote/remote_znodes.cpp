@@ -25,12 +25,11 @@
 #include "app/views/znodes/actions/delete_dialog.h"
 #include "app/views/znodes/actions/run_strip.h"
 #include "app/views/znodes/browser/stat_view.h"
-#include "app/views/znodes/browser/steady_rows.h"
 #include "app/views/znodes/browser/unsaved_line.h"
+#include "app/views/znodes/browser/znode_browser.h"
 #include "app/views/znodes/editor/znode_editor.h"
-#include "app/workspaces/remote/remote_finder.h"
-#include "app/workspaces/remote/remote_tree.h"
-#include "app/workspaces/remote/subtree_reader.h"
+#include "app/workspaces/remote/client_znode_source.h"
+#include "app/workspaces/remote/subtree_walk.h"
 #include "engine/client/session/commanded.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
@@ -55,11 +54,11 @@ RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWid
     : QWidget(parent),
       m_client(client),
       m_chroot(chroot),
-      m_tree(new RemoteTree(client, this)),
+      m_source(new ClientZnodeSource(client)),
       m_run([this](const command::ClientRequest& request) { step(request); }),
       m_typed(new QLineEdit(this)),
       m_view(new QTreeView(this)),
-      m_finder(new RemoteFinder(client, chroot, m_view, this)),
+      m_browser(new ZnodeBrowser(m_source, m_view, this)),
       m_unsaved(new UnsavedLine(this)),
       m_data(new QStackedWidget(this)),
       m_unread(new Label(tr("Choose a znode."), this)),
@@ -95,7 +94,8 @@ RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWid
     });
     connect(&m_run, &WriteRun::changed, this, &RemoteZnodes::refresh);
     connect(&m_run, &WriteRun::finished, this, [this](bool, const QString& sentence) { emit said(sentence); });
-    m_view->expand(m_tree->index(0, 0));
+    m_view->expand(m_browser->model().index(0, 0));
+    setSearchRoot("/");
     setFocusProxy(m_view);
     makeKeys();
     refresh();
@@ -132,39 +132,42 @@ QWidget* RemoteZnodes::makeTools() {
         button->setDefaultAction(action);
         row->addWidget(button);
     }
-    connect(m_search, &QAction::triggered, m_finder, &RemoteFinder::open);
+    connect(m_search, &QAction::triggered, m_browser, &ZnodeBrowser::openSearch);
     connect(m_create, &QAction::triggered, this, &RemoteZnodes::askToCreate);
-    connect(m_delete, &QAction::triggered, this, qOverload<>(&RemoteZnodes::askToDelete));
+    connect(m_delete, &QAction::triggered, this, &RemoteZnodes::askToDelete);
     connect(m_typed, &QLineEdit::returnPressed, this, [this] { goTo(m_typed->text().trimmed().toStdString()); });
     return bar;
 }
 
 QWidget* RemoteZnodes::makeTree() {
     m_view->setObjectName(u"attachTree"_s);
-    m_view->setAccessibleName(tr("Znodes"));
-    connect(m_tree, &QAbstractItemModel::rowsAboutToBeRemoved, this, &RemoteZnodes::stay);  // before the view hears it
-    setModelWithSteadyRows(*m_view, *m_tree);
-    m_view->setUniformRowHeights(true);
     m_view->header()->setStretchLastSection(false);
-    m_view->header()->setSectionResizeMode(RemoteTree::Name, QHeaderView::Stretch);
-    m_view->header()->setSectionResizeMode(RemoteTree::Below, QHeaderView::Fixed);
-    m_view->header()->resizeSection(RemoteTree::Below, fontMetrics().averageCharWidth() * 14);
+    m_view->header()->setSectionResizeMode(ClientZnodeSource::Name, QHeaderView::Stretch);
+    m_view->header()->setSectionResizeMode(ClientZnodeSource::Children, QHeaderView::Fixed);
+    m_view->header()->resizeSection(ClientZnodeSource::Children, fontMetrics().averageCharWidth() * 14);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& now) {
         if (!now.isValid()) return;
-        choose(m_tree->pathOf(now));
+        choose(m_browser->model().pathOf(now));
         m_typed->setText(QString::fromStdString(m_path));
-        m_finder->setTop(m_path);
-        m_finder->showTree();
+        setSearchRoot(m_path);
+        m_browser->showTree();
     });
-    connect(m_finder, &RemoteFinder::hitChosen, this, [this](const std::string& path, const QStringList& sought) {
-        m_editor->setSought(sought);
+    connect(m_browser, &ZnodeBrowser::resultSelected, this, [this](const std::string& path) {
+        m_editor->setSought(m_browser->soughtInData());
         chooseWithoutRow(path);
     });
-    connect(m_finder, &RemoteFinder::closed, this, [this] {
+    // Keep showing a deleted znode, so that the user's text remains visible.
+    connect(m_browser, &ZnodeBrowser::currentAboutToBeRemoved, this, [this] {
+        m_view->setCurrentIndex({});
+        emit said(tr("%1 was deleted.").arg(abbreviated(spelt(m_path))));
+    });
+    connect(m_browser, &ZnodeBrowser::findBarClosed, this, [this] {
+        m_browser->showTree();
+        m_view->setFocus();
         if (!m_path.empty() && !m_view->currentIndex().isValid()) goTo(m_path);
     });
-    connect(m_tree, &RemoteTree::read, this, &RemoteZnodes::goOn);
-    return m_finder;
+    connect(&m_browser->model(), &ZnodeTreeModel::fetchFinished, this, &RemoteZnodes::goOn);
+    return m_browser;
 }
 
 QTabWidget* RemoteZnodes::makeDetails() {
@@ -227,14 +230,8 @@ void RemoteZnodes::choose(const std::string& path) {
     readShown();
 }
 
-/// Leaves the user at a znode that is deleted, so that typed text stays in sight.
-void RemoteZnodes::stay(const QModelIndex& parent, int first, int last) {
-    QModelIndex row = m_view->currentIndex();
-    while (row.isValid() && row.parent() != parent)
-        row = row.parent();
-    if (!row.isValid() || row.row() < first || row.row() > last) return;
-    m_view->setCurrentIndex({});
-    emit said(tr("%1 was deleted.").arg(abbreviated(spelt(m_path))));
+void RemoteZnodes::setSearchRoot(const std::string& path) {
+    m_browser->setSearchRoot(path, spelt(path));
 }
 
 /// The path as the servers have it.
@@ -243,7 +240,7 @@ QString RemoteZnodes::spelt(const std::string& path) const {
 }
 
 void RemoteZnodes::readAgain() {
-    m_tree->readAgain(m_path);
+    m_source->refetch(m_path);
     readShown();
 }
 
@@ -274,7 +271,7 @@ void RemoteZnodes::takeData(const client::Answer& answer) {
     const tree::Znode* znode = m_znode ? &*m_znode : nullptr;
     // A search of one leaf would be of no use. A chosen hit leaves the top of its search as it is.
     if (znode && znode->childCount == 0 && m_path != "/" && m_view->currentIndex().isValid())
-        m_finder->setTop(std::string(tree::parentPath(m_path)));
+        setSearchRoot(std::string(tree::parentPath(m_path)));
     const QString hint = answer.error == tree::ErrorCode::NoAuth ? tr("Sign in as a user whom it names.") : QString();
     m_unread->setText(tr("%1 cannot be read: %2. %3").arg(spelt(m_path), problem, hint).trimmed());
     // Text that is not saved stays when its znode is deleted.
@@ -315,9 +312,9 @@ void RemoteZnodes::goTo(const std::string& path) {
 void RemoteZnodes::goToNew(const std::string& path) {
     m_wanted = path;
     const std::string above(tree::parentPath(path));
-    const QModelIndex at = m_tree->indexOf(above);
-    if (!at.isValid() || m_tree->canFetchMore(at)) return goOn();
-    m_tree->readAgain(above);
+    const QModelIndex at = m_browser->model().indexOf(above);
+    if (!at.isValid() || m_browser->model().canFetchMore(at)) return goOn();
+    m_source->refetch(above);
 }
 
 /// If there is no such znode, the user stays where he is, with the path that he has typed.
@@ -327,21 +324,22 @@ void RemoteZnodes::goOn() {
         if (!m_typed->hasFocus()) m_typed->setText(QString::fromStdString(m_path));
         return m_wanted.clear();
     }
+    ZnodeTreeModel& model = m_browser->model();
     std::string near = m_wanted;
-    while (!m_tree->indexOf(near).isValid())
+    while (!model.indexOf(near).isValid())
         near = tree::parentPath(near);
-    const QModelIndex at = m_tree->indexOf(near);
-    if (near != m_wanted && m_tree->canFetchMore(at)) return m_tree->fetchMore(at);
-    if (near != m_wanted && m_tree->isDue(at)) return;
+    const QModelIndex at = model.indexOf(near);
+    if (near != m_wanted && model.canFetchMore(at)) return model.fetchMore(at);
+    if (near != m_wanted && m_source->isPending(near)) return;
     const std::string wanted = std::exchange(m_wanted, {});
     if (near != wanted) {
-        const QString problem = m_tree->problemAt(at);
+        const QString problem = m_source->problemAt(near);
         if (problem.isEmpty() && hasText(wanted)) return chooseWithoutRow(wanted);
         return emit said(problem.isEmpty()
                              ? tr("There is no znode %1. The way to it ends at %2.").arg(spelt(wanted), spelt(near))
                              : tr("%1 cannot be looked into: %2.").arg(spelt(near), problem));
     }
-    m_finder->showTree();  // the row may be the current one already
+    m_browser->showTree();  // the row may be the current one already
     m_view->setCurrentIndex(at);
     m_view->scrollTo(at);
 }
@@ -429,24 +427,31 @@ void RemoteZnodes::askToCreate() {
 
 /// Counts first what would go.
 void RemoteZnodes::askToDelete() {
-    auto* reader = new SubtreeReader(m_client, m_path, this);
+    struct Subtree {
+        tree::Tree::Builder znodes;  ///< Includes the ancestors. Contains no data or ACLs.
+        std::size_t count = 0;
+    };
+    const auto subtree = std::make_shared<Subtree>();
+    for (std::string ancestor = m_path; ancestor != "/";) {
+        ancestor = tree::parentPath(ancestor);
+        subtree->znodes.add(ancestor, znodeOf(tree::Stat{}));
+    }
+    auto* walk = new SubtreeWalk(m_client, m_path, {}, this);
     auto* progress = new QProgressDialog(tr("Counting the znodes..."), tr("Cancel"), 0, 0, this);
     QTimer::singleShot(500, progress, &QWidget::show);  // without a maximum it never shows itself
-    connect(reader, &QObject::destroyed, progress, &QObject::deleteLater);
-    connect(progress, &QProgressDialog::canceled, reader, &QObject::deleteLater);
-    connect(reader, &SubtreeReader::visited, progress,
-            [reader, progress] { progress->setLabelText(tr("Counting the znodes: %1").arg(reader->count())); });
-    connect(reader, &SubtreeReader::finished, this, [this, reader, path = m_path](const QString& problem) {
-        reader->deleteLater();
+    connect(walk, &QObject::destroyed, progress, &QObject::deleteLater);
+    connect(progress, &QProgressDialog::canceled, walk, &QObject::deleteLater);
+    connect(walk, &ZnodeWalk::visited, progress,
+            [subtree, progress](const std::string& path, const tree::Znode& znode) {
+                subtree->znodes.add(path, znode);
+                progress->setLabelText(tr("Counting the znodes: %1").arg(++subtree->count));
+            });
+    connect(walk, &ZnodeWalk::finished, this, [this, walk, subtree, path = m_path](const QString& problem) {
+        walk->deleteLater();
         if (!problem.isEmpty()) return emit said(problem);
-        askToDelete(path, *reader);
-    });
-}
-
-void RemoteZnodes::askToDelete(const std::string& path, SubtreeReader& reader) {
-    const bool isLong = static_cast<std::size_t>(reader.count()) > ManyZnodes;
-    m_deletion.make(isLong, [path, read = std::make_shared<tree::Tree::Builder>(reader.take())] {
-        return std::pair(path, deletePlan(std::move(*read).build(Zxid{}).value(), {path}));
+        m_deletion.make(subtree->count > ManyZnodes, [path, subtree] {
+            return std::pair(path, deletePlan(std::move(subtree->znodes).build(Zxid{}).value(), {path}));
+        });
     });
 }
 

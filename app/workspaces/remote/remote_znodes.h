@@ -18,17 +18,15 @@ class QLabel;
 class QLineEdit;
 class QStackedWidget;
 class QTabWidget;
-class QToolButton;
 class QTreeView;
 
 namespace qs::app {
 
-class RemoteFinder;
-class RemoteTree;
+class ClientZnodeSource;
 class StatView;
-class SubtreeReader;
 class UnsavedLine;
 class WrappedLabel;
+class ZnodeBrowser;
 class ZnodeEditor;
 
 class RemoteZnodes : public QWidget {
@@ -65,7 +63,7 @@ private:
     void goTo(const std::string& path);
     void goOn();
     void goToNew(const std::string& path);
-    void stay(const QModelIndex& parent, int first, int last);
+    void setSearchRoot(const std::string& path);
     void refresh();
 
     void save(const std::string& path, const std::string& bytes, std::int32_t version, Zxid created);
@@ -77,7 +75,6 @@ private:
     QString whyNotSent() const;
     void askToCreate();
     void askToDelete();
-    void askToDelete(const std::string& path, SubtreeReader& reader);
     void showDeletion();
     void askForAcl();
     /// Sends the request of a dialog, and says what became of it. The present ACL is read before a new one is sent.
@@ -91,11 +88,11 @@ private:
 
     RemoteClient& m_client;
     const std::string m_chroot;
-    RemoteTree* m_tree;
+    ClientZnodeSource* m_source;
     WriteRun m_run;  ///< the deletion of a subtree
     QLineEdit* m_typed;
     QTreeView* m_view;
-    RemoteFinder* m_finder;
+    ZnodeBrowser* m_browser;
     UnsavedLine* m_unsaved;  ///< names what is not saved and not in sight
     LatestAside<std::pair<std::string, WritePlan>> m_deletion{[this] { showDeletion(); }};  ///< a path, and its plan
     KeptDialogs m_dialogs{*this};

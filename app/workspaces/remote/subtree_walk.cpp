@@ -1,30 +1,53 @@
 #include "app/workspaces/remote/subtree_walk.h"
 
-#include <QThreadPool>
+#include <QTimer>
 #include <utility>
+
+#include "app/views/znodes/actions/subtree.h"
+#include "app/views/znodes/editor/aside.h"
 
 namespace qs::app {
 
+tree::Znode znodeOf(const tree::Stat& stat) {
+    tree::Znode out;
+    out.acl = tree::openAcl();
+    out.czxid = stat.czxid;
+    out.mzxid = stat.mzxid;
+    out.pzxid = stat.pzxid;
+    out.ctimeMs = stat.ctimeMs;
+    out.mtimeMs = stat.mtimeMs;
+    out.owner = stat.ephemeralOwner;
+    out.version = stat.version;
+    out.cversion = (stat.cversion + stat.numChildren) / 2;  // the inverse of tree::statOf()
+    out.aversion = stat.aversion;
+    out.childCount = stat.numChildren;
+    out.kind = stat.ephemeralOwner == SessionId{} ? tree::ZnodeKind::Persistent : tree::ZnodeKind::Ephemeral;
+    return out;
+}
+
 SubtreeWalk::SubtreeWalk(RemoteClient& client, const std::string& path, Options options, QObject* parent)
-    : QObject(parent), m_client(client), m_options(options) {
+    : ZnodeWalk(parent), m_client(client), m_options(options) {
+    constexpr int ProgressMs = 100;
+    auto* timer = new QTimer(this);
+    connect(timer, &QTimer::timeout, this, &ZnodeWalk::progressed);
+    timer->start(ProgressMs);
     readZnode(path);
 }
 
 /// Freeing the names of a long list takes longer than a key may take.
 SubtreeWalk::~SubtreeWalk() {
-    QThreadPool::globalInstance()->start(
-        [names = std::make_shared<std::deque<Folder>>(std::move(m_todo))] { names->clear(); });
+    freeAside(std::move(m_todo));
 }
 
 void SubtreeWalk::goOn() {
     const int most = m_options.withData ? MostAsked / 2 : MostAsked;
-    while (!m_isOver && !m_todo.empty() && m_asked < most) {
+    while (!m_isStopped && !m_todo.empty() && m_asked < most) {
         Folder& folder = m_todo.front();
         const std::string name = std::move(folder.names[folder.next++]);  // frees a long list bit by bit
         readZnode(folder.start + name);
         if (folder.next == folder.names.size()) m_todo.pop_front();
     }
-    if (m_asked == 0 && !std::exchange(m_isOver, true)) emit finished({});
+    if (m_asked == 0 && !std::exchange(m_isStopped, true)) emit finished({});
 }
 
 /// Calls `done` unless the znode is gone or the walk is over.
@@ -35,14 +58,14 @@ void SubtreeWalk::ask(client::Verb verb, const std::string& path, RemoteClient::
     ++m_asked;
     m_client.ask(request, this, [this, path, done = std::move(done)](client::Answer& answer) {
         --m_asked;
-        if (m_isOver) return;
+        if (m_isStopped) return;
         const QString problem = problemOf(answer);
         const bool isSkipped = m_options.skipsProtected && answer.error == tree::ErrorCode::NoAuth;
         if (isSkipped) ++m_skipped;
         if (problem.isEmpty() || isSkipped) {
             done(answer);
         } else if (answer.error != tree::ErrorCode::NoNode) {
-            m_isOver = true;
+            m_isStopped = true;
             return emit finished(tr("%1 cannot be read: %2.").arg(QString::fromStdString(path), problem));
         }
         goOn();
@@ -51,8 +74,10 @@ void SubtreeWalk::ask(client::Verb verb, const std::string& path, RemoteClient::
 
 void SubtreeWalk::readZnode(const std::string& path) {
     ask(m_options.withData ? client::Verb::Get : client::Verb::Exists, path, [this, path](client::Answer& answer) {
-        emit visited(path, answer);
-        if (!m_isOver && answer.stat.numChildren > 0) readNames(path);
+        tree::Znode znode = znodeOf(answer.stat);
+        znode.data = tree::Data(answer.data);
+        emit visited(path, znode);
+        if (!m_isStopped && answer.stat.numChildren > 0) readNames(path);
     });
 }
 
@@ -62,11 +87,11 @@ void SubtreeWalk::readNames(const std::string& path) {
         for (const std::string& name : answer.children)
             m_pathBytes += path.size() + name.size() + OverheadPerPath;
         if (m_pathBytes > MaxPathBytes) {
-            m_isOver = true;
+            m_isStopped = true;
             return emit finished(
                 tr("The subtree is too large. Its paths exceed the limit of %1 MiB.").arg(MaxPathBytes >> 20U));
         }
-        if (!answer.children.empty()) m_todo.push_back({path == "/" ? path : path + "/", std::move(answer.children)});
+        if (!answer.children.empty()) m_todo.push_back({childPath(path, {}), std::move(answer.children)});
     });
 }
 

@@ -7,11 +7,15 @@
 #include <string>
 #include <vector>
 
+#include "app/views/znodes/browser/znode_source.h"
 #include "app/workspaces/remote/remote_client.h"
 
 namespace qs::app {
 
-class SubtreeWalk : public QObject {
+/// Returns a znode with this stat, the open ACL and no data.
+tree::Znode znodeOf(const tree::Stat& stat);
+
+class SubtreeWalk : public ZnodeWalk {
     Q_OBJECT
 public:
     /// Greatest number of requests under way; half of it if they are for data.
@@ -24,21 +28,10 @@ public:
         bool skipsProtected = false;  ///< a znode that the ACL keeps closed does not end the walk
     };
 
-    /// Begins at once. `path`: the top of the subtree.
+    /// Walks the subtree at `path`. Znodes that are deleted during the walk are omitted. A skipped znode is visited
+    /// with an empty stat and no data.
     SubtreeWalk(RemoteClient& client, const std::string& path, Options options, QObject* parent = nullptr);
     ~SubtreeWalk() override;
-
-    /// Sends no further request, and emits no further signal.
-    void stop() { m_isOver = true; }
-    /// Number of znodes whose data or children were skipped, as their ACL keeps them closed.
-    int skipped() const { return m_skipped; }
-
-signals:
-    /// A znode was reached; it comes after its parent. `answer` has neither stat nor data if the ACL keeps them closed.
-    void visited(const std::string& path, const qs::client::Answer& answer);
-    /// `problem`: the reason that a part could not be read, as a sentence; empty: the walk is complete. A znode that is
-    /// deleted meanwhile is left out.
-    void finished(const QString& problem);
 
 private:
     struct Folder {
@@ -55,10 +48,8 @@ private:
     RemoteClient& m_client;
     const Options m_options;
     std::deque<Folder> m_todo;
-    int m_asked = 0;  ///< number of requests under way
-    int m_skipped = 0;
+    int m_asked = 0;              ///< number of requests under way
     std::size_t m_pathBytes = 0;  ///< The estimated memory for all paths found so far.
-    bool m_isOver = false;
 };
 
 }  // namespace qs::app

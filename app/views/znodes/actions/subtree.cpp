@@ -78,7 +78,7 @@ void collect(const tree::Tree& tree, const std::string& root, const std::string&
     out.push_back({below, znode->data, znode->acl, znode->kind, mortal ? znode->ttlMs() : 0, znode->version});
     if (znode->childCount == 0) return;
     for (const std::string& name : tree.children(path)) {
-        collect(tree, root, (path == "/" ? path : path + "/") + name, out);
+        collect(tree, root, childPath(path, name), out);
     }
 }
 
@@ -99,6 +99,13 @@ CreateMode modeOf(tree::ZnodeKind kind) {
 }
 
 }  // namespace
+
+std::string childPath(const std::string& parent, std::string_view name) {
+    std::string path = parent;
+    if (parent != "/") path += '/';
+    path += name;
+    return path;
+}
 
 bool hasManyBelow(const tree::Tree& tree, const std::string& path) {
     return static_cast<std::size_t>(tree.descendants(path)) > ManyZnodes;

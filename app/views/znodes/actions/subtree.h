@@ -3,12 +3,16 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "engine/trace/command/command.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {
+
+/// Returns the path of the child `name` of `parent`. With an empty name, returns the prefix of all descendants.
+std::string childPath(const std::string& parent, std::string_view name);
 
 struct SubtreeZnode {
     std::string path;  ///< path relative to the root of the subtree: "" for the root itself, "/a/b" for a descendant

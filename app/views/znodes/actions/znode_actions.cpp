@@ -163,7 +163,7 @@ void ZnodeActions::refresh() {
     const bool free = here && !ownedByServer(m_path);
     const bool notRoot = free && m_path != "/";
     const std::string path = m_path.empty() ? "PATH" : m_path;
-    const std::string child = (path == "/" ? path : path + "/") + "NAME";
+    const std::string child = childPath(path, "NAME");
     const std::int32_t version = node ? node->version : -1;
     setPossible(
         m_create, free && node->kind != tree::ZnodeKind::Ephemeral,
@@ -357,7 +357,7 @@ void ZnodeActions::pasteSubtree() {
         return;
     }
     const std::string name(tree::baseName(subtree->root));
-    const std::string target = name.empty() ? m_path : (m_path == "/" ? m_path : m_path + "/") + name;
+    const std::string target = name.empty() ? m_path : childPath(m_path, name);
     importInto(target, std::move(subtree).value());
 }
 

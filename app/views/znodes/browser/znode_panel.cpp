@@ -71,14 +71,14 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientFa
       m_replicas(new ReplicaBar(index, this)),
       m_position(new ElidedLabel(this)),
       m_tree(new TreePage(this)),
-      m_path(new PathBar([this]() -> const tree::Tree& { return m_tree->model().tree(); }, this)),
+      m_path(new PathBar([this]() -> const tree::Tree& { return m_tree->source().tree(); }, this)),
       m_unsaved(new UnsavedLine(this)),
       m_editor(new ZnodeEditor(this)),
       m_stat(new StatView(this)),
       m_history(new HistoryView(index, m_facts, state, this)),
       m_watches(new WatchView(index, m_facts, state, m_client, this)),
       m_actions(new ZnodeActions(
-          m_client, m_facts.requests, m_run, [this]() -> const tree::Tree& { return m_tree->model().tree(); }, this)) {
+          m_client, m_facts.requests, m_run, [this]() -> const tree::Tree& { return m_tree->source().tree(); }, this)) {
     m_replicas->addBeside(m_position);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(16, 0, 16 - BarRoom, 12);
@@ -206,7 +206,7 @@ void ZnodePanel::connectTree() {
     });
     connect(m_replicas, &ReplicaBar::nextAsked, this, [this] { m_tree->goToDifference(true); });
     connect(m_replicas, &ReplicaBar::previousAsked, this, [this] { m_tree->goToDifference(false); });
-    connect(&m_tree->model(), &ZnodeTreeModel::compared, this, &ZnodePanel::showDifferences);
+    connect(&m_tree->source().comparison(), &TreeComparison::changed, this, &ZnodePanel::showDifferences);
     connect(m_tree, &TreePage::pathChanged, this, &ZnodePanel::showChosen);
     connect(m_tree, &TreePage::activated, this, &ZnodePanel::compareData);
     connect(m_tree, &TreePage::said, this, &ZnodePanel::said);
@@ -227,7 +227,7 @@ void ZnodePanel::connectDetails() {
     connect(m_actions, &ZnodeActions::dataRead, this, putBytes);
     connect(m_history, &HistoryView::dataTaken, this, putBytes);
     connect(m_history, &HistoryView::comparisonAsked, this, [this](const QString& title, const std::string& bytes) {
-        const tree::Znode* now = m_tree->model().find(m_tree->path());
+        const tree::Znode* now = m_tree->source().find(m_tree->path());
         if (!now) return;
         compareValues(QString::fromStdString(m_tree->path()), {title, bytes},
                       {tr("Now: version %1").arg(now->version), std::string(*now->data)}, this);
@@ -279,7 +279,7 @@ QList<QAction*> ZnodePanel::znodeActions() const {
 }
 
 void ZnodePanel::setTheme(const Theme& theme) {
-    m_tree->model().setTheme(theme);
+    m_tree->source().setTheme(theme);
 }
 
 void ZnodePanel::takeTextsOf(ZnodePanel& before) {
@@ -319,7 +319,7 @@ void ZnodePanel::refreshNow() {
     followState();
     showChosen();
     if (!m_input.isQuiet()) m_awaited.clear();
-    if (!m_awaited.empty() && m_tree->model().tree().find(m_awaited)) expandTo(std::exchange(m_awaited, {}));
+    if (!m_awaited.empty() && m_tree->source().tree().find(m_awaited)) expandTo(std::exchange(m_awaited, {}));
     const auto rest = static_cast<int>(cost.elapsed()) * RestFactor;
     if (rest > RefreshMs) m_timer.start(rest);
 }
@@ -344,11 +344,11 @@ void ZnodePanel::refreshTrees() {
     const std::string edited = m_editor->isInUse() ? m_editor->path() : std::string();
     // The tree would choose the parent of a deleted znode, and so take the text from under the user's hands.
     if (!edited.empty() && !here.find(edited) && !(there && there->find(edited))) m_tree->chooseNone();
-    m_tree->model().setReplicas(words(wanted), words(other));
+    m_tree->source().setReplicas(words(wanted), words(other));
     const bool isFirst = m_tree->model().rowCount() == 0;
     m_tree->setTrees(here, there);
     if (isFirst) m_tree->follow(edited.empty() ? "/" : edited);
-    if (!edited.empty() && !m_tree->model().find(edited) && m_tree->path() != edited) showKeptText(edited);
+    if (!edited.empty() && !m_tree->source().find(edited) && m_tree->path() != edited) showKeptText(edited);
 }
 
 void ZnodePanel::showPosition() {
@@ -368,7 +368,7 @@ void ZnodePanel::showPosition() {
 }
 
 void ZnodePanel::showDifferences() {
-    const TreeComparison& comparison = m_tree->model().comparison();
+    const TreeComparison& comparison = m_tree->source().comparison();
     const TreeDiff& diff = comparison.diff();
     const std::string path = m_tree->path();
     const bool onOne = diff.kindOf(path) != DifferenceKind::None;
@@ -406,7 +406,7 @@ void ZnodePanel::showUnsaved() {
 void ZnodePanel::compareData() {
     const std::string path = m_tree->path();
     const NodeId other = m_replicas->other();
-    const DifferenceKind kind = m_tree->model().comparison().diff().kindOf(path);
+    const DifferenceKind kind = m_tree->source().comparison().diff().kindOf(path);
     if (!other || kind == DifferenceKind::None) return;
     const auto side = [&](NodeId node, const tree::Znode* znode) -> TitledValue {
         if (!znode) return {tr("Node %1 does not have it").arg(words(node)), {}};
@@ -415,7 +415,7 @@ void ZnodePanel::compareData() {
                 isOfData ? std::string(*znode->data) : linesAbout(*znode)};
     };
     compareValues(QString::fromStdString(path), side(other, m_index.node(other).tree.find(path)),
-                  side(m_shown, m_tree->model().tree().find(path)), this);
+                  side(m_shown, m_tree->source().tree().find(path)), this);
 }
 
 void ZnodePanel::goTo(const std::string& path) {
@@ -434,7 +434,7 @@ void ZnodePanel::showChosen() {
     const std::string edited = path.empty() ? m_editor->path() : path;
     if (!path.empty()) m_state.selectZnode(QString::fromStdString(path));
     if (!edited.empty()) {
-        const tree::Znode* znode = m_tree->model().tree().find(edited);
+        const tree::Znode* znode = m_tree->source().tree().find(edited);
         if (edited != m_editor->path()) m_editor->setSought(m_tree->soughtInData());
         m_index.isLive() ? m_editor->setZnode(edited, znode) : m_editor->setPastZnode(edited, znode);
     }
@@ -450,7 +450,7 @@ void ZnodePanel::showDetails() {
     const std::string path = m_tree->path();
     const QWidget* shown = shownDetails();
     if (shown == m_stat) {
-        const tree::Znode* znode = path.empty() ? nullptr : m_tree->model().find(path);
+        const tree::Znode* znode = path.empty() ? nullptr : m_tree->source().find(path);
         m_stat->setZnode(path, znode, znode ? clientName(znode->owner, m_facts.requests) : QString());
     }
     if (shown == m_watches) m_watches->refresh(path);

@@ -1,15 +1,12 @@
 #include "app/views/znodes/browser/znode_search.h"
 
-#include <QHeaderView>
-#include <QTreeView>
 #include <algorithm>
+#include <utility>
 
 #include "app/views/znodes/editor/data_format.h"
 #include "app/views/znodes/editor/data_reading.h"
 
 namespace qs::app {
-
-using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -24,7 +21,7 @@ bool holds(std::string_view bytes, const std::string& lowerNeedle) {
 
 }  // namespace
 
-void ZnodeSearch::begin(const QString& text, bool inData) {
+void ZnodeSearch::start(const std::string& root, const QString& text, bool inData) {
     clear();
     for (const QString& word : text.simplified().split(u' ')) {
         std::string bytes = word.toStdString();
@@ -33,24 +30,40 @@ void ZnodeSearch::begin(const QString& text, bool inData) {
     }
     m_inData = inData;
     m_state = State::Running;
+    m_walk = m_source.walk(root, inData, this);
+    connect(m_walk, &ZnodeWalk::visited, this, &ZnodeSearch::visit);
+    connect(m_walk, &ZnodeWalk::progressed, this, &ZnodeSearch::report);
+    connect(m_walk, &ZnodeWalk::finished, this, [this](const QString& problem) {
+        m_problem = problem;
+        finish(problem.isEmpty() ? State::Done : State::Stopped);
+    });
     emit progressed();
 }
 
 void ZnodeSearch::finish(State state) {
     if (!running()) return;
-    stop();
+    stopWalk();
     m_state = state;
     report();
 }
 
+void ZnodeSearch::stopWalk() {
+    if (!m_walk) return;
+    m_skipped = m_walk->skipped();
+    m_walk->stop();
+    std::exchange(m_walk, nullptr)->deleteLater();
+}
+
 void ZnodeSearch::clear() {
-    stop();
+    stopWalk();
     beginResetModel();
     m_found.clear();
     m_rows = 0;
     endResetModel();
     m_words.clear();
     m_visited = 0;
+    m_skipped = 0;
+    m_problem.clear();
     m_state = State::None;
     emit progressed();
 }
@@ -70,12 +83,12 @@ bool ZnodeSearch::matches(const QString& path, std::string_view bytes) const {
     return isHere;
 }
 
-bool ZnodeSearch::look(std::string_view path, const tree::Data& data) {
-    if (path == "/") return true;
+void ZnodeSearch::visit(const std::string& path, const tree::Znode& znode) {
+    if (path == "/") return;
     ++m_visited;
-    const QString words = QString::fromUtf8(path.data(), static_cast<qsizetype>(path.size()));
-    if (matches(words, *data)) m_found.push_back({words, previewOf(data)});
-    return m_found.size() < MostMatches;
+    const QString text = QString::fromStdString(path);
+    if (matches(text, *znode.data)) m_found.push_back({text, previewOf(znode.data)});
+    if (m_found.size() == MostMatches) finish(State::Done);
 }
 
 void ZnodeSearch::report() {
@@ -87,13 +100,16 @@ void ZnodeSearch::report() {
     emit progressed();
 }
 
-QString ZnodeSearch::stateInWords() const {
+QString ZnodeSearch::statusText() const {
     if (m_state == State::None) return {};
-    if (m_rows == MostMatches) return tr("The first %1; a longer text finds fewer.").arg(m_rows);
-    const QString words = running()                   ? tr("%1 found, %2 looked at…")
-                          : m_state == State::Stopped ? tr("Stopped: %1 found, %2 looked at.")
-                                                      : tr("%1 found, %2 looked at.");
-    return words.arg(m_rows).arg(m_visited);
+    const QString counts = running()                   ? tr("%1 found, %2 looked at…")
+                           : m_state == State::Stopped ? tr("Stopped: %1 found, %2 looked at.")
+                                                       : tr("%1 found, %2 looked at.");
+    QStringList sentences{m_rows == MostMatches ? tr("The first %1; a longer text finds fewer.").arg(m_rows)
+                                                : counts.arg(m_rows).arg(m_visited)};
+    if (m_skipped > 0) sentences << tr("Protected, and not looked into: %1.").arg(m_skipped);
+    if (!m_problem.isEmpty()) sentences << m_problem;
+    return sentences.join(u' ');
 }
 
 QStringList ZnodeSearch::soughtInData() const {
@@ -114,7 +130,6 @@ int ZnodeSearch::columnCount(const QModelIndex&) const {
 QVariant ZnodeSearch::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
     const Hit& hit = m_found.at(static_cast<std::size_t>(index.row()));
-    if (role == PathRole) return hit.path;
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
     return index.column() == Path ? hit.path : hit.preview;
 }
@@ -122,18 +137,6 @@ QVariant ZnodeSearch::data(const QModelIndex& index, int role) const {
 QVariant ZnodeSearch::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
     return section == Path ? tr("Found") : tr("Data");
-}
-
-QTreeView* makeHitList(ZnodeSearch& search, QWidget* parent) {
-    auto* list = new QTreeView(parent);
-    list->setObjectName(u"znodeResults"_s);
-    list->setAccessibleName(ZnodeSearch::tr("Znodes that were found"));
-    list->setModel(&search);
-    list->setRootIsDecorated(false);
-    list->setTextElideMode(Qt::ElideLeft);  // the end of a path tells the hits apart
-    list->setUniformRowHeights(true);
-    list->header()->resizeSection(ZnodeSearch::Path, 180);
-    return list;
 }
 
 }  // namespace qs::app

@@ -1,5 +1,4 @@
-// Search for words in the names and data of znodes; the hits are the rows of this model. A subclass brings the znodes:
-// from a tree in memory, or from servers.
+// Searches the names and data of the znodes in a ZnodeSource. The results are the rows of this model.
 #pragma once
 
 #include <QAbstractTableModel>
@@ -8,9 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/zookeeper/tree/tree.h"
-
-class QTreeView;
+#include "app/views/znodes/browser/znode_source.h"
 
 namespace qs::app {
 
@@ -18,20 +15,27 @@ class ZnodeSearch : public QAbstractTableModel {
     Q_OBJECT
 public:
     enum Column { Path, Content, ColumnCount };
-    enum ExtraRole { PathRole = Qt::UserRole };
     /// The search ends at this number of matches.
     static constexpr int MostMatches = 10'000;
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit ZnodeSearch(ZnodeSource& source, QObject* parent = nullptr)
+        : QAbstractTableModel(parent), m_source(source) {}
 
+    /// Searches the subtree at `root` for paths that contain every word of `text`, ignoring case. At least one word
+    /// must match the znode's own name. If `inData` is true, a word may instead match the data, which is decompressed
+    /// if it is gzip. Only ASCII case is ignored in data. `text` must contain a word.
+    void start(const std::string& root, const QString& text, bool inData);
     /// Stops the search; the matches found so far stay.
     void cancel() { finish(State::Stopped); }
     void clear();
     bool running() const { return m_state == State::Running; }
-    /// The progress or the outcome as a sentence; empty: no search has begun since clear().
-    QString stateInWords() const;
+    /// Returns the progress or outcome for display, or an empty string if no search has started since clear().
+    QString statusText() const;
     /// The words of the search if it looks into the data; else none.
     QStringList soughtInData() const;
+    std::string pathOf(const QModelIndex& row) const {
+        return row.siblingAtColumn(Path).data().toString().toStdString();
+    }
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
@@ -42,23 +46,8 @@ signals:
     /// More znodes were searched, or the search ended.
     void progressed();
 
-protected:
-    enum class State { None, Running, Stopped, Done };
-
-    /// Begins a search for the znodes whose path has each of the words, one of them in the last name; without regard to
-    /// case. With `inData` a word may also stand in the data, packed by gzip or not, without regard to the case of
-    /// ASCII letters. Requires: `text` has a word.
-    void begin(const QString& text, bool inData);
-    /// Notes the znode if it matches. False: there are MostMatches now.
-    bool look(std::string_view path, const tree::Data& data);
-    /// Makes rows of the matches that were noted, and emits progressed().
-    void report();
-    /// Ends a running search.
-    void finish(State state);
-    /// Ends the work that brings znodes.
-    virtual void stop() = 0;
-
 private:
+    enum class State { None, Running, Stopped, Done };
     struct Word {
         QString text;
         std::string bytes;  ///< as UTF-8, with ASCII letters in lower case
@@ -68,17 +57,23 @@ private:
         QString preview;
     };
 
+    void visit(const std::string& path, const tree::Znode& znode);
     bool matches(const QString& path, std::string_view bytes) const;
+    /// Adds rows for the new matches and emits progressed().
+    void report();
+    void finish(State state);
+    void stopWalk();
 
+    ZnodeSource& m_source;
+    ZnodeWalk* m_walk = nullptr;  ///< Null unless a search is running.
     std::vector<Word> m_words;
     bool m_inData = false;
     State m_state = State::None;
     std::vector<Hit> m_found;
     int m_rows = 0;  ///< number of hits that have a row. Invariant: those are the first ones
     int m_visited = 0;
+    int m_skipped = 0;  ///< ZnodeWalk::skipped() of the finished walk.
+    QString m_problem;  ///< The error that ended the walk, if any.
 };
-
-/// Makes the list that shows the hits of `search`.
-QTreeView* makeHitList(ZnodeSearch& search, QWidget* parent);
 
 }  // namespace qs::app

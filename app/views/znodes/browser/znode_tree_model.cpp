@@ -2,253 +2,231 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
-#include "app/model/store/znode_text.h"
-#include "app/ui/style/icons.h"
-#include "app/views/znodes/editor/data_format.h"
-#include "engine/zookeeper/tree/acl.h"
+#include "app/views/znodes/actions/subtree.h"
+#include "app/views/znodes/editor/aside.h"
 
 namespace qs::app {
 
-struct ZnodeTreeModel::Fresh {
-    std::string name;
-    Zxid mzxid;
-    std::int32_t childCount = 0;
-
-    /// `a`, `b`: the znode in each of the two trees; null: that tree lacks it.
-    Fresh(std::string_view itsName, const tree::Znode* a, const tree::Znode* b)
-        : name(itsName),
-          mzxid(std::max(a ? a->mzxid : Zxid{}, b ? b->mzxid : Zxid{})),
-          childCount(std::max(a ? a->childCount : 0, b ? b->childCount : 0)) {}
-};
-
-struct ZnodeTreeModel::Listing {
-    std::vector<Fresh> rows;
-    std::optional<std::string> next;  ///< name at which the next part begins; none: this is the last part
-};
-
-/// Neighbouring rows that are removed and inserted in one go, as those of a queue are.
-struct ZnodeTreeModel::Splice {
-    Item* folder = nullptr;  ///< null: there is nothing to do
-    std::size_t at = 0;
-    std::size_t gone = 0;  ///< number of rows to remove, from `at` on
-    std::vector<Fresh> added;
-    std::size_t runs = 0;  ///< cost of all changes so far, in the unit of MaxRuns
-};
-
-/// One row. Invariant: `children` are sorted by name. A leaf counts as loaded, so that its first child appears as an
-/// inserted row.
-struct ZnodeTreeModel::Item {
-    Items children;
-    std::int32_t childCount = 0;
-    bool loaded = false;
-    Item* parent = nullptr;
-    std::string name;
-    Zxid mzxid;
-};
-
 namespace {
 
-/// Limit of single insertions and removals of rows. Above it, the rows below a znode are replaced in long runs, as each
-/// change costs the view a layout.
+/// Each insertion or removal makes the view recompute its layout. After this many, rows are replaced in bulk.
 constexpr std::size_t MaxRuns = 200;
 
-/// An insertion or removal moves all rows behind it, so it counts once more for each of this many rows in its folder.
+/// An insertion or removal shifts all later rows, so it counts as one extra run per this many rows in its folder.
 constexpr std::size_t RowsPerRun = 60'000;
-
-std::string childPath(const std::string& parent, const std::string& name) {
-    if (parent.empty()) return "/";
-    return parent == "/" ? parent + name : parent + "/" + name;
-}
-
-struct Child {
-    std::string_view name;
-    const tree::Znode* znode;
-};
-
-/// Up to `most` children of `path`, from the first name that is not before `from`. They point into `tree`.
-std::vector<Child> childrenFrom(const tree::Tree& tree, const std::string& path, const std::string& from,
-                                std::size_t most) {
-    std::vector<Child> out;
-    const std::string start = childPath(path, std::string());
-    tree.forEachFrom(start + from, [&](std::string_view child, const tree::Znode& znode) {
-        if (child == path) return true;  // the root sorts before its own children
-        if (!child.starts_with(start) || child.find('/', start.size()) != std::string_view::npos) return false;
-        out.push_back({child.substr(start.size()), &znode});
-        return out.size() < most;
-    });
-    return out;
-}
 
 }  // namespace
 
-ZnodeTreeModel::ZnodeTreeModel(QObject* parent)
-    : QAbstractItemModel(parent), m_theme(lightTheme()), m_top(std::make_unique<Item>()) {
-    m_top->loaded = true;
-    m_nextPart.setSingleShot(true);
-    connect(&m_nextPart, &QTimer::timeout, this, &ZnodeTreeModel::listOn);
-    connect(&m_comparison, &TreeComparison::changed, this, [this] {
-        repaint();
-        emit compared();
+struct ZnodeTreeModel::Item {
+    Items children;  ///< Sorted by name.
+    /// A leaf starts as Loaded, so that its first child appears as an inserted row.
+    LoadState state = LoadState::Loaded;
+    std::int32_t childCount = 0;
+    Item* parent = nullptr;
+    std::string name;
+    Zxid mzxid;
+
+    std::string path() const { return parent && parent->parent ? childPath(parent->path(), name) : name; }
+    /// Returns the row of the child with this name, or the row at which it would be inserted.
+    std::size_t rowOf(std::string_view childName) const {
+        const auto nameOf = [](const std::unique_ptr<Item>& item) { return std::string_view(item->name); };
+        return static_cast<std::size_t>(std::ranges::lower_bound(children, childName, {}, nameOf) - children.begin());
+    }
+    Item* child(std::string_view childName) const {
+        const std::size_t row = rowOf(childName);
+        return row < children.size() && children[row]->name == childName ? children[row].get() : nullptr;
+    }
+};
+
+/// Adjacent rows that are removed and inserted together, which is how a queue changes.
+struct ZnodeTreeModel::Splice {
+    Item* folder = nullptr;  ///< Null if the splice is empty.
+    std::size_t at = 0;
+    std::size_t removed = 0;
+    std::vector<Entry> added;
+    std::size_t runs = 0;  ///< The cost of all changes so far, in the unit of MaxRuns.
+};
+
+ZnodeTreeModel::ZnodeTreeModel(ZnodeSource& source, QObject* parent)
+    : QAbstractItemModel(parent),
+      m_source(source),
+      m_columnCount(static_cast<int>(source.columns().size())),
+      m_top(std::make_unique<Item>()) {
+    m_nextPage.setSingleShot(true);
+    connect(&m_nextPage, &QTimer::timeout, this, &ZnodeTreeModel::continuePasses);
+    connect(&source, &ZnodeSource::entriesChanged, this, &ZnodeTreeModel::applyChanges);
+    connect(&source, &ZnodeSource::childrenFetched, this, [this](const std::string& path) {
+        if (Item* folder = findItem(path); folder && folder->state != LoadState::Unloaded) merge(*folder, path);
     });
+    connect(&source, &ZnodeSource::fetchFailed, this, [this](const std::string& path) {
+        if (Item* folder = findItem(path)) finishFetch(*folder, path);
+    });
+    connect(&source, &ZnodeSource::appearanceChanged, this, [this] {
+        m_needsLayout = true;
+        relayoutIfNeeded();
+    });
+    applyChanges({}, false);
 }
 
 ZnodeTreeModel::~ZnodeTreeModel() = default;
 
-void ZnodeTreeModel::setTrees(const tree::Tree& tree, const std::optional<tree::Tree>& other) {
-    const bool goesOn = !m_top->children.empty() && m_other.has_value() == other.has_value();
-    if (!goesOn || !looksSame(m_tree, tree) || (other && !looksSame(*m_other, *other))) {
-        const tree::Tree before = std::exchange(m_tree, tree);
-        const std::optional<tree::Tree> otherBefore = std::exchange(m_other, other);
-        const bool isApplied = goesOn && applyChanges(before, tree) && (!other || applyChanges(*otherBefore, *other));
-        if (!isApplied) merge(*m_top, "");
-        relayout();
-    }
-    other ? m_comparison.compare(tree, *other) : m_comparison.clear();
-}
-
-bool ZnodeTreeModel::applyChanges(const tree::Tree& before, const tree::Tree& now) {
-    Splice splice;
-    std::size_t seen = 0;  // the trees of two replicas share nothing, so all their znodes are seen
-    bool isWhole = true;
-    now.forEachDifference(before, [&](std::string_view path, const tree::Znode* was, const tree::Znode* is) {
-        isWhole = ++seen <= Part && splice.runs <= MaxRuns;
-        const bool same = was && is && was->mzxid == is->mzxid && was->childCount == is->childCount;
-        if (isWhole && !same) applyChange(path, splice);
-        return isWhole;
-    });
-    carryOut(splice);
-    return isWhole;
-}
-
-void ZnodeTreeModel::applyChange(std::string_view path, Splice& splice) {
-    const tree::Znode* here = m_tree.find(path);
-    const tree::Znode* there = m_other ? m_other->find(path) : nullptr;
-    if (path == "/") return update(*m_top->children.front(), {"/", here, there});
-    const std::string_view above = tree::parentPath(path);
-    if (loadedItem(above) != splice.folder) carryOut(splice);
-    Item* folder = loadedItem(above);
-    if (!folder || !folder->loaded) return;
-    Fresh fresh(tree::baseName(path), here, there);
-    Item* item = childOf(*folder, fresh.name);
-    const bool exists = here || there;
-    if (item && exists) {
-        ++splice.runs;
-        return update(*item, fresh);
-    }
-    if (!item && !(exists && passesFilter(above, fresh.name))) return;
-    const auto place = [&] { return static_cast<std::size_t>(placeOf(*folder, fresh.name)); };
-    if (place() != splice.at + splice.gone) carryOut(splice);
-    if (!std::exchange(splice.folder, folder)) splice.at = place();
-    if (item) ++splice.gone;
-    if (!item) splice.added.push_back(std::move(fresh));
-}
-
-void ZnodeTreeModel::carryOut(Splice& splice) {
-    if (!splice.folder) return;
-    Item& folder = *std::exchange(splice.folder, nullptr);
-    splice.runs += 1 + folder.children.size() / RowsPerRun;
-    if (splice.gone > 0) removeRun(folder, splice.at, std::exchange(splice.gone, 0));
-    if (!splice.added.empty()) insertRun(folder, splice.at, splice.added, 0, splice.added.size());
-    splice.added.clear();
-}
-
-/// Makes the view paint all rows, and ask again whether collapsed rows have an arrow. The view remembers the answers
-/// until the layout changes.
-void ZnodeTreeModel::relayout() {
-    if (!m_needsLayout) return;
-    m_needsLayout = false;
-    emit layoutAboutToBeChanged();
-    emit layoutChanged();
-}
-
-void ZnodeTreeModel::repaint() {
-    m_needsLayout = true;
-    relayout();
-}
-
-void ZnodeTreeModel::clear() {
-    if (!m_top->children.empty()) removeRun(*m_top, 0, 1);
-    m_tree = tree::Tree();
-    m_other.reset();
-    m_passes.clear();
-    m_comparison.clear();
-}
-
-const tree::Znode* ZnodeTreeModel::find(std::string_view path) const {
-    const tree::Znode* here = m_tree.find(path);
-    return here || !m_other ? here : m_other->find(path);
-}
-
-void ZnodeTreeModel::setReplicas(const QString& here, const QString& there) {
-    if (here != m_here || there != m_there) m_comparison.clear();
-    m_here = here;
-    m_there = there;
-}
-
-void ZnodeTreeModel::setTheme(const Theme& theme) {
-    m_theme = theme;
-    repaint();
-}
-
 void ZnodeTreeModel::setFilter(const std::string& folder, const QString& text) {
-    const std::string earlier = std::exchange(m_filterFolder, folder);
+    const std::string previous = std::exchange(m_filterFolder, folder);
     if (std::exchange(m_filterText, text).isEmpty() && text.isEmpty()) return;
-    for (const std::string& path : std::set{earlier, folder}) {
-        Item* item = path.empty() ? nullptr : loadedItem(path);
+    for (const std::string& path : std::set{previous, folder}) {
         m_passes.erase(path);
-        if (item && item->loaded) merge(*item, path);
+        if (Item* item = findItem(path); item && item->state == LoadState::Loaded) merge(*item, path);
     }
-    relayout();
+    relayoutIfNeeded();
 }
 
 int ZnodeTreeModel::filteredCount() const {
-    const Item* item = m_filterFolder.empty() ? nullptr : loadedItem(m_filterFolder);
+    const Item* item = findItem(m_filterFolder);
     return item ? static_cast<int>(item->children.size()) : 0;
 }
 
-bool ZnodeTreeModel::passesFilter(std::string_view folder, std::string_view name) const {
-    if (folder.empty() || folder != m_filterFolder || m_filterText.isEmpty()) return true;
-    return QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()))
-        .contains(m_filterText, Qt::CaseInsensitive);
+bool ZnodeTreeModel::passesFilter(std::string_view folder, const std::string& name) const {
+    if (m_filterText.isEmpty() || folder != m_filterFolder) return true;
+    return QString::fromStdString(name).contains(m_filterText, Qt::CaseInsensitive);
 }
 
-ZnodeTreeModel::Listing ZnodeTreeModel::listing(const std::string& path, const std::string& from) const {
-    if (path.empty()) return {{Fresh("/", m_tree.find("/"), m_other ? m_other->find("/") : nullptr)}, {}};
-    const std::vector<Child> here = childrenFrom(m_tree, path, from, Part + 1);
-    const std::vector<Child> there = m_other ? childrenFrom(*m_other, path, from, Part + 1) : std::vector<Child>();
-    Listing out;
-    auto a = here.begin();
-    auto b = there.begin();
-    for (std::size_t seen = 0; a != here.end() || b != there.end(); ++seen) {
-        const int order = a == here.end() ? 1 : b == there.end() ? -1 : a->name.compare(b->name);
-        const std::string_view name = order <= 0 ? a->name : b->name;
-        if (seen == Part) return {std::move(out.rows), std::string(name)};
-        const tree::Znode* left = order <= 0 ? a++->znode : nullptr;
-        const tree::Znode* right = order >= 0 ? b++->znode : nullptr;
-        if (passesFilter(path, name)) out.rows.emplace_back(name, left, right);
+// --- Incremental updates -------------------------------------------------------------------------------------------
+
+void ZnodeTreeModel::applyChanges(const std::vector<std::string>& paths, bool isComplete) {
+    Splice splice;
+    auto path = paths.begin();
+    while (path != paths.end() && splice.runs <= MaxRuns)
+        applyChange(*path++, splice);
+    flush(splice);
+    if (!isComplete || path != paths.end()) {
+        std::optional<Entry> root = m_source.entry("/");
+        mergeRows(*m_top, root ? std::span<Entry>(&*root, 1) : std::span<Entry>(), 0, 0);
     }
-    return out;
+    relayoutIfNeeded();
 }
 
-std::unique_ptr<ZnodeTreeModel::Item> ZnodeTreeModel::makeItem(Item& parent, const Fresh& fresh) {
-    auto item = std::make_unique<Item>();
-    item->parent = &parent;
-    item->name = fresh.name;
-    item->mzxid = fresh.mzxid;
-    item->childCount = fresh.childCount;
-    item->loaded = fresh.childCount == 0;
-    return item;
+void ZnodeTreeModel::applyChange(const std::string& path, Splice& splice) {
+    std::optional<Entry> entry = m_source.entry(path);
+    if (path == "/") return update(*m_top->children.front(), *entry);
+    const std::string_view parentPath = tree::parentPath(path);
+    if (findItem(parentPath) != splice.folder) flush(splice);
+    Item* folder = findItem(parentPath);
+    if (!folder || folder->state != LoadState::Loaded) return;
+    const std::string_view name = tree::baseName(path);
+    Item* item = folder->child(name);
+    if (item && entry) {
+        ++splice.runs;
+        return update(*item, *entry);
+    }
+    if (!item && !(entry && passesFilter(parentPath, entry->name))) return;
+    if (folder->rowOf(name) != splice.at + splice.removed) flush(splice);
+    if (!std::exchange(splice.folder, folder)) splice.at = folder->rowOf(name);
+    if (item) ++splice.removed;
+    if (!item) splice.added.push_back(std::move(*entry));
 }
 
-void ZnodeTreeModel::insertRun(Item& folder, std::size_t at, const std::vector<Fresh>& fresh, std::size_t first,
-                               std::size_t count) {
-    const int row = static_cast<int>(at);
-    beginInsertRows(indexOf(folder), row, row + static_cast<int>(count) - 1);
+void ZnodeTreeModel::flush(Splice& splice) {
+    if (!splice.folder) return;
+    Item& folder = *std::exchange(splice.folder, nullptr);
+    splice.runs += 1 + folder.children.size() / RowsPerRun;
+    if (splice.removed > 0) removeRun(folder, splice.at, std::exchange(splice.removed, 0));
+    if (!splice.added.empty()) insertRun(folder, splice.at, splice.added);
+    splice.added.clear();
+}
+
+// --- Merging pages -------------------------------------------------------------------------------------------------
+
+void ZnodeTreeModel::merge(Item& folder, const std::string& path) {
+    const auto pass = m_passes.find(path);
+    if (pass == m_passes.end()) return mergePage(folder, path, {});
+    // Let the current pass finish. If every change restarted it, it might never reach the last page.
+    pass->second.isStale = true;
+    m_nextPage.start();
+}
+
+void ZnodeTreeModel::mergePage(Item& folder, const std::string& path, const std::string& from) {
+    std::optional<ZnodeSource::Page> page = m_source.children(path, from);
+    if (!page) return void(m_passes.erase(path));
+    folder.state = LoadState::Loaded;
+    std::erase_if(page->entries, [&](const Entry& entry) { return !passesFilter(path, entry.name); });
+    if (page->next) {
+        m_passes[path].next = *page->next;
+    } else if (const auto ended = m_passes.extract(path); ended && ended.mapped().isStale) {
+        m_passes[path] = {};
+    }
+    const std::size_t tail = page->next ? folder.children.size() - folder.rowOf(*page->next) : 0;
+    mergeRows(folder, page->entries, folder.rowOf(from), tail);
+    if (isListing()) m_nextPage.start();
+    if (!page->next && folder.childCount == ZnodeSource::UnknownCount) finishFetch(folder, path);
+}
+
+void ZnodeTreeModel::mergeRows(Item& folder, std::span<Entry> entries, std::size_t at, std::size_t tail) {
+    const Items& rows = folder.children;
+    const auto isRemoved = [&](std::size_t row) {
+        return row + tail < rows.size() && (entries.empty() || rows[row]->name < entries.front().name);
+    };
+    const auto isAdded = [&](std::size_t entry) {
+        return entry < entries.size() && (at + tail == rows.size() || entries[entry].name < rows[at]->name);
+    };
+    bool isBulk = false;
+    for (std::size_t runs = 0; at + tail < rows.size() || !entries.empty();) {
+        std::size_t count = 0;
+        if (runs > MaxRuns && !std::exchange(isBulk, true)) {
+            removeUnreferenced(folder, at, rows.size() - tail);
+        } else if (isRemoved(at)) {
+            while (isRemoved(at + count))
+                ++count;
+            removeRun(folder, at, count);
+        } else if (isAdded(0)) {
+            while (isAdded(count))
+                ++count;
+            insertRun(folder, at, entries.first(count));
+            at += count;
+            entries = entries.subspan(count);
+        } else {
+            Item& item = *rows[at++];
+            update(item, entries.front());
+            entries = entries.subspan(1);
+            // An asynchronous source signals changes separately for each folder.
+            const bool mayDiffer = item.childCount > 0 || (item.childCount == 0 && !item.children.empty());
+            if (item.state == LoadState::Loaded && mayDiffer) merge(item, item.path());
+        }
+        // In a large folder, a few runs cost as much as replacing the whole page.
+        if (count > 0) runs += 1 + rows.size() / ZnodeSource::PageSize;
+    }
+}
+
+void ZnodeTreeModel::continuePasses() {
+    for (const auto& [path, pass] : std::map(m_passes)) {
+        if (Item* folder = findItem(path); folder && folder->state == LoadState::Loaded) {
+            mergePage(*folder, path, pass.next);
+        } else {
+            m_passes.erase(path);
+        }
+    }
+    relayoutIfNeeded();
+    emit pagesLoaded();
+}
+
+void ZnodeTreeModel::finishFetch(Item& folder, const std::string& path) {
+    folder.state = LoadState::Loaded;
+    const QModelIndex row = indexOf(folder);
+    emit dataChanged(row, row.siblingAtColumn(m_columnCount - 1));
+    emit fetchFinished(path);
+}
+
+// --- Rows ----------------------------------------------------------------------------------------------------------
+
+void ZnodeTreeModel::insertRun(Item& folder, std::size_t at, std::span<Entry> entries) {
+    beginInsertRows(indexOf(folder), static_cast<int>(at), static_cast<int>(at + entries.size()) - 1);
     Items added;
-    added.reserve(count);
-    for (std::size_t i = first; i < first + count; ++i) {
-        added.push_back(makeItem(folder, fresh[i]));
+    added.reserve(entries.size());
+    for (Entry& entry : entries) {
+        const LoadState state = entry.childCount == 0 ? LoadState::Loaded : LoadState::Unloaded;
+        added.push_back(
+            std::make_unique<Item>(Item{{}, state, entry.childCount, &folder, std::move(entry.name), entry.mzxid}));
     }
     folder.children.insert(folder.children.begin() + static_cast<std::ptrdiff_t>(at),
                            std::make_move_iterator(added.begin()), std::make_move_iterator(added.end()));
@@ -256,76 +234,21 @@ void ZnodeTreeModel::insertRun(Item& folder, std::size_t at, const std::vector<F
 }
 
 void ZnodeTreeModel::removeRun(Item& folder, std::size_t at, std::size_t count) {
-    const int row = static_cast<int>(at);
-    beginRemoveRows(indexOf(folder), row, row + static_cast<int>(count) - 1);
+    beginRemoveRows(indexOf(folder), static_cast<int>(at), static_cast<int>(at + count) - 1);
     const auto first = folder.children.begin() + static_cast<std::ptrdiff_t>(at);
-    folder.children.erase(first, first + static_cast<std::ptrdiff_t>(count));
+    const auto last = first + static_cast<std::ptrdiff_t>(count);
+    if (count > ZnodeSource::PageSize) freeAside(Items(std::make_move_iterator(first), std::make_move_iterator(last)));
+    folder.children.erase(first, last);
     endRemoveRows();
 }
 
-void ZnodeTreeModel::update(Item& item, const Fresh& fresh) {
-    const bool hadArrow = item.childCount > 0;
-    const bool changed = item.mzxid != fresh.mzxid || item.childCount != fresh.childCount;
-    item.mzxid = fresh.mzxid;
-    item.childCount = fresh.childCount;
-    if (!item.loaded && hadArrow && fresh.childCount == 0) {
-        item.loaded = true;
-        m_needsLayout = true;
+void ZnodeTreeModel::removeUnreferenced(Item& folder, std::size_t begin, std::size_t end) {
+    std::set<std::size_t, std::greater<>> referenced;
+    for (const QModelIndex& index : persistentIndexList()) {
+        for (const Item* item = itemOf(index); item->parent; item = item->parent)
+            if (item->parent == &folder) referenced.insert(folder.rowOf(item->name));
     }
-    if (changed && item.parent->children.size() > Part) {
-        m_needsLayout = true;  // the view would search all its rows for each one that has changed
-    } else if (changed) {
-        const QModelIndex first = indexOf(item);
-        emit dataChanged(first, first.siblingAtColumn(ColumnCount - 1));
-    }
-}
-
-void ZnodeTreeModel::refresh(Item& item, const Fresh& fresh) {
-    update(item, fresh);
-    const bool mayDiffer = item.childCount > 0 || !item.children.empty();
-    if (item.loaded && mayDiffer) merge(item, pathOf(item));
-}
-
-/// A walk that is under way goes on, as it would never end if each change of the tree made it begin again.
-void ZnodeTreeModel::merge(Item& folder, const std::string& path) {
-    const auto pass = m_passes.find(path);
-    if (pass == m_passes.end()) return mergePart(folder, path, {});
-    pass->second.isStale = true;
-    m_nextPart.start();  // not in the same turn of the event loop
-}
-
-void ZnodeTreeModel::mergePart(Item& folder, const std::string& path, const std::string& from) {
-    const Listing part = listing(path, from);
-    const std::size_t size = folder.children.size();
-    const std::size_t end = part.next ? static_cast<std::size_t>(placeOf(folder, *part.next)) : size;
-    if (part.next) {
-        m_passes[path].next = *part.next;
-    } else if (const auto ended = m_passes.extract(path); ended && ended.mapped().isStale) {
-        m_passes[path] = {};
-    }
-    mergeRows(folder, part.rows, static_cast<std::size_t>(placeOf(folder, from)), size - end);
-    if (isListing()) m_nextPart.start();
-}
-
-void ZnodeTreeModel::listOn() {
-    for (const auto& [path, pass] : std::map(m_passes)) {
-        Item* folder = loadedItem(path);
-        if (folder && folder->loaded) {
-            mergePart(*folder, path, pass.next);
-        } else {
-            m_passes.erase(path);
-        }
-    }
-    relayout();
-    emit listed();
-}
-
-/// Removes the rows from `begin` to before `end`, but for those that a view holds: the chosen and the expanded ones.
-void ZnodeTreeModel::removeUnheld(Item& folder, std::size_t begin, std::size_t end) {
-    std::set<std::size_t, std::greater<>> held;
-    for (const QModelIndex& index : persistentIndexList())
-        if (index.isValid() && itemOf(index)->parent == &folder) held.insert(static_cast<std::size_t>(index.row()));
-    for (const std::size_t row : held) {
+    for (const std::size_t row : referenced) {
         if (row < begin || row >= end) continue;
         if (row + 1 < end) removeRun(folder, row + 1, end - row - 1);
         end = row;
@@ -333,111 +256,82 @@ void ZnodeTreeModel::removeUnheld(Item& folder, std::size_t begin, std::size_t e
     if (begin < end) removeRun(folder, begin, end - begin);
 }
 
-/// Makes the rows from `at` on those of `fresh`. The last `behind` rows stay as they are. In a large folder a few runs
-/// cost as much as replacing the whole part.
-void ZnodeTreeModel::mergeRows(Item& folder, const std::vector<Fresh>& fresh, std::size_t at, std::size_t behind) {
-    Items& rows = folder.children;
-    std::size_t runs = 0;
-    std::size_t next = 0;
-    bool isThinned = false;
-    while (at + behind < rows.size() || next < fresh.size()) {
-        if (runs > MaxRuns && !std::exchange(isThinned, true)) {
-            removeUnheld(folder, at, rows.size() - behind);
-            continue;
-        }
-        const bool onlyNew = at + behind == rows.size();
-        const bool onlyOld = next == fresh.size();
-        if (!onlyNew && !onlyOld && rows[at]->name == fresh[next].name) {
-            refresh(*rows[at], fresh[next]);
-            ++at;
-            ++next;
-        } else if (onlyOld || (!onlyNew && rows[at]->name < fresh[next].name)) {
-            std::size_t end = at + 1;
-            while (end + behind < rows.size() && (onlyOld || rows[end]->name < fresh[next].name)) {
-                ++end;
-            }
-            removeRun(folder, at, end - at);
-            runs += 1 + rows.size() / Part;
-        } else {
-            std::size_t end = next + 1;
-            while (end < fresh.size() && (onlyNew || fresh[end].name < rows[at]->name)) {
-                ++end;
-            }
-            insertRun(folder, at, fresh, next, end - next);
-            at += end - next;
-            next = end;
-            runs += 1 + rows.size() / Part;
-        }
+void ZnodeTreeModel::update(Item& item, const Entry& entry) {
+    if (item.mzxid == entry.mzxid && item.childCount == entry.childCount) return;
+    item.mzxid = entry.mzxid;
+    item.childCount = entry.childCount;
+    if (item.state == LoadState::Unloaded && entry.childCount == 0) {
+        item.state = LoadState::Loaded;
+        m_needsLayout = true;
+    }
+    if (item.parent->children.size() > ZnodeSource::PageSize) {
+        m_needsLayout = true;  // For each dataChanged(), the view would search all of its rows.
+    } else {
+        const QModelIndex row = indexOf(item);
+        emit dataChanged(row, row.siblingAtColumn(m_columnCount - 1));
     }
 }
+
+/// Makes the view repaint all rows and call hasChildren() again. The view caches that result until the layout changes.
+void ZnodeTreeModel::relayoutIfNeeded() {
+    if (!std::exchange(m_needsLayout, false)) return;
+    emit layoutAboutToBeChanged();
+    emit layoutChanged();
+}
+
+// --- Lookup --------------------------------------------------------------------------------------------------------
 
 ZnodeTreeModel::Item* ZnodeTreeModel::itemOf(const QModelIndex& index) const {
     return index.isValid() ? static_cast<Item*>(index.internalPointer()) : m_top.get();
 }
 
-int ZnodeTreeModel::placeOf(const Item& folder, std::string_view name) {
-    const auto byName = [](const std::unique_ptr<Item>& row, std::string_view wanted) { return row->name < wanted; };
-    const Items& rows = folder.children;
-    return static_cast<int>(std::lower_bound(rows.begin(), rows.end(), name, byName) - rows.begin());
-}
-
-int ZnodeTreeModel::rowOf(const Item& item) {
-    return placeOf(*item.parent, item.name);
-}
-
-QModelIndex ZnodeTreeModel::indexOf(const Item& item) const {
-    if (!item.parent) return {};
-    return createIndex(rowOf(item), 0, const_cast<Item*>(&item));
-}
-
-std::string ZnodeTreeModel::pathOf(const Item& item) {
-    return item.parent ? childPath(pathOf(*item.parent), item.name) : std::string();
-}
-
-std::string ZnodeTreeModel::pathOf(const QModelIndex& index) const {
-    return pathOf(*itemOf(index));
-}
-
-ZnodeTreeModel::Item* ZnodeTreeModel::childOf(const Item& item, std::string_view name) {
-    const auto at = static_cast<std::size_t>(placeOf(item, name));
-    return at == item.children.size() || item.children[at]->name != name ? nullptr : item.children[at].get();
-}
-
-ZnodeTreeModel::Item* ZnodeTreeModel::loadedItem(std::string_view path) const {
-    Item* item = m_top->children.empty() ? nullptr : m_top->children.front().get();
-    for (std::size_t start = 1; item && path.size() > 1 && start <= path.size();) {
+ZnodeTreeModel::Item* ZnodeTreeModel::findItem(std::string_view path) const {
+    Item* item = m_top->child(path.substr(0, 1));
+    for (std::size_t start = 1; item && start < path.size();) {
         const std::size_t slash = std::min(path.find('/', start), path.size());
-        item = childOf(*item, path.substr(start, slash - start));
+        item = item->child(path.substr(start, slash - start));
         start = slash + 1;
     }
     return item;
 }
 
-QModelIndex ZnodeTreeModel::indexOf(std::string_view path) {
-    if (m_top->children.empty() || !find(path)) return {};
-    Item* item = m_top->children.front().get();
-    if (path == "/") return indexOf(*item);
-    for (std::size_t start = 1; start <= path.size();) {
-        fetchMore(indexOf(*item));
-        const std::size_t slash = std::min(path.find('/', start), path.size());
-        const std::string_view name = path.substr(start, slash - start);
-        if (!childOf(*item, name) && isListing()) {
-            Splice missing;
-            applyChange(path.substr(0, slash), missing);
-            carryOut(missing);
-        }
-        item = childOf(*item, name);
-        if (!item) return {};
-        start = slash + 1;
-    }
-    return indexOf(*item);
+QModelIndex ZnodeTreeModel::indexOf(const Item& item) const {
+    return item.parent ? createIndex(static_cast<int>(item.parent->rowOf(item.name)), 0, &item) : QModelIndex();
 }
 
+QModelIndex ZnodeTreeModel::indexOf(const std::string& path) const {
+    const Item* item = findItem(path);
+    return item ? indexOf(*item) : QModelIndex();
+}
+
+std::string ZnodeTreeModel::pathOf(const QModelIndex& index) const {
+    return itemOf(index)->path();
+}
+
+QModelIndex ZnodeTreeModel::loadPath(const std::string& path) {
+    Item* item = m_source.entry(path) ? findItem("/") : nullptr;
+    for (std::size_t start = 1; item && start < path.size();) {
+        fetchMore(indexOf(*item));
+        const std::size_t slash = std::min(path.find('/', start), path.size());
+        const std::string_view name = std::string_view(path).substr(start, slash - start);
+        if (!item->child(name) && isListing()) {  // The row may be on a later page.
+            Splice splice;
+            applyChange(path.substr(0, slash), splice);
+            flush(splice);
+        }
+        item = item->child(name);
+        start = slash + 1;
+    }
+    return item ? indexOf(*item) : QModelIndex();
+}
+
+// --- QAbstractItemModel --------------------------------------------------------------------------------------------
+
 QModelIndex ZnodeTreeModel::index(int row, int column, const QModelIndex& parent) const {
-    // A view asks for all rows at each layout, so this does without the virtual calls of hasIndex().
+    // A view requests every row during a layout, so avoid the virtual calls in hasIndex().
     const Items& rows = itemOf(parent)->children;
-    if (row < 0 || row >= std::ssize(rows) || column < 0 || column >= ColumnCount || parent.column() > 0) return {};
-    // The layout goes on to ask each row for its arrow, and would spend half its time waiting for memory.
+    if (row < 0 || row >= std::ssize(rows) || column < 0 || column >= m_columnCount || parent.column() > 0) return {};
+    // The layout then calls hasChildren() for each row. Without a prefetch, cache misses take half of its time.
     constexpr int Ahead = 16;
     if (row + Ahead < std::ssize(rows)) __builtin_prefetch(rows[static_cast<std::size_t>(row + Ahead)].get());
     return createIndex(row, column, rows[static_cast<std::size_t>(row)].get());
@@ -451,101 +345,36 @@ int ZnodeTreeModel::rowCount(const QModelIndex& parent) const {
     return parent.column() > 0 ? 0 : static_cast<int>(itemOf(parent)->children.size());
 }
 
-int ZnodeTreeModel::columnCount(const QModelIndex&) const {
-    return ColumnCount;
-}
-
 bool ZnodeTreeModel::hasChildren(const QModelIndex& parent) const {
-    if (parent.column() > 0) return false;
     const Item& item = *itemOf(parent);
-    return item.loaded ? !item.children.empty() : item.childCount > 0;
+    return parent.column() <= 0 && (item.state != LoadState::Loaded || !item.children.empty());
 }
 
 bool ZnodeTreeModel::canFetchMore(const QModelIndex& parent) const {
-    return parent.isValid() && parent.column() == 0 && !itemOf(parent)->loaded;
+    return parent.column() == 0 && itemOf(parent)->state == LoadState::Unloaded;
 }
 
 void ZnodeTreeModel::fetchMore(const QModelIndex& parent) {
     if (!canFetchMore(parent)) return;
     Item& item = *itemOf(parent);
-    item.loaded = true;
-    mergePart(item, pathOf(item), {});
-}
-
-QVariant ZnodeTreeModel::nameData(const Item& item, int role) const {
-    const bool isAsked = role == Qt::DisplayRole || role == Qt::DecorationRole || role == Qt::ToolTipRole ||
-                         role == Qt::AccessibleDescriptionRole;
-    if (!isAsked) return {};
-    const tree::Znode* znode = find(pathOf(item));
-    const bool isProtected = znode && !tree::permits(znode->acl, tree::Perm::Read, {});
-    const QString name = QString::fromStdString(role == Qt::DisplayRole ? item.name : pathOf(item));
-    if (role == Qt::DisplayRole) return znode ? nameWithKind(name, znode->kind) : name;
-    if (role == Qt::DecorationRole) return isProtected ? QVariant(lineIcon(Icon::Lock)) : QVariant();
-    return isProtected ? tr("%1  (protected)").arg(name) : name;
-}
-
-QString ZnodeTreeModel::markWords(const std::string& path) const {
-    switch (m_comparison.diff().kindOf(path)) {
-        case DifferenceKind::OnlyHere:
-            return tr("+ only on %1").arg(m_here);
-        case DifferenceKind::OnlyThere:
-            return tr("\u2212 only on %1").arg(m_there);
-        case DifferenceKind::Data:
-            return tr("\u2260 data");
-        case DifferenceKind::Acl:
-            return tr("\u2260 ACL");
-        case DifferenceKind::Stat:
-            return tr("\u2260 versions");
-        case DifferenceKind::None:
-            break;
-    }
-    const int below = m_comparison.diff().below(path);
-    constexpr int Many = 1000;  // the column has no room for the word then
-    if (below >= Many) return QStringLiteral("\u2193 %1").arg(below);
-    return below > 0 ? tr("\u2193 %n below", nullptr, below) : QString();
-}
-
-QColor ZnodeTreeModel::markColour(const std::string& path) const {
-    switch (m_comparison.diff().kindOf(path)) {
-        case DifferenceKind::OnlyHere:
-            return m_theme.good;
-        case DifferenceKind::OnlyThere:
-            return m_theme.bad;
-        case DifferenceKind::None:
-            return m_theme.muted;
-        default:
-            return m_theme.leading;
-    }
-}
-
-QVariant ZnodeTreeModel::markData(const Item& item, int role) const {
-    if (!m_other) return {};
-    if (role == Qt::DisplayRole || role == Qt::ToolTipRole) return markWords(pathOf(item));
-    if (role == Qt::ForegroundRole) return markColour(pathOf(item));
-    return {};
-}
-
-QVariant ZnodeTreeModel::contentData(const Item& item, int role) const {
-    if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
-    const std::string path = pathOf(item);
-    const tree::Znode* znode = find(path);
-    if (!znode) return {};
-    const tree::Znode* there = m_other ? m_other->find(path) : nullptr;
-    if (!there || m_comparison.diff().kindOf(path) != DifferenceKind::Data) return previewOf(znode->data);
-    return tr("%1 | %2").arg(previewOf(znode->data), previewOf(there->data));
+    item.state = LoadState::Fetching;
+    mergePage(item, item.path(), {});
 }
 
 QVariant ZnodeTreeModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid()) return {};
-    const Item& item = *itemOf(index);
-    if (role == PathRole) return QString::fromStdString(pathOf(item));
-    if (index.column() == Name) return nameData(item, role);
-    return index.column() == Marked ? markData(item, role) : contentData(item, role);
+    return index.isValid() ? m_source.data(pathOf(index), index.column(), role) : QVariant();
+}
+
+/// Builds the path once per painted cell instead of once per role.
+void ZnodeTreeModel::multiData(const QModelIndex& index, QModelRoleDataSpan roles) const {
+    const std::string path = pathOf(index);
+    for (QModelRoleData& role : roles)
+        role.data() = m_source.data(path, index.column(), role.role());
 }
 
 QVariant ZnodeTreeModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return section == Name ? tr("Znode") : section == Marked ? tr("Difference") : tr("Data");
+    return m_source.columns().value(section);
 }
 
 }  // namespace qs::app

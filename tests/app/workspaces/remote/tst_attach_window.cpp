@@ -17,14 +17,12 @@
 #include "app/backend/simulator/lab_ensemble.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/delete_dialog.h"
-#include "app/views/znodes/browser/znode_search.h"
+#include "app/views/znodes/browser/znode_browser.h"
 #include "app/views/znodes/editor/znode_editor.h"
 #include "app/workspaces/remote/attach_window.h"
 #include "app/workspaces/remote/connect_dialog.h"
-#include "app/workspaces/remote/remote_finder.h"
-#include "app/workspaces/remote/remote_tree.h"
 #include "app/workspaces/remote/session_table.h"
-#include "app/workspaces/remote/subtree_reader.h"
+#include "app/workspaces/remote/subtree_walk.h"
 #include "tests/support/attach_driver.h"
 #include "tests/support/folder_server.h"
 #include "tests/support/own_settings.h"
@@ -340,9 +338,9 @@ private slots:
         allow();
         choose("/app");
         m_window->findChild<QAction*>(u"attachDelete"_s)->trigger();
-        QVERIFY(m_window->findChild<SubtreeReader*>());
+        QVERIFY(m_window->findChild<SubtreeWalk*>());
         allow();  // takes it back
-        QTRY_VERIFY_WITH_TIMEOUT(!m_window->findChild<SubtreeReader*>(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!m_window->findChild<SubtreeWalk*>(), PatienceMs);
         QVERIFY(!m_window->findChild<DeleteDialog*>());
     }
 
@@ -500,7 +498,7 @@ private:
     }
     template <class Part>
     Part* inSearch(const char* name) const {
-        return m_window->findChild<RemoteFinder*>()->findChild<Part*>(QLatin1String(name));
+        return m_window->findChild<ZnodeBrowser*>()->findChild<Part*>(QLatin1String(name));
     }
     void search(const QString& words) {
         part<QAction>("attachSearch")->trigger();

@@ -3,7 +3,8 @@
 #include <QElapsedTimer>
 #include <QTest>
 
-#include "app/views/znodes/browser/subtree_search.h"
+#include "app/views/znodes/browser/trace_znode_source.h"
+#include "app/views/znodes/browser/znode_search.h"
 #include "tests/support/small_ensemble.h"
 
 namespace tst_subtree_search {
@@ -14,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QStringList paths(const SubtreeSearch& search) {
+QStringList paths(const ZnodeSearch& search) {
     QStringList out;
     for (int row = 0; row < search.rowCount(); ++row)
         out.append(search.index(row, 0).data().toString());
@@ -33,17 +34,22 @@ private slots:
         e.create("/a/Needle");
         e.create("/a/other", "has a NEEDLE inside");
         e.create("/needle");
-        SubtreeSearch search;
+        TraceZnodeSource source;
+        source.setTrees(e.tree());
+        ZnodeSearch search(source);
         const QAbstractItemModelTester tester(&search, QAbstractItemModelTester::FailureReportingMode::QtTest);
-        search.start(e.tree(), u"needle"_s, false);
+        search.start("/", u"needle"_s, false);
         QTRY_VERIFY(!search.running());
         QCOMPARE(paths(search), (QStringList{u"/needle"_s, u"/a/Needle"_s}));
-        search.start(e.tree(), u"a needle"_s, false);
+        search.start("/", u"a needle"_s, false);
         QTRY_VERIFY(!search.running());
         QCOMPARE(paths(search), QStringList{u"/a/Needle"_s});
-        search.start(e.tree(), u"needle"_s, true);
+        search.start("/", u"needle"_s, true);
         QTRY_VERIFY(!search.running());
         QCOMPARE(paths(search), (QStringList{u"/needle"_s, u"/a/Needle"_s, u"/a/other"_s}));
+        search.start("/a", u"needle"_s, false);
+        QTRY_VERIFY(!search.running());
+        QCOMPARE(paths(search), QStringList{u"/a/Needle"_s});
         search.clear();
         QCOMPARE(search.rowCount(), 0);
     }
@@ -52,9 +58,11 @@ private slots:
         test::SmallEnsemble e;
         for (const char* path : {"/svc", "/svc/pay", "/svc/pay/eu", "/pay"})
             e.create(path);
-        SubtreeSearch search;
+        TraceZnodeSource source;
+        source.setTrees(e.tree());
+        ZnodeSearch search(source);
         for (const QString& text : {u"vc/pa"_s, u"/svc/"_s}) {
-            search.start(e.tree(), text, false);
+            search.start("/", text, false);
             QTRY_VERIFY(!search.running());
             QCOMPARE(paths(search), QStringList{u"/svc/pay"_s});
         }
@@ -64,8 +72,10 @@ private slots:
         test::SmallEnsemble e;
         const QByteArray packed = QByteArray::fromHex("1f8b0800000000000203ab564a54b28a368cad05005a469cbb09000000");
         e.create("/packed", packed.toStdString());
-        SubtreeSearch search;
-        search.start(e.tree(), u"\"a\""_s, true);
+        TraceZnodeSource source;
+        source.setTrees(e.tree());
+        ZnodeSearch search(source);
+        search.start("/", u"\"a\""_s, true);
         QTRY_VERIFY(!search.running());
         QCOMPARE(paths(search), QStringList{u"/packed"_s});
     }
@@ -78,8 +88,10 @@ private slots:
             for (int j = 0; j < 60; ++j)
                 e.create(folder + "/match" + std::to_string(j));
         }
-        SubtreeSearch search;
-        search.start(e.tree(), u"match"_s, true);
+        TraceZnodeSource source;
+        source.setTrees(e.tree());
+        ZnodeSearch search(source);
+        search.start("/", u"match"_s, true);
         QTRY_VERIFY(search.rowCount() > 0);
         search.cancel();
         const int found = search.rowCount();
@@ -90,12 +102,14 @@ private slots:
 
     void too_many_matches_end_it() {
         test::SmallEnsemble e;
-        for (int i = 0; i < SubtreeSearch::MostMatches + 5; ++i)
+        for (int i = 0; i < ZnodeSearch::MostMatches + 5; ++i)
             e.create("/n" + std::to_string(100000 + i));
-        SubtreeSearch search;
-        search.start(e.tree(), u"n"_s, false);
+        TraceZnodeSource source;
+        source.setTrees(e.tree());
+        ZnodeSearch search(source);
+        search.start("/", u"n"_s, false);
         QTRY_VERIFY(!search.running());
-        QCOMPARE(search.rowCount(), SubtreeSearch::MostMatches);
+        QCOMPARE(search.rowCount(), ZnodeSearch::MostMatches);
     }
 };
 

@@ -6,6 +6,7 @@
 #include <QTest>
 #include <QThreadPool>
 
+#include "app/views/znodes/browser/trace_znode_source.h"
 #include "app/views/znodes/browser/znode_tree_model.h"
 #include "engine/base/rng.h"
 
@@ -75,7 +76,7 @@ void changeAtRandom(Grower& grower, Rng& rng) {
 QStringList names(const ZnodeTreeModel& model, const QModelIndex& parent) {
     QStringList out;
     for (int row = 0; row < model.rowCount(parent); ++row) {
-        out.append(model.index(row, ZnodeTreeModel::Name, parent).data().toString());
+        out.append(model.index(row, TraceZnodeSource::Name, parent).data().toString());
     }
     return out;
 }
@@ -93,8 +94,8 @@ class TstZnodeTreeModel : public QObject {
             const QModelIndex here = model.index(row, 0, parent);
             const QModelIndex there = wanted.index(row, 0, wantedParent);
             QCOMPARE(model.hasChildren(here), wanted.hasChildren(there));
-            QCOMPARE(here.siblingAtColumn(ZnodeTreeModel::Content).data(),
-                     there.siblingAtColumn(ZnodeTreeModel::Content).data());
+            QCOMPARE(here.siblingAtColumn(TraceZnodeSource::Content).data(),
+                     there.siblingAtColumn(TraceZnodeSource::Content).data());
             if (model.canFetchMore(here)) continue;
             wanted.fetchMore(there);
             sameRows(model, here, wanted, there);
@@ -111,12 +112,13 @@ class TstZnodeTreeModel : public QObject {
 
 private slots:
     void a_new_tree_has_the_root_and_opens_on_demand() {
-        ZnodeTreeModel model;
+        TraceZnodeSource source;
+        ZnodeTreeModel model(source);
         const Tester tester(model);
         Grower grower;
         grower.create("/b");
         grower.create("/a");
-        model.setTree(grower.tree());
+        source.setTrees(grower.tree());
         QCOMPARE(names(model, {}), QStringList{u"/"_s});
         const QModelIndex root = model.index(0, 0);
         QVERIFY(model.hasChildren(root));
@@ -128,14 +130,15 @@ private slots:
     }
 
     void an_update_inserts_and_removes_only_what_changed() {
-        ZnodeTreeModel model;
+        TraceZnodeSource source;
+        ZnodeTreeModel model(source);
         const Tester tester(model);
         Grower grower;
         for (const char* path : {"/a", "/c", "/e", "/c/x"})
             grower.create(path);
-        model.setTree(grower.tree());
-        const QPersistentModelIndex inner(model.indexOf("/c/x"));
-        const QPersistentModelIndex kept(model.indexOf("/e"));
+        source.setTrees(grower.tree());
+        const QPersistentModelIndex inner(model.loadPath("/c/x"));
+        const QPersistentModelIndex kept(model.loadPath("/e"));
         QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
         QSignalSpy removed(&model, &QAbstractItemModel::rowsRemoved);
         QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
@@ -143,7 +146,7 @@ private slots:
         grower.create("/d1");
         grower.create("/d2");
         grower.remove("/a");
-        model.setTree(grower.tree());
+        source.setTrees(grower.tree());
         QCOMPARE(names(model, model.index(0, 0)),
                  (QStringList{u"b"_s, u"c"_s, u"d1"_s, u"d2"_s, u"e"_s, u"zookeeper"_s}));
         QCOMPARE(inserted.size(), 2);  // b; d1 and d2
@@ -155,57 +158,61 @@ private slots:
     }
 
     void a_leaf_that_gets_its_first_child_shows_it() {
-        ZnodeTreeModel model;
+        TraceZnodeSource source;
+        ZnodeTreeModel model(source);
         const Tester tester(model);
         Grower grower;
         grower.create("/a");
-        model.setTree(grower.tree());
-        const QPersistentModelIndex a(model.indexOf("/a"));
+        source.setTrees(grower.tree());
+        const QPersistentModelIndex a(model.loadPath("/a"));
         QVERIFY(!model.hasChildren(a));
         grower.create("/a/one");
-        model.setTree(grower.tree());
+        source.setTrees(grower.tree());
         QVERIFY(model.hasChildren(a));
         QCOMPARE(names(model, a), QStringList{u"one"_s});
     }
 
     void a_closed_row_that_loses_its_children_loses_its_arrow() {
-        ZnodeTreeModel model;
+        TraceZnodeSource source;
+        ZnodeTreeModel model(source);
         const Tester tester(model);
         Grower grower;
         grower.create("/a");
         grower.create("/a/one");
-        model.setTree(grower.tree());
-        const QPersistentModelIndex a(model.indexOf("/a"));
+        source.setTrees(grower.tree());
+        const QPersistentModelIndex a(model.loadPath("/a"));
         QVERIFY(model.hasChildren(a));
         grower.remove("/a/one");
         QSignalSpy layout(&model, &QAbstractItemModel::layoutChanged);
-        model.setTree(grower.tree());
+        source.setTrees(grower.tree());
         QVERIFY(!model.hasChildren(a));
         QCOMPARE(layout.size(), 1);
     }
 
     void changed_data_is_announced_for_that_row_alone() {
-        ZnodeTreeModel model;
+        TraceZnodeSource source;
+        ZnodeTreeModel model(source);
         Grower grower;
         grower.create("/a", "old");
         grower.create("/b", "same");
-        model.setTree(grower.tree());
-        const QModelIndex a = model.indexOf("/a");
+        source.setTrees(grower.tree());
+        const QModelIndex a = model.loadPath("/a");
         QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
         grower.set("/a", "new", 1);
-        model.setTree(grower.tree());
+        source.setTrees(grower.tree());
         QCOMPARE(changed.size(), 1);
         QCOMPARE(changed.first().first().toModelIndex(), a);
-        QCOMPARE(a.siblingAtColumn(ZnodeTreeModel::Content).data().toString(), u"new"_s);
+        QCOMPARE(a.siblingAtColumn(TraceZnodeSource::Content).data().toString(), u"new"_s);
     }
 
     void the_same_tree_again_says_nothing() {
-        ZnodeTreeModel model;
+        TraceZnodeSource source;
+        ZnodeTreeModel model(source);
         Grower grower;
         grower.create("/a");
-        model.setTree(grower.tree());
+        source.setTrees(grower.tree());
         QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
-        model.setTree(grower.tree());
+        source.setTrees(grower.tree());
         QCOMPARE(changed.size(), 0);
     }
 
@@ -216,7 +223,8 @@ private slots:
     }
     void rows_after_any_changes_are_those_of_a_new_model() {
         QFETCH(bool, compares);
-        ZnodeTreeModel model;
+        TraceZnodeSource source;
+        ZnodeTreeModel model(source);
         const Tester tester(model);
         Grower here;
         Grower there;
@@ -225,10 +233,11 @@ private slots:
             changeAtRandom(here, rng);
             if (compares) changeAtRandom(there, rng);
             const auto other = compares ? std::optional(there.tree()) : std::nullopt;
-            model.setTrees(here.tree(), other);
+            source.setTrees(here.tree(), other);
             openSome(model, {}, rng);
-            ZnodeTreeModel fresh;
-            fresh.setTrees(here.tree(), other);
+            TraceZnodeSource freshSource;
+            ZnodeTreeModel fresh(freshSource);
+            freshSource.setTrees(here.tree(), other);
             sameRows(model, {}, fresh, {});
             if (QTest::currentTestFailed()) return;
         }
@@ -239,9 +248,10 @@ private slots:
         const auto path = [](int number) { return "/item-" + std::to_string(10'000 + number); };
         for (int i = 0; i < 1000; ++i)
             grower.create(path(i));
-        ZnodeTreeModel model;
+        TraceZnodeSource source;
+        ZnodeTreeModel model(source);
         const Tester tester(model);
-        model.setTree(grower.tree());
+        source.setTrees(grower.tree());
         model.fetchMore(model.index(0, 0));
         for (int i = 0; i < 50; ++i) {
             grower.remove(path(i));
@@ -249,30 +259,32 @@ private slots:
         }
         const QSignalSpy removed(&model, &QAbstractItemModel::rowsRemoved);
         const QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
-        model.setTree(grower.tree());
+        source.setTrees(grower.tree());
         QCOMPARE(removed.size(), 1);
         QCOMPARE(inserted.size(), 1);
-        QCOMPARE(model.indexOf(path(1049)).row(), 999);
+        QCOMPARE(model.loadPath(path(1049)).row(), 999);
     }
 
     void another_history_with_many_differences_replaces_the_rows_once() {
-        ZnodeTreeModel model;
+        TraceZnodeSource source;
+        ZnodeTreeModel model(source);
         const Tester tester(model);
         Grower even;
         Grower odd;
         for (int i = 0; i < 2000; ++i) {
             (i % 2 ? odd : even).create("/n" + std::to_string(10000 + i));
         }
-        model.setTree(even.tree());
+        source.setTrees(even.tree());
         model.fetchMore(model.index(0, 0));
         QSignalSpy removed(&model, &QAbstractItemModel::rowsRemoved);
-        model.setTree(odd.tree());
+        source.setTrees(odd.tree());
         QCOMPARE(model.rowCount(model.index(0, 0)), 1001);
         QVERIFY2(removed.size() < 300, qPrintable(QString::number(removed.size())));
     }
 
     void two_trees_side_by_side_mark_what_differs() {
-        ZnodeTreeModel model;
+        TraceZnodeSource source;
+        ZnodeTreeModel model(source);
         const Tester tester(model);
         Grower here;
         here.create("/both", "x");
@@ -281,22 +293,22 @@ private slots:
         there.create("/there");
         there.create("/there/below");
         there.set("/both", "y", 1);
-        model.setReplicas(u"1"_s, u"2"_s);
-        model.setTrees(here.tree(), there.tree());
+        source.setReplicas(u"1"_s, u"2"_s);
+        source.setTrees(here.tree(), there.tree());
         const QModelIndex root = model.index(0, 0);
         model.fetchMore(root);
         QCOMPARE(names(model, root), (QStringList{u"both"_s, u"here"_s, u"there"_s, u"zookeeper"_s}));
         const auto mark = [&](const std::string& path) {
-            return model.indexOf(path).siblingAtColumn(ZnodeTreeModel::Marked).data().toString();
+            return model.loadPath(path).siblingAtColumn(TraceZnodeSource::Marked).data().toString();
         };
         QVERIFY(mark("/both").contains(u"data"_s));
         QVERIFY(mark("/here").contains(u"only on 1"_s));
         QVERIFY(mark("/there").contains(u"only on 2"_s));
         QVERIFY(mark("/").contains(u'4'));
-        QCOMPARE(model.indexOf("/both").siblingAtColumn(ZnodeTreeModel::Content).data().toString(), u"x | y"_s);
-        QVERIFY(model.indexOf("/there/below").isValid());
-        model.setTree(here.tree());
-        QVERIFY(!model.indexOf("/there").isValid());
+        QCOMPARE(model.loadPath("/both").siblingAtColumn(TraceZnodeSource::Content).data().toString(), u"x | y"_s);
+        QVERIFY(model.loadPath("/there/below").isValid());
+        source.setTrees(here.tree());
+        QVERIFY(!model.loadPath("/there").isValid());
         QCOMPARE(mark("/both"), QString());
     }
 
@@ -310,29 +322,31 @@ private slots:
         for (int i = 1; i < Count; i += 2)
             (i % 4 == 1 ? here : there).create(path(i));
         there.set(path(0), "y", 1);
-        ZnodeTreeModel model;
-        model.setReplicas(u"1"_s, u"2"_s);
-        model.setTrees(here.tree(), there.tree());
+        TraceZnodeSource source;
+        ZnodeTreeModel model(source);
+        source.setReplicas(u"1"_s, u"2"_s);
+        source.setTrees(here.tree(), there.tree());
         model.fetchMore(model.index(0, 0));
-        QCOMPARE(model.rowCount(model.index(0, 0)), int{ZnodeTreeModel::Part});
-        QVERIFY(!model.comparison().isKnown());
+        QCOMPARE(model.rowCount(model.index(0, 0)), int{ZnodeSource::PageSize});
+        QVERIFY(!source.comparison().isKnown());
 
         there.remove(path(0));  // while the first pair is being compared
-        model.setTrees(here.tree(), there.tree());
-        const QPersistentModelIndex data = model.indexOf(path(0)).siblingAtColumn(ZnodeTreeModel::Content);
-        connect(&model, &ZnodeTreeModel::compared, &model, [data] { QCOMPARE(data.data().toString(), u"x"_s); });
-        QTRY_COMPARE_WITH_TIMEOUT(model.comparison().diff().kindOf(path(0)), DifferenceKind::OnlyHere, 60'000);
-        QCOMPARE(model.comparison().diff().below("/"), Count / 2 + 1);
+        source.setTrees(here.tree(), there.tree());
+        const QPersistentModelIndex data = model.loadPath(path(0)).siblingAtColumn(TraceZnodeSource::Content);
+        connect(&source.comparison(), &TreeComparison::changed, &model,
+                [data] { QCOMPARE(data.data().toString(), u"x"_s); });
+        QTRY_COMPARE_WITH_TIMEOUT(source.comparison().diff().kindOf(path(0)), DifferenceKind::OnlyHere, 60'000);
+        QCOMPARE(source.comparison().diff().below("/"), Count / 2 + 1);
         QTRY_VERIFY(!model.isListing());
         QCOMPARE(model.rowCount(model.index(0, 0)), Count + 1);
 
-        model.setReplicas(u"2"_s, u"1"_s);
-        QVERIFY2(!model.comparison().isKnown(), "the marks of another pair of replicas would be wrong");
-        model.setTrees(there.tree(), here.tree());
-        model.setTrees(here.tree(), here.tree());
+        source.setReplicas(u"2"_s, u"1"_s);
+        QVERIFY2(!source.comparison().isKnown(), "the marks of another pair of replicas would be wrong");
+        source.setTrees(there.tree(), here.tree());
+        source.setTrees(here.tree(), here.tree());
         QThreadPool::globalInstance()->waitForDone();
         QCoreApplication::processEvents();
-        QVERIFY2(model.comparison().diff().all().empty(), "a late result replaced a newer one");
+        QVERIFY2(source.comparison().diff().all().empty(), "a late result replaced a newer one");
     }
 
     /// The thread that compares holds the last copies of the trees here, and is still freeing them when its result is
@@ -355,29 +369,31 @@ private slots:
     }
 
     void a_filter_shows_some_children_of_one_folder() {
-        ZnodeTreeModel model;
+        TraceZnodeSource source;
+        ZnodeTreeModel model(source);
         const Tester tester(model);
         Grower grower;
         for (const char* path : {"/apple", "/apple/pie", "/banana", "/Apricot"})
             grower.create(path);
-        model.setTree(grower.tree());
+        source.setTrees(grower.tree());
         model.fetchMore(model.index(0, 0));
         model.setFilter("/", u"ap"_s);
         QCOMPARE(names(model, model.index(0, 0)), (QStringList{u"Apricot"_s, u"apple"_s}));
         QCOMPARE(model.filteredCount(), 2);
-        QVERIFY(model.indexOf("/apple/pie").isValid());
-        QVERIFY(!model.indexOf("/banana").isValid());
+        QVERIFY(model.loadPath("/apple/pie").isValid());
+        QVERIFY(!model.loadPath("/banana").isValid());
         grower.create("/grape");
         grower.create("/kiwi");
-        model.setTree(grower.tree());
+        source.setTrees(grower.tree());
         QCOMPARE(model.filteredCount(), 3);
         model.setFilter({}, {});
         QCOMPARE(model.rowCount(model.index(0, 0)), 6);
     }
 
     void a_large_folder_is_listed_in_parts_while_it_changes() {
-        constexpr int Part = ZnodeTreeModel::Part;
-        ZnodeTreeModel model;
+        constexpr int Part = ZnodeSource::PageSize;
+        TraceZnodeSource source;
+        ZnodeTreeModel model(source);
         Grower grower;
         const auto path = [](int number) { return "/" + std::to_string(100'000 + number); };
         for (int i = 0; i < Part * 5 / 2; ++i)
@@ -388,19 +404,19 @@ private slots:
                 out << QString::fromStdString(name);
             return out.filter(filter);
         };
-        model.setTree(grower.tree());
+        source.setTrees(grower.tree());
         const QPersistentModelIndex top = model.index(0, 0);
         model.fetchMore(top);
         QCOMPARE(model.rowCount(top), Part);
-        const QPersistentModelIndex chosen = model.indexOf(path(2 * Part + 777));
+        const QPersistentModelIndex chosen = model.loadPath(path(2 * Part + 777));
         for (int i = 0; i < 2 * Part; i += 11)
             grower.remove(path(i));
-        model.setTree(grower.tree());
+        source.setTrees(grower.tree());
         std::size_t round = 0;
         for (const QString& filter : {QString(), u"7"_s, QString()}) {
             model.setFilter("/", filter);
             grower.create("/0" + filter.toStdString() + std::string(++round, '-'));
-            model.setTree(grower.tree());
+            source.setTrees(grower.tree());
             QTRY_VERIFY_WITH_TIMEOUT(!model.isListing(), 60'000);
             QCOMPARE(names(model, top), children(filter));
             QCOMPARE(model.pathOf(chosen), path(2 * Part + 777));
@@ -408,26 +424,28 @@ private slots:
     }
 
     void clearing_leaves_no_row() {
-        ZnodeTreeModel model;
+        TraceZnodeSource source;
+        ZnodeTreeModel model(source);
         const Tester tester(model);
         Grower grower;
-        model.setTree(grower.tree());
-        model.clear();
+        source.setTrees(grower.tree());
+        source.clear();
         QCOMPARE(model.rowCount(), 0);
-        QVERIFY(!model.indexOf("/").isValid());
+        QVERIFY(!model.loadPath("/").isValid());
     }
 
     void a_hundred_thousand_children_open_and_update_without_a_stall() {
-        ZnodeTreeModel model;
+        TraceZnodeSource source;
+        ZnodeTreeModel model(source);
         Grower grower;
         for (int i = 0; i < 100'000; ++i)
             grower.create("/n" + std::to_string(1'000'000 + i));
-        model.setTree(grower.tree());
+        source.setTrees(grower.tree());
         model.fetchMore(model.index(0, 0));
         QTRY_COMPARE_WITH_TIMEOUT(model.rowCount(model.index(0, 0)), 100'001, 60'000);
         grower.create("/n1050000a");
         grower.remove("/n1000007");
-        model.setTree(grower.tree());
+        source.setTrees(grower.tree());
         QCOMPARE(model.rowCount(model.index(0, 0)), 100'001);
     }
 };

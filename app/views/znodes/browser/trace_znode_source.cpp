@@ -1,0 +1,223 @@
+#include "app/views/znodes/browser/trace_znode_source.h"
+
+#include <QTimer>
+#include <algorithm>
+#include <utility>
+
+#include "app/model/store/slice.h"
+#include "app/model/store/znode_text.h"
+#include "app/ui/style/icons.h"
+#include "app/views/znodes/actions/subtree.h"
+#include "app/views/znodes/editor/data_format.h"
+#include "engine/zookeeper/tree/acl.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Combines the two replicas' versions of a znode. One of `a` and `b` may be null.
+ZnodeSource::Entry combinedEntry(std::string_view name, const tree::Znode* a, const tree::Znode* b) {
+    return {std::string(name), std::max(a ? a->mzxid : Zxid{}, b ? b->mzxid : Zxid{}),
+            std::max(a ? a->childCount : 0, b ? b->childCount : 0)};
+}
+
+struct Child {
+    std::string_view name;
+    const tree::Znode* znode;
+};
+
+/// Returns up to one page of children plus the first child of the next page. The results point into `tree`.
+std::vector<Child> childrenFrom(const tree::Tree& tree, const std::string& path, const std::string& from) {
+    std::vector<Child> out;
+    const std::string prefix = childPath(path, {});
+    tree.forEachFrom(prefix + from, [&](std::string_view child, const tree::Znode& znode) {
+        if (child == path) return true;  // The root sorts before its own children.
+        if (!child.starts_with(prefix) || child.find('/', prefix.size()) != std::string_view::npos) return false;
+        out.push_back({child.substr(prefix.size()), &znode});
+        return out.size() <= ZnodeSource::PageSize;
+    });
+    return out;
+}
+
+/// Walks a snapshot of a tree on the GUI thread, one time slice per event loop iteration.
+class SnapshotWalk : public ZnodeWalk {
+public:
+    SnapshotWalk(const tree::Tree& tree, const std::string& root, QObject* parent)
+        : ZnodeWalk(parent), m_tree(tree), m_root(root), m_next(root) {
+        QTimer::singleShot(0, this, &SnapshotWalk::step);
+    }
+
+private:
+    void step() {
+        const Slice slice;
+        const std::size_t levels = tree::levelsOf(m_root);
+        bool isPaused = false;
+        m_tree.forEachFrom(std::exchange(m_next, {}), [&](std::string_view path, const tree::Znode& znode) {
+            isPaused = m_isStopped || slice.isOver();
+            m_next = path;
+            if (!isPaused && (levels == 0 || tree::pathUpTo(path, levels) == m_root)) emit visited(m_next, znode);
+            return !isPaused;
+        });
+        if (m_isStopped) return;
+        if (!isPaused) return emit finished({});
+        QTimer::singleShot(0, this, &SnapshotWalk::step);
+        emit progressed();
+    }
+
+    const tree::Tree m_tree;
+    const std::string m_root;
+    std::string m_next;  ///< The path at which the next step resumes.
+};
+
+}  // namespace
+
+TraceZnodeSource::TraceZnodeSource(QObject* parent) : ZnodeSource(parent) {
+    connect(&m_comparison, &TreeComparison::changed, this, &ZnodeSource::appearanceChanged);
+}
+
+void TraceZnodeSource::setTrees(const tree::Tree& tree, const std::optional<tree::Tree>& other) {
+    const bool isUpdate = std::exchange(m_hasTree, true) && m_other.has_value() == other.has_value();
+    if (!isUpdate || !looksSame(m_tree, tree) || (other && !looksSame(*m_other, *other))) {
+        const tree::Tree before = std::exchange(m_tree, tree);
+        const std::optional<tree::Tree> otherBefore = std::exchange(m_other, other);
+        if (!isUpdate) {
+            emit entriesChanged({}, false);
+        } else if (reportChanges(before, tree) && other) {
+            reportChanges(*otherBefore, *other);
+        }
+    }
+    other ? m_comparison.compare(tree, *other) : m_comparison.clear();
+}
+
+bool TraceZnodeSource::reportChanges(const tree::Tree& before, const tree::Tree& now) {
+    std::vector<std::string> paths;
+    std::size_t seen = 0;  // The trees of two replicas share no nodes, so every znode would be visited.
+    now.forEachDifference(before, [&](std::string_view path, const tree::Znode* was, const tree::Znode* is) {
+        if (!was || !is || was->mzxid != is->mzxid || was->childCount != is->childCount) paths.emplace_back(path);
+        return ++seen <= PageSize;
+    });
+    emit entriesChanged(paths, seen <= PageSize);
+    return seen <= PageSize;
+}
+
+void TraceZnodeSource::clear() {
+    m_hasTree = false;
+    emit entriesChanged({}, false);
+    m_tree = tree::Tree();
+    m_other.reset();
+    m_comparison.clear();
+}
+
+void TraceZnodeSource::setReplicas(const QString& here, const QString& there) {
+    if (here != m_here || there != m_there) m_comparison.clear();
+    m_here = here;
+    m_there = there;
+}
+
+void TraceZnodeSource::setTheme(const Theme& theme) {
+    m_theme = theme;
+    emit appearanceChanged();
+}
+
+const tree::Znode* TraceZnodeSource::find(std::string_view path) const {
+    const tree::Znode* here = m_tree.find(path);
+    return here || !m_other ? here : m_other->find(path);
+}
+
+std::optional<ZnodeSource::Entry> TraceZnodeSource::entry(const std::string& path) const {
+    const tree::Znode* here = m_tree.find(path);
+    const tree::Znode* there = m_other ? m_other->find(path) : nullptr;
+    if (!m_hasTree || (!here && !there)) return std::nullopt;
+    return combinedEntry(znodeName(path), here, there);
+}
+
+std::optional<ZnodeSource::Page> TraceZnodeSource::children(const std::string& path, const std::string& from) {
+    const std::vector<Child> here = childrenFrom(m_tree, path, from);
+    const std::vector<Child> there = m_other ? childrenFrom(*m_other, path, from) : std::vector<Child>();
+    Page page;
+    auto a = here.begin();
+    auto b = there.begin();
+    while (a != here.end() || b != there.end()) {
+        const int order = a == here.end() ? 1 : b == there.end() ? -1 : a->name.compare(b->name);
+        const std::string_view name = order <= 0 ? a->name : b->name;
+        if (page.entries.size() == PageSize) return Page{std::move(page.entries), std::string(name)};
+        const tree::Znode* left = order <= 0 ? a++->znode : nullptr;
+        const tree::Znode* right = order >= 0 ? b++->znode : nullptr;
+        page.entries.push_back(combinedEntry(name, left, right));
+    }
+    return page;
+}
+
+ZnodeWalk* TraceZnodeSource::walk(const std::string& root, bool, QObject* parent) {
+    return new SnapshotWalk(m_tree, root, parent);
+}
+
+QStringList TraceZnodeSource::columns() const {
+    return {tr("Znode"), tr("Difference"), tr("Data")};
+}
+
+QVariant TraceZnodeSource::data(const std::string& path, int column, int role) const {
+    if (column == Name) return nameData(path, role);
+    const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole;
+    if (column == Content) return isText ? preview(path) : QVariant();
+    if (m_other && isText) return markText(path);
+    return m_other && role == Qt::ForegroundRole ? markColor(path) : QVariant();
+}
+
+QVariant TraceZnodeSource::nameData(const std::string& path, int role) const {
+    const bool isHandled = role == Qt::DisplayRole || role == Qt::DecorationRole || role == Qt::ToolTipRole ||
+                           role == Qt::AccessibleDescriptionRole;
+    if (!isHandled) return {};
+    const tree::Znode* znode = find(path);
+    const bool isProtected = znode && !tree::permits(znode->acl, tree::Perm::Read, {});
+    if (role == Qt::DecorationRole) return isProtected ? QVariant(lineIcon(Icon::Lock)) : QVariant();
+    const QString name = QString::fromUtf8(role == Qt::DisplayRole ? znodeName(path) : std::string_view(path));
+    if (role == Qt::DisplayRole) return znode ? nameWithKind(name, znode->kind) : name;
+    return isProtected ? tr("%1  (protected)").arg(name) : name;
+}
+
+QString TraceZnodeSource::markText(const std::string& path) const {
+    switch (m_comparison.diff().kindOf(path)) {
+        case DifferenceKind::OnlyHere:
+            return tr("+ only on %1").arg(m_here);
+        case DifferenceKind::OnlyThere:
+            return tr("\u2212 only on %1").arg(m_there);
+        case DifferenceKind::Data:
+            return tr("\u2260 data");
+        case DifferenceKind::Acl:
+            return tr("\u2260 ACL");
+        case DifferenceKind::Stat:
+            return tr("\u2260 versions");
+        case DifferenceKind::None:
+            break;
+    }
+    const int below = m_comparison.diff().below(path);
+    constexpr int Many = 1000;  // The column is too narrow for both a long number and the word.
+    if (below >= Many) return QStringLiteral("\u2193 %1").arg(below);
+    return below > 0 ? tr("\u2193 %n below", nullptr, below) : QString();
+}
+
+QColor TraceZnodeSource::markColor(const std::string& path) const {
+    switch (m_comparison.diff().kindOf(path)) {
+        case DifferenceKind::OnlyHere:
+            return m_theme.good;
+        case DifferenceKind::OnlyThere:
+            return m_theme.bad;
+        case DifferenceKind::None:
+            return m_theme.muted;
+        default:
+            return m_theme.leading;
+    }
+}
+
+QVariant TraceZnodeSource::preview(const std::string& path) const {
+    const tree::Znode* znode = find(path);
+    if (!znode) return {};
+    const tree::Znode* there = m_other ? m_other->find(path) : nullptr;
+    if (!there || m_comparison.diff().kindOf(path) != DifferenceKind::Data) return previewOf(znode->data);
+    return tr("%1 | %2").arg(previewOf(znode->data), previewOf(there->data));
+}
+
+}  // namespace qs::app
+
+#include "moc_trace_znode_source.cpp"

@@ -1,0 +1,88 @@
+// The interface between the znode browser and the data that it shows. TraceZnodeSource reads a replica's tree from the
+// trace and responds immediately. ClientZnodeSource queries a remote ensemble and responds asynchronously.
+#pragma once
+
+#include <QObject>
+#include <QStringList>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/zookeeper/tree/tree.h"
+
+namespace qs::app {
+
+/// An asynchronous traversal of a subtree. It starts on construction and visits parents before their children.
+class ZnodeWalk : public QObject {
+    Q_OBJECT
+public:
+    using QObject::QObject;
+
+    /// Ends the walk without emitting finished().
+    void stop() { m_isStopped = true; }
+    /// Returns the number of znodes whose data or children were skipped because an ACL denied access.
+    int skipped() const { return m_skipped; }
+
+signals:
+    void visited(const std::string& path, const qs::tree::Znode& znode);
+    /// Emitted periodically, at a rate that is suitable for updating a view.
+    void progressed();
+    /// `problem` is an error message, or an empty string if the walk is complete.
+    void finished(const QString& problem);
+
+protected:
+    bool m_isStopped = false;
+    int m_skipped = 0;
+};
+
+class ZnodeSource : public QObject {
+    Q_OBJECT
+public:
+    /// The maximum number of entries in a page.
+    static constexpr std::size_t PageSize = 5'000;
+    /// The child count of a znode whose children are fetched asynchronously.
+    static constexpr std::int32_t UnknownCount = -1;
+
+    /// What the tree model stores about a znode. A row is repainted when its entry changes.
+    struct Entry {
+        std::string name;  ///< The last component of the path, or "/" for the root.
+        Zxid mzxid = {};
+        std::int32_t childCount = UnknownCount;
+    };
+    struct Page {
+        std::vector<Entry> entries;       ///< Sorted by name.
+        std::optional<std::string> next;  ///< The first name of the next page, or nullopt on the last page.
+    };
+
+    using QObject::QObject;
+
+    /// Returns true if reading puts load on servers. Such a source is searched only on request.
+    virtual bool isRemote() const = 0;
+    /// Returns the entry for `path`, or nullopt if the znode is not known to exist.
+    virtual std::optional<Entry> entry(const std::string& path) const = 0;
+    /// Returns the page of children of `path` that starts at the name `from`. Returns nullopt if the children must be
+    /// fetched first, in which case childrenFetched() or fetchFailed() follows.
+    virtual std::optional<Page> children(const std::string& path, const std::string& from) = 0;
+    /// Starts a walk of the subtree at `root`. The walk may omit znode data unless `withData` is true.
+    virtual ZnodeWalk* walk(const std::string& root, bool withData, QObject* parent) = 0;
+
+    /// Returns the column titles. The number of columns is constant.
+    virtual QStringList columns() const = 0;
+    /// Returns the item data for a cell in the row of `path`.
+    virtual QVariant data(const std::string& path, int column, int role) const = 0;
+
+signals:
+    /// The entries of `paths`, which are in tree order, were added, removed or changed. If `isComplete` is false, any
+    /// other entry may have changed too.
+    void entriesChanged(const std::vector<std::string>& paths, bool isComplete);
+    /// A new list of the children of `path` is available from children().
+    void childrenFetched(const std::string& path);
+    void fetchFailed(const std::string& path);
+    /// The result of data() may have changed for any cell.
+    void appearanceChanged();
+};
+
+/// Returns the last component of `path`, or "/" for the root.
+std::string_view znodeName(std::string_view path);
+
+}  // namespace qs::app

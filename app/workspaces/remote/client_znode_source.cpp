@@ -1,0 +1,133 @@
+#include "app/workspaces/remote/client_znode_source.h"
+
+#include <QElapsedTimer>
+#include <QLocale>
+#include <QTimer>
+#include <algorithm>
+#include <utility>
+
+#include "app/views/znodes/actions/subtree.h"
+#include "app/views/znodes/editor/aside.h"
+#include "app/workspaces/remote/subtree_walk.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int MinCooldownMs = 1000;  ///< The minimum time between two fetches of the same children.
+constexpr int CooldownFactor = 20;   ///< The cooldown as a multiple of the latency of the last fetch.
+
+}  // namespace
+
+ClientZnodeSource::ClientZnodeSource(RemoteClient& client, QObject* parent) : ZnodeSource(parent), m_client(client) {
+    connect(&client, &RemoteClient::changed, this, [this](const std::string& path, tree::WatchEventType type) {
+        if (type == tree::WatchEventType::NodeChildrenChanged) refetch(path);
+    });
+    connect(&client, &RemoteClient::renewed, this, [this] {
+        for (const auto& [path, folder] : m_folders)
+            refetch(path);
+    });
+}
+
+const ClientZnodeSource::Folder& ClientZnodeSource::folderAt(const std::string& path) const {
+    static const Folder none;
+    const auto found = m_folders.find(path);
+    return found == m_folders.end() ? none : found->second;
+}
+
+void ClientZnodeSource::refetch(const std::string& path) {
+    if (const Folder& folder = folderAt(path); folder.isRead || folder.names) fetch(path);
+}
+
+bool ClientZnodeSource::isPending(const std::string& path) const {
+    const Folder& folder = folderAt(path);
+    return folder.isStale || folder.names || (folder.isBusy && !folder.isRead);
+}
+
+void ClientZnodeSource::fetch(const std::string& path) {
+    Folder& requested = m_folders[path];
+    requested.isStale = requested.isBusy;
+    if (std::exchange(requested.isBusy, true)) return;
+    client::Request request;
+    request.verb = client::Verb::List;
+    request.path = path;
+    request.watch = true;
+    QElapsedTimer latency;
+    if (m_client.connected()) latency.start();  // Time spent waiting for a connection is not load on the server.
+    m_client.ask(request, this, [this, path, latency](client::Answer& answer) {
+        if (!m_folders.contains(path)) return;  // The znode was deleted in the meantime.
+        Folder& folder = m_folders[path];
+        const bool isTimed = latency.isValid() && !answer.withdrawn && !answer.connectionLoss;
+        folder.cooldownMs = std::max(MinCooldownMs, isTimed ? static_cast<int>(latency.elapsed()) * CooldownFactor : 0);
+        folder.problem = problemOf(answer);
+        if (!folder.problem.isEmpty()) {
+            finishFetch(path, folder);
+            return emit fetchFailed(path);
+        }
+        dropDeleted(path, answer.children);
+        folder.names = std::move(answer.children);
+        emit childrenFetched(path);
+    });
+}
+
+void ClientZnodeSource::dropDeleted(const std::string& path, const std::vector<std::string>& names) {
+    const std::string prefix = childPath(path, {});
+    for (auto it = m_folders.upper_bound(prefix); it != m_folders.end() && it->first.starts_with(prefix);) {
+        const std::string name = it->first.substr(prefix.size(), it->first.find('/', prefix.size()) - prefix.size());
+        it = std::ranges::binary_search(names, name) ? std::next(it) : m_folders.erase(it);
+    }
+}
+
+void ClientZnodeSource::finishFetch(const std::string& path, Folder& folder) {
+    folder.isRead = true;
+    QTimer::singleShot(folder.cooldownMs, this, [this, path] {
+        const auto found = m_folders.find(path);
+        if (found == m_folders.end()) return;
+        found->second.isBusy = false;
+        if (found->second.isStale) fetch(path);
+    });
+}
+
+std::optional<ZnodeSource::Entry> ClientZnodeSource::entry(const std::string& path) const {
+    return path == "/" ? std::optional(Entry{path}) : std::nullopt;
+}
+
+std::optional<ZnodeSource::Page> ClientZnodeSource::children(const std::string& path, const std::string& from) {
+    Folder& folder = m_folders[path];
+    if (!folder.names) {
+        fetch(path);
+        return std::nullopt;
+    }
+    Page page;
+    for (auto name = std::ranges::lower_bound(*folder.names, from); name != folder.names->end(); ++name) {
+        if (page.entries.size() == PageSize) return Page{std::move(page.entries), *name};
+        page.entries.push_back({*name});
+    }
+    folder.childCount = folder.names->size();
+    freeAside(std::exchange(folder.names, std::nullopt));
+    finishFetch(path, folder);
+    return page;
+}
+
+ZnodeWalk* ClientZnodeSource::walk(const std::string& root, bool withData, QObject* parent) {
+    return new SubtreeWalk(m_client, root, {.withData = withData, .skipsProtected = true}, parent);
+}
+
+QStringList ClientZnodeSource::columns() const {
+    return {tr("Znode"), tr("Children")};
+}
+
+QVariant ClientZnodeSource::data(const std::string& path, int column, int role) const {
+    if (role == Qt::DisplayRole && column == Name) return QString::fromUtf8(znodeName(path));
+    if (role == Qt::TextAlignmentRole && column == Children) return int(Qt::AlignRight | Qt::AlignVCenter);
+    if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
+    const Folder& folder = folderAt(path);
+    if (!folder.problem.isEmpty()) return folder.problem;
+    if (role == Qt::ToolTipRole) return QString::fromStdString(path);
+    if (!folder.isRead) return folder.isBusy ? tr("reading...") : QString();
+    return folder.childCount == 0 ? QString() : QLocale().toString(folder.childCount);
+}
+
+}  // namespace qs::app
+
+#include "moc_client_znode_source.cpp"

@@ -1,0 +1,56 @@
+// Supplies the znode browser with the znodes of a remote ensemble. The children of a znode are fetched with one request
+// and fetched again when their watch fires. Refetching is rate-limited because large listings are expensive for
+// servers.
+#pragma once
+
+#include <map>
+
+#include "app/views/znodes/browser/znode_source.h"
+#include "app/workspaces/remote/remote_client.h"
+
+namespace qs::app {
+
+class ClientZnodeSource : public ZnodeSource {
+    Q_OBJECT
+public:
+    enum Column { Name, Children };
+
+    explicit ClientZnodeSource(RemoteClient& client, QObject* parent = nullptr);
+
+    /// Fetches the children of `path` again. Does nothing if they have never been fetched.
+    void refetch(const std::string& path);
+    /// Returns true if the children of `path` are being loaded or a refetch is scheduled.
+    bool isPending(const std::string& path) const;
+    /// Returns why the last fetch of the children of `path` failed, or an empty string.
+    QString problemAt(const std::string& path) const { return folderAt(path).problem; }
+
+    bool isRemote() const override { return true; }
+    std::optional<Entry> entry(const std::string& path) const override;
+    std::optional<Page> children(const std::string& path, const std::string& from) override;
+    ZnodeWalk* walk(const std::string& root, bool withData, QObject* parent) override;
+    QStringList columns() const override;
+    QVariant data(const std::string& path, int column, int role) const override;
+
+private:
+    /// A znode whose children have been requested.
+    struct Folder {
+        bool isBusy = false;   ///< True from a request until the end of the cooldown that follows it.
+        bool isStale = false;  ///< Another fetch follows the cooldown.
+        bool isRead = false;   ///< At least one fetch has finished.
+        int cooldownMs = 0;
+        std::size_t childCount = 0;
+        QString problem;
+        std::optional<std::vector<std::string>> names;  ///< Sorted. Released when the last page is read.
+    };
+
+    const Folder& folderAt(const std::string& path) const;
+    void fetch(const std::string& path);
+    /// Forgets the folders in the subtrees of the children of `path` that are not in `names`.
+    void dropDeleted(const std::string& path, const std::vector<std::string>& names);
+    void finishFetch(const std::string& path, Folder& folder);
+
+    RemoteClient& m_client;
+    std::map<std::string, Folder> m_folders;  ///< Keyed by path.
+};
+
+}  // namespace qs::app
