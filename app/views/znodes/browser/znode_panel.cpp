@@ -2,6 +2,7 @@
 
 #include <QAction>
 #include <QElapsedTimer>
+#include <QKeyEvent>
 #include <QSplitter>
 #include <QTabWidget>
 #include <QToolButton>
@@ -41,6 +42,8 @@ constexpr int HiddenRefreshMs = 1000;  ///< a hidden panel still has actions in 
 /// After an update the panel waits this many times as long as the update took, so that a znode with very many children
 /// does not stall the window.
 constexpr int RestFactor = 8;
+/// Above this width, in average characters, the details are beside the tree instead of below it.
+constexpr int WideInCharacters = 90;
 
 QString words(NodeId id) {
     return QString::fromStdString(toString(id));
@@ -56,6 +59,29 @@ std::string linesAbout(const tree::Znode& znode) {
                      .arg(znode.aversion)
                      .arg(toText(znode.owner))
                      .toStdString();
+}
+
+bool isUndoKey(const QKeyEvent& event) {
+    return event.matches(QKeySequence::Undo) || event.matches(QKeySequence::Redo);
+}
+
+/// Returns true for keys that the panel handles instead of the main window.
+bool isPanelKey(const QKeyEvent& event) {
+    if (isUndoKey(event)) return true;  // The main window would undo a fault.
+    const auto modifiers = event.modifiers() & ~Qt::KeypadModifier;
+    switch (event.key()) {
+        case Qt::Key_F:
+            return modifiers == Qt::ControlModifier || modifiers == (Qt::ControlModifier | Qt::ShiftModifier);
+        case Qt::Key_L:
+        case Qt::Key_R:
+            return modifiers == Qt::ControlModifier;
+        case Qt::Key_F5:
+            return modifiers == Qt::NoModifier;
+        case Qt::Key_F8:
+            return modifiers == Qt::NoModifier || modifiers == Qt::ShiftModifier;
+        default:
+            return false;
+    }
 }
 
 }  // namespace
@@ -297,6 +323,54 @@ void ZnodePanel::setReadOnly(const QString& why) {
     m_editor->setReadOnly(why);
     m_watches->setReadOnly(why);
     refreshNow();
+}
+
+// --- Keyboard and layout --------------------------------------------------------------------------------------------
+
+bool ZnodePanel::takeKey(const QKeyEvent& event) {
+    if (!isPanelKey(event)) return false;
+    const bool shift = (event.modifiers() & Qt::ShiftModifier) != 0;
+    if (isUndoKey(event)) {
+        emit said(tr("A write to a znode cannot be undone. History has its earlier values."));
+    } else if (event.key() == Qt::Key_F5 || event.key() == Qt::Key_R) {
+        refreshNow();
+    } else if (event.key() == Qt::Key_F8) {
+        m_tree->goToDifference(!shift);
+    } else if (event.key() == Qt::Key_L) {
+        typePath();
+    } else {
+        shift ? m_tree->openSearch() : m_tree->openFilter();
+    }
+    return true;
+}
+
+void ZnodePanel::typePath() {
+    m_path->selectAll();
+    m_path->setFocus(Qt::ShortcutFocusReason);
+}
+
+/// Claims the panel's own keys, which would otherwise trigger shortcuts of the window.
+bool ZnodePanel::event(QEvent* event) {
+    if (event->type() == QEvent::ShortcutOverride && isPanelKey(*static_cast<QKeyEvent*>(event))) {
+        event->accept();
+        return true;
+    }
+    return QWidget::event(event);
+}
+
+void ZnodePanel::keyPressEvent(QKeyEvent* event) {
+    if (!takeKey(*event)) QWidget::keyPressEvent(event);
+}
+
+bool ZnodePanel::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::KeyPress && takeKey(*static_cast<QKeyEvent*>(event))) return true;
+    return QWidget::eventFilter(watched, event);
+}
+
+void ZnodePanel::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    const bool wide = width() > fontMetrics().averageCharWidth() * WideInCharacters;
+    m_splitter->setOrientation(wide ? Qt::Horizontal : Qt::Vertical);
 }
 
 // --- Display -------------------------------------------------------------------------------------------------------

@@ -86,7 +86,6 @@ private:
 
     /// Handles the panel's own keys; false: the key is none of them.
     bool takeKey(const QKeyEvent& event);
-    static bool isOwnKey(const QKeyEvent& event);
 
     void scheduleRefresh();
     void refreshTrees();
