@@ -60,7 +60,7 @@ void DataEdit::showBytes(const std::string& bytes, DataView view) {
     take(text, bytes);
 }
 
-void DataEdit::showDraft(const Draft& draft) {
+void DataEdit::showDraft(const DataDraft& draft) {
     begin(draft.text, originOf(draft.from, draft.view));
     take(draft.text, draft.bytes);
 }
@@ -77,7 +77,7 @@ void DataEdit::putBytes(const std::string& bytes, DataView view) {
     emit changed();
 }
 
-DataEdit::Draft DataEdit::draft() const {
+DataDraft DataEdit::draft() const {
     settle();
     return {m_settled.text, view(), origin().bytes, m_settled.bytes};
 }

@@ -17,22 +17,14 @@ namespace qs::app {
 class DataEdit : public LongLineEdit {
     Q_OBJECT
 public:
-    /// A text that may be half typed, with everything that is needed to go on with it.
-    struct Draft {
-        QString text;
-        DataView view;
-        std::string from;                  ///< the bytes that the text was made of
-        std::optional<std::string> bytes;  ///< the bytes that it stands for; nullopt: it is not hex, as it should be
-    };
-
     explicit DataEdit(QWidget* parent = nullptr);
 
     /// Shows the bytes. Requires: shownText() takes them in this view.
     void showBytes(const std::string& bytes, DataView view);
     /// The same as an edit that the user can undo. Emits changed().
     void putBytes(const std::string& bytes, DataView view);
-    void showDraft(const Draft& draft);
-    Draft draft() const;
+    void showDraft(const DataDraft& draft);
+    DataDraft draft() const;
     /// Notes that the text as it stands now was saved as these bytes. Requires: bytes() == bytes.
     void noteSaved(const std::string& bytes);
 

@@ -20,6 +20,14 @@ struct DataView {
     bool formatted = false;
 };
 
+/// A possibly incomplete text with the state that is needed to resume editing it.
+struct DataDraft {
+    QString text;
+    DataView view;
+    std::string from;                  ///< The bytes from which the text was created.
+    std::optional<std::string> bytes;  ///< The bytes that the text represents, or nullopt for invalid hex.
+};
+
 /// Whether the bytes can be edited as text: isPlainText() (znode_text.h) is true of them, or would be if they had no
 /// carriage return at the ends of lines.
 bool isEditableText(const std::string& bytes);

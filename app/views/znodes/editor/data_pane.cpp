@@ -1,0 +1,317 @@
+#include "app/views/znodes/editor/data_pane.h"
+
+#include <QBoxLayout>
+#include <QComboBox>
+#include <QFontDatabase>
+#include <QKeyEvent>
+#include <QPushButton>
+#include <QSignalBlocker>
+#include <QStackedWidget>
+#include <QToolButton>
+#include <algorithm>
+#include <utility>
+
+#include "app/common/plain_text.h"
+#include "app/ui/widgets/label.h"
+#include "app/views/znodes/editor/aside.h"
+#include "app/views/znodes/editor/find_bar.h"
+#include "app/views/znodes/editor/text_find.h"
+#include "engine/zookeeper/codec/frame.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int MinLines = 3;  ///< The minimum height of the text.
+
+/// Returns the maximum size of the data in a setData request for `path`.
+std::size_t maxDataSize(const std::string& path) {
+    constexpr std::size_t OtherFields = 20;
+    return codec::MaxFrame - OtherFields - std::min(path.size(), codec::MaxFrame - OtherFields);
+}
+
+}  // namespace
+
+DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
+    : QWidget(parent),
+      m_formatBox(new QComboBox(this)),
+      m_pretty(new QToolButton(this)),
+      m_stack(new QStackedWidget(this)),
+      m_text(new DataEdit(m_stack)),
+      m_prettyText(new LongLineEdit(m_stack)),
+      m_problem(new Label(this)) {
+    m_formatBox->setObjectName(u"znodeFormat"_s);
+    m_formatBox->setAccessibleName(tr("Show the data as"));
+    m_formatBox->setToolTip(tr("Show the data in this form; remembered for this znode"));
+    m_formatBox->addItems({tr("Text"), tr("JSON"), tr("XML"), tr("Hex")});
+    m_formatBox->addItems({tr("Single bytes"), tr("Unpacked (gzip)"), tr("Decoded (base64)"), tr("Numbers")});
+    m_pretty->setObjectName(u"znodePretty"_s);
+    m_pretty->setText(tr("Pretty"));
+    m_pretty->setCheckable(true);
+    m_pretty->setFocusPolicy(Qt::TabFocus);
+    m_pretty->setToolTip(tr("One value or element a line; what you do not touch is saved as it was"));
+    for (LongLineEdit* edit : std::initializer_list<LongLineEdit*>{m_text, m_prettyText}) {
+        edit->setTabChangesFocus(true);
+        edit->installEventFilter(this);
+        edit->setMinimumHeight(MinLines * fontMetrics().height());
+        edit->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
+    }
+    m_text->setObjectName(u"znodeData"_s);
+    m_text->setAccessibleName(tr("Data of the znode"));
+    m_prettyText->setObjectName(u"znodePrettyData"_s);
+    m_prettyText->setAccessibleName(tr("Data of the znode, read-only"));
+    m_prettyText->setReadOnly(true);
+    m_problem->setObjectName(u"znodeProblem"_s);
+    m_problem->setWordWrap(true);
+    m_problem->setTextFormat(Qt::RichText);
+    m_problem->setTextInteractionFlags(Qt::TextBrowserInteraction);
+
+    m_stack->addWidget(m_text);
+    m_stack->addWidget(m_prettyText);
+    auto* head = new QHBoxLayout;
+    head->addWidget(m_formatBox);
+    head->addWidget(m_pretty);
+    head->addStretch(1);
+    head->addWidget(button);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addLayout(head);
+    column->addWidget(notice);
+    column->addWidget(m_stack, 1);
+    column->addWidget(m_problem);
+    setTabOrder(m_pretty, button);
+    for (QWidget* previous = button; QPushButton * next : notice->findChildren<QPushButton*>())
+        setTabOrder(std::exchange(previous, next), next);
+
+    connect(m_formatBox, &QComboBox::currentIndexChanged, this, &DataPane::changeFormat);
+    connect(m_pretty, &QToolButton::clicked, this, &DataPane::changePretty);
+    connect(&m_unpacking, &QFutureWatcherBase::finished, this, &DataPane::showUnpacked);
+    connect(m_problem, &QLabel::linkActivated, this, &DataPane::goToProblem);
+}
+
+bool DataPane::isTooLong() const {
+    return m_text->isSettled() && m_text->bytes() && m_text->bytes()->size() > maxDataSize(m_path);
+}
+
+void DataPane::reset(const std::string& path) {
+    m_path = path;
+    m_previewed.reset();
+    m_reading.reset();
+    m_text->showBytes({}, {});
+}
+
+void DataPane::load(const std::string& bytes) {
+    m_previewed.reset();
+    const auto chosen = m_formats.find(m_path);
+    const bool isChosen = chosen != m_formats.end();
+    const bool isEdited = isChosen && chosen->second < FirstReading;
+    const DataView view = isEdited ? viewFor(bytes, static_cast<DataFormat>(chosen->second)) : viewFor(bytes);
+    m_text->showBytes(bytes, view);
+    m_reading.reset();
+    if (isChosen) {
+        showReading(bytes, chosen->second);
+    } else if (view.format == DataFormat::Hex &&
+               !showReading(bytes, FirstReading + static_cast<int>(Reading::Unpacked))) {
+        showReading(bytes, static_cast<int>(DataFormat::Text));
+    }
+}
+
+void DataPane::showDraft(const DataDraft& draft) {
+    m_previewed.reset();
+    m_reading.reset();
+    m_text->showDraft(draft);
+}
+
+void DataPane::putBytes(const std::string& bytes) {
+    m_reading.reset();
+    m_text->putBytes(bytes, viewFor(bytes));
+    m_text->setFocus();
+}
+
+void DataPane::replaceBytes(const std::string& bytes) {
+    m_text->showBytes(bytes, viewFor(bytes, m_text->view().format));
+}
+
+void DataPane::showPreview(const tree::Znode& znode, const DataDraft* draft) {
+    constexpr std::size_t Length = 2 * 1024;
+    m_previewed = znode;
+    m_prettyText->setText(draft ? draft->text.left(Length) : beginningOf(*znode.data, Length));
+}
+
+void DataPane::refresh(bool canChangeFormat) {
+    m_formatBox->setEnabled(canChangeFormat);
+    showFormat();
+    showProblem();
+    showPretty();
+}
+
+void DataPane::selectSearchTerms() {
+    if (!m_reading || !m_isUnpacking) selectNext(shownEdit(), std::exchange(m_searchTerms, {}), 0);
+}
+
+/// Returns the view for the `wanted` format, or for the most suitable format. Binary data is always shown as hex.
+DataView DataPane::viewFor(const std::string& bytes, std::optional<DataFormat> wanted) const {
+    const DataFormat best = wanted == DataFormat::Hex ? DataFormat::Hex : formatFor(bytes);
+    if (best == DataFormat::Hex) return {DataFormat::Hex};
+    const DataFormat format = wanted.value_or(best);
+    return {format, format == DataFormat::Json && best == format && m_prettyJson && isOneLine(bytes)};
+}
+
+bool DataPane::showReading(const std::string& bytes, int choice) {
+    if (choice == static_cast<int>(DataFormat::Hex)) return false;
+    const Reading reading = choice < FirstReading ? Reading::Plain : static_cast<Reading>(choice - FirstReading);
+    const bool isLong = reading == Reading::Unpacked && unpackedSize(bytes) > std::size_t{LongLineEdit::Long};
+    const std::optional<QString> text = isLong ? QString() : readingOf(bytes, reading);
+    if (!text) return false;
+    m_isUnpacking = isLong;
+    if (isLong) m_unpacking.setFuture(runAside([bytes] { return readingOf(bytes, Reading::Unpacked); }));
+    m_reading = reading;
+    m_prettyText->setText(*text);
+    return true;
+}
+
+void DataPane::showUnpacked() {
+    if (!std::exchange(m_isUnpacking, false) || !m_reading) return;
+    if (const std::optional<QString> text = m_unpacking.result()) {
+        m_prettyText->setText(*text);
+    } else {
+        m_reading.reset();
+        emit formatRejected(tr("These data cannot be read in this form."));
+        emit formatChanged();
+    }
+    selectSearchTerms();
+}
+
+/// The setting applies to all znodes that have the current format.
+void DataPane::changePretty(bool on) {
+    if (m_text->view().format == DataFormat::Xml) {
+        m_prettyXml = on;
+    } else if (const std::optional<std::string> bytes = m_text->bytes()) {
+        m_prettyJson = on;
+        m_text->putBytes(*bytes, viewFor(*bytes, DataFormat::Json));
+    }
+    emit formatChanged();
+}
+
+void DataPane::changeFormat() {
+    const int choice = m_formatBox->currentIndex();
+    const std::optional<std::string> bytes = m_text->bytes();
+    if (!bytes) return rejectFormat(tr("Not hex yet: pairs of the digits 0-9 and a-f are needed."));
+    const bool isRead = showReading(*bytes, choice);
+    if (!isRead && choice >= FirstReading) return rejectFormat(tr("These data cannot be read in this form."));
+    if (!isRead && choice != static_cast<int>(DataFormat::Hex) && !isEditableText(*bytes))
+        return rejectFormat(tr("These bytes are not text; shown as text, saving would change them."));
+    m_formats[m_path] = choice;
+    if (!isRead) {
+        m_reading.reset();
+        m_text->putBytes(*bytes, viewFor(*bytes, static_cast<DataFormat>(choice)));
+    }
+    emit formatChanged();
+}
+
+void DataPane::rejectFormat(const QString& reason) {
+    showFormat();
+    emit formatRejected(reason);
+}
+
+void DataPane::showFormat() {
+    const QSignalBlocker quiet(m_formatBox);
+    const DataView view = m_text->view();
+    const bool isListed = m_reading && m_reading != Reading::Plain;
+    m_formatBox->setCurrentIndex(isListed    ? FirstReading + static_cast<int>(*m_reading)
+                                 : m_reading ? static_cast<int>(DataFormat::Text)
+                                             : static_cast<int>(view.format));
+    m_pretty->setChecked(view.formatted || (view.format == DataFormat::Xml && m_prettyXml));
+    m_pretty->setVisible(!m_reading && (view.format == DataFormat::Xml || m_text->canFormat()));
+}
+
+void DataPane::showPretty() {
+    const bool isXml = !m_reading && m_text->view().format == DataFormat::Xml && m_pretty->isChecked();
+    const bool pretty = isXml && !m_text->formatted().isEmpty();
+    if (pretty && m_prettyText->text() != m_text->formatted()) m_prettyText->setText(m_text->formatted());
+    const bool isTable = m_reading == Reading::Characters;  // Wrapping would misalign its columns.
+    m_prettyText->setLineWrapMode(isTable ? LongLineEdit::NoWrap : LongLineEdit::WidgetWidth);
+    m_stack->setCurrentWidget(pretty || m_reading || m_previewed ? m_prettyText : m_text);
+}
+
+/// Shows a syntax error, or the reason that the text is read-only.
+void DataPane::showProblem() {
+    if (!m_text->isSettled()) return;  // DataEdit::checked() triggers another refresh.
+    const auto problem = !m_reading && m_text->isChecked() ? m_text->mistake() : std::nullopt;
+    m_pretty->setEnabled(!problem);
+    QString words;
+    if (isTooLong()) {
+        words = tr("\u26a0 %1 bytes: this znode can hold %2, so the text cannot be saved.")
+                    .arg(locale().toString(qulonglong(m_text->bytes()->size())),
+                         locale().toString(qulonglong(maxDataSize(m_path))));
+    } else if (m_previewed) {
+        words = tr("Start of %1 bytes: click for all.").arg(locale().toString(qulonglong(m_previewed->data.size())));
+    } else if (m_reading == Reading::Plain) {
+        words = tr("Not UTF-8, or with line ends or spaces that would not survive here: choose Hex to change it.");
+    } else if (m_reading == Reading::Unpacked) {
+        words = tr("For reading only: this editor does not pack. Hex changes the packed bytes.");
+    } else if (m_reading && m_text->view().format == DataFormat::Hex) {
+        words = tr("For reading only: choose Hex to change the data.");
+    } else if (m_reading) {
+        words = tr("For reading only: choose Text or Hex to change the data.");
+    } else if (problem) {
+        words = tr("\u26a0 <a href=\"problem\">Line %1, column %2</a>: %3")
+                    .arg(problem->line)
+                    .arg(problem->column)
+                    .arg(wrappable(problem->words, 4 * MaxNameLength).toHtmlEscaped());
+    }
+    m_problem->setText(words);
+    m_problem->setVisible(!words.isEmpty());
+}
+
+void DataPane::goToProblem() {
+    const std::optional<FormatProblem> mistake = m_text->mistake();
+    if (!mistake) return;
+    m_text->goTo(mistake->line, mistake->column);
+    m_text->setFocus();
+}
+
+LongLineEdit& DataPane::shownEdit() const {
+    return *static_cast<LongLineEdit*>(m_stack->currentWidget());
+}
+
+void DataPane::openFind() {
+    if (!m_find) {
+        m_find = new FindBar(this);
+        static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(m_stack), m_find);
+        connect(m_find, &FindBar::asked, this, [this] { findFrom(shownEdit().textCursor().selectionStart()); });
+        connect(m_find, &FindBar::leftDown, this, [this] { findFrom(shownEdit().textCursor().selectionEnd()); });
+        connect(m_find, &FindBar::closed, this, [this] { shownEdit().setFocus(); });
+    }
+    m_find->open(FindBar::Mode::Value, {});
+}
+
+void DataPane::findFrom(int position) {
+    emit fullDataRequested();
+    const bool isMissing = !m_find->text().isEmpty() && !selectNext(shownEdit(), {m_find->text()}, position);
+    m_find->setState(isMissing ? tr("Not in this value.") : QString(), false);
+}
+
+/// Handles Ctrl+F, overriding the shortcut of the window.
+bool DataPane::event(QEvent* event) {
+    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    if (!isKey || !static_cast<QKeyEvent*>(event)->matches(QKeySequence::Find)) return QWidget::event(event);
+    if (event->type() == QEvent::KeyPress) openFind();
+    event->accept();
+    return true;
+}
+
+bool DataPane::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::FocusIn && m_previewed) {
+        emit fullDataRequested();
+        shownEdit().setFocus();
+    } else if (event->type() == QEvent::KeyPress) {
+        const QString typed = static_cast<QKeyEvent*>(event)->text();
+        if (!typed.isEmpty() && typed.front().isPrint()) emit characterTyped();
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+}  // namespace qs::app

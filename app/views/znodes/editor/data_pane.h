@@ -1,0 +1,107 @@
+// Shows the data of a znode as editable text, JSON, XML or hex, or in a read-only form such as decompressed. Provides
+// the format selector, syntax messages and the find bar. It knows nothing about versions or saving.
+#pragma once
+
+#include <QWidget>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "app/views/znodes/editor/data_edit.h"
+#include "app/views/znodes/editor/data_reading.h"
+
+class QComboBox;
+class QLabel;
+class QStackedWidget;
+class QToolButton;
+
+namespace qs::app {
+
+class FindBar;
+
+class DataPane : public QWidget {
+    Q_OBJECT
+public:
+    /// Places `button` beside the format selector and `notice` above the text, and takes ownership of both.
+    DataPane(QWidget* button, QWidget* notice, QWidget* parent = nullptr);
+
+    DataEdit& text() const { return *m_text; }
+    /// Returns true if the text does not fit into a request for the current path.
+    bool isTooLong() const;
+
+    /// Clears the pane and sets the path of the data that it shows next.
+    void reset(const std::string& path);
+    /// Shows `bytes` in the format that the user selected for this path, or else in the most suitable format.
+    void load(const std::string& bytes);
+    void showDraft(const DataDraft& draft);
+    /// Replaces the text as an edit that can be undone.
+    void putBytes(const std::string& bytes);
+    /// Replaces the text, keeps the format if possible, and clears the undo history.
+    void replaceBytes(const std::string& bytes);
+    /// Shows only the start of the znode's data, or of `draft` if it is not null. Loading a large value takes too long
+    /// while the user steps through a list of znodes.
+    void showPreview(const tree::Znode& znode, const DataDraft* draft);
+    /// Returns the znode that is shown as a preview.
+    const std::optional<tree::Znode>& previewed() const { return m_previewed; }
+    void setPreviewed(std::optional<tree::Znode> znode) { m_previewed = std::move(znode); }
+    /// Updates the controls. Call this after any change to the text or to the state above.
+    void refresh(bool canChangeFormat);
+
+    void setSearchTerms(const QStringList& terms) { m_searchTerms = terms; }
+    /// Selects the first match of the search terms, as soon as the data is available, and forgets the terms.
+    void selectSearchTerms();
+    void takeFormatsOf(DataPane& other) { m_formats = std::move(other.m_formats); }
+
+signals:
+    /// The format changed, so the owner must call refresh().
+    void formatChanged();
+    void formatRejected(const QString& reason);
+    /// The user needs more than the preview.
+    void fullDataRequested();
+    /// The user pressed a printable key, even if the text is read-only.
+    void characterTyped();
+
+protected:
+    bool event(QEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    /// The index of the first Reading in the format selector. The editable formats precede it.
+    static constexpr int FirstReading = 4;
+
+    DataView viewFor(const std::string& bytes, std::optional<DataFormat> wanted = {}) const;
+    /// Shows `bytes` read-only if `choice`, an index in the format selector, is a valid Reading of them. Otherwise
+    /// returns false and changes nothing.
+    bool showReading(const std::string& bytes, int choice);
+    void showUnpacked();
+    void changeFormat();
+    void rejectFormat(const QString& reason);
+    void changePretty(bool on);
+    void showFormat();
+    void showProblem();
+    void showPretty();
+    void goToProblem();
+    LongLineEdit& shownEdit() const;
+    void openFind();
+    void findFrom(int position);
+
+    std::string m_path;
+    std::optional<tree::Znode> m_previewed;
+    std::optional<Reading> m_reading;  ///< The read-only form that is shown instead of the editable text.
+    QFutureWatcher<std::optional<QString>> m_unpacking;
+    bool m_isUnpacking = false;            ///< m_unpacking is working for the latest showReading().
+    std::map<std::string, int> m_formats;  ///< The user's choice in the format selector for each path.
+    bool m_prettyJson = true;
+    bool m_prettyXml = false;
+    QStringList m_searchTerms;
+
+    QComboBox* m_formatBox;
+    QToolButton* m_pretty;
+    FindBar* m_find = nullptr;  ///< Created on first use.
+    QStackedWidget* m_stack;
+    DataEdit* m_text;
+    LongLineEdit* m_prettyText;  ///< Shows everything that is read-only.
+    QLabel* m_problem;
+};
+
+}  // namespace qs::app

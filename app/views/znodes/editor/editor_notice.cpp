@@ -1,0 +1,75 @@
+#include "app/views/znodes/editor/editor_notice.h"
+
+#include <QBoxLayout>
+#include <QPushButton>
+#include <utility>
+
+#include "app/ui/widgets/label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+EditorNotice::EditorNotice(QWidget* parent) : QWidget(parent), m_label(new Label(this)) {
+    m_label->setObjectName(u"znodeNotice"_s);
+    m_label->setWordWrap(true);
+    auto* buttons = new QHBoxLayout;
+    const auto addButton = [&](const QString& text, const QString& name, auto onClick) {
+        auto* button = new QPushButton(text, this);
+        button->setObjectName(name);
+        connect(button, &QPushButton::clicked, this, onClick);
+        buttons->addWidget(button);
+        return button;
+    };
+    m_merge = addButton(tr("Merge…"), u"znodeMerge"_s, &EditorNotice::mergeRequested);
+    m_merge->setToolTip(tr("Mine, theirs and what both began from, side by side"));
+    m_theirs = addButton(tr("Discard mine…"), u"znodeTheirs"_s,
+                         [this] { emit discardRequested(tr("Their version takes its place.")); });
+    m_create = addButton(tr("Create it again"), u"znodeCreateAgain"_s, &EditorNotice::createRequested);
+    m_create->setToolTip(tr("Create it again with this text and the ACL that it had"));
+    m_discard = addButton(tr("Discard…"), u"znodeDiscard"_s,
+                          [this] { emit discardRequested(tr("The znode stays as it is.")); });
+    buttons->addStretch(1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(m_label);
+    column->addLayout(buttons);
+}
+
+void EditorNotice::showMessage(const QString& text, Offer offer, Kind kind) {
+    m_kind = kind;
+    m_age.start();
+    m_label->setText(text);
+    setVisible(!text.isEmpty());
+    m_merge->setVisible(offer == Offer::Merge);
+    m_theirs->setVisible(offer == Offer::Merge);
+    m_create->setVisible(offer == Offer::Create);
+    m_discard->setVisible(offer == Offer::Create || offer == Offer::Discard);
+}
+
+void EditorNotice::showSent() {
+    showMessage(m_delayReason.isEmpty() ? tr("Sent to the ensemble; saved once a quorum has it.") : m_delayReason,
+                Offer::None, Kind::Sent);
+}
+
+void EditorNotice::showSyntaxWarning(Offer offer) {
+    showMessage(tr("The text has a syntax error, see below. Save again to save it all the same."), offer,
+                Kind::SyntaxWarning);
+}
+
+void EditorNotice::setDelayReason(const QString& reason) {
+    if (std::exchange(m_delayReason, reason) != reason && m_kind == Kind::Sent) showSent();
+}
+
+void EditorNotice::setActionsEnabled(bool canMerge, bool canTakeTheirs) {
+    m_theirs->setEnabled(canTakeTheirs);
+    m_merge->setEnabled(canMerge);
+}
+
+QString EditorNotice::text() const {
+    return m_label->text();
+}
+
+}  // namespace qs::app
+
+#include "moc_editor_notice.cpp"

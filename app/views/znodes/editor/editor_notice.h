@@ -1,0 +1,52 @@
+// The message above the text in the znode editor, with buttons for the actions that the message offers.
+#pragma once
+
+#include <QElapsedTimer>
+#include <QWidget>
+
+class QLabel;
+class QPushButton;
+
+namespace qs::app {
+
+class EditorNotice : public QWidget {
+    Q_OBJECT
+public:
+    enum class Offer { None, Merge, Create, Discard };
+    enum class Kind { Other, Sent, Saved, SyntaxWarning };
+
+    explicit EditorNotice(QWidget* parent = nullptr);
+
+    /// Replaces the message. An empty `text` hides the widget.
+    void showMessage(const QString& text, Offer offer = Offer::None, Kind kind = Kind::Other);
+    void clear() { showMessage({}); }
+    /// Reports that a save is in flight.
+    void showSent();
+    void showSyntaxWarning(Offer offer);
+    /// Sets the text that showSent() uses while saves are delayed. An empty string restores the default.
+    void setDelayReason(const QString& reason);
+    void setActionsEnabled(bool canMerge, bool canTakeTheirs);
+
+    QString text() const;
+    Kind kind() const { return m_kind; }
+    /// Returns the time since the message appeared.
+    qint64 ageMs() const { return m_age.elapsed(); }
+
+signals:
+    void mergeRequested();
+    void createRequested();
+    /// `consequence` is a sentence for the confirmation dialog.
+    void discardRequested(const QString& consequence);
+
+private:
+    QLabel* m_label;
+    QPushButton* m_merge;
+    QPushButton* m_theirs;
+    QPushButton* m_create;
+    QPushButton* m_discard;
+    Kind m_kind = Kind::Other;
+    QElapsedTimer m_age;
+    QString m_delayReason;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,67 @@
+#include "app/views/znodes/editor/znode_document.h"
+
+#include <utility>
+
+namespace qs::app {
+
+void ZnodeDocument::load(const tree::Znode& znode) {
+    m_base = m_latest = znode;
+    cancelSaves();
+}
+
+ZnodeDocument::Update ZnodeDocument::update(const tree::Znode& znode, const Text& text) {
+    const bool hadConflict = !m_latest || hasConflict();
+    const std::string_view data = *znode.data;
+    m_latest = znode;
+    if (text == data) {
+        const bool wasUnsaved = isModified(text) || m_inFlight;
+        load(znode);
+        return wasUnsaved ? Update::Saved : Update::SameAsText;
+    }
+    if (m_inFlight == data) {
+        rebase(znode);
+        return Update::EarlierTextSaved;
+    }
+    if (data == *m_base->data) {
+        m_base = znode;
+        return hadConflict && !m_inFlight ? Update::ConflictResolved : Update::SameAsBase;
+    }
+    cancelSaves();
+    return isModified(text) ? Update::Conflict : Update::Outdated;
+}
+
+void ZnodeDocument::markDeleted() {
+    m_latest.reset();
+    cancelSaves();
+}
+
+void ZnodeDocument::rebase(const tree::Znode& theirs) {
+    m_base = theirs;
+    m_inFlight.reset();
+}
+
+void ZnodeDocument::moveTo(std::string path) {
+    m_path = std::move(path);
+    cancelSaves();
+}
+
+void ZnodeDocument::beginQueuedSave() {
+    m_inFlight = std::exchange(m_queued, std::nullopt);
+}
+
+void ZnodeDocument::assumeCommitted() {
+    m_base->data = tree::Data(*m_inFlight);
+    ++m_base->version;
+}
+
+void ZnodeDocument::cancelSaves() {
+    m_inFlight.reset();
+    m_queued.reset();
+}
+
+DataDraft ZnodeDocument::resume() {
+    m_latest = m_base;
+    return std::exchange(m_draft, {});
+}
+
+}  // namespace qs::app
