@@ -81,6 +81,20 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"second"_s}, PatienceMs);
     }
 
+    void recreatedZnodeIsListedAgain() {
+        m_tree->expand(rowOf("/app"));
+        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"child"_s}, PatienceMs);
+        tell("client ada: delete /app/child");
+        tell("client ada: delete /app");
+        QTRY_VERIFY_WITH_TIMEOUT(!rowOf("/app").isValid(), PatienceMs);
+        tell("client ada: create /app \"\"");
+        tell("client ada: create /app/other \"\"");
+        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/app").isValid(), PatienceMs);
+        QCOMPARE(rowOf("/app").siblingAtColumn(1).data().toString(), QString());
+        m_tree->expand(rowOf("/app"));
+        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"other"_s}, PatienceMs);
+    }
+
     void aTypedPathIsFound() {
         type(u"/app/child"_s);
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
