@@ -18,7 +18,10 @@ constexpr int EveryMs = 5000;
 
 ServerTable::ServerTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
                          QObject* parent)
-    : QAbstractTableModel(parent), m_tls(tls) {
+    : TableModel({tr("Server"), tr("Role"), tr("Last zxid"), tr("Latency"), tr("Connections"), tr("Requests waiting"),
+                  tr("Znodes"), tr("Version")},
+                 parent),
+      m_tls(tls) {
     for (const client::ServerAddress& server : servers)
         m_rows.push_back({server});
     connect(&m_timer, &QTimer::timeout, this, &ServerTable::askAll);
@@ -56,16 +59,8 @@ void ServerTable::take(std::size_t row, const QByteArray& answer, const QString&
     } else {
         its.problem = tr("does not serve");
     }
-    emit dataChanged(index(static_cast<int>(row), 0), index(static_cast<int>(row), ColumnCount - 1));
+    emit dataChanged(index(static_cast<int>(row), 0), index(static_cast<int>(row), columnCount() - 1));
     emit reported(static_cast<int>(row), its.report);
-}
-
-int ServerTable::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-int ServerTable::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
 }
 
 QVariant ServerTable::data(const QModelIndex& index, int role) const {
@@ -97,28 +92,6 @@ QString ServerTable::words(const ServerReport& report, int column) const {
             return locale.toString(report.znodes);
         default:
             return report.version;
-    }
-}
-
-QVariant ServerTable::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    switch (section) {
-        case Address:
-            return tr("Server");
-        case Role:
-            return tr("Role");
-        case Zxid:
-            return tr("Last zxid");
-        case Latency:
-            return tr("Latency");
-        case Connections:
-            return tr("Connections");
-        case Waiting:
-            return tr("Requests waiting");
-        case Znodes:
-            return tr("Znodes");
-        default:
-            return tr("Version");
     }
 }
 

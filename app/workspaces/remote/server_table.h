@@ -1,28 +1,26 @@
 // Item model of the servers of an ensemble that others run. Asks each of them for its state every five seconds.
 #pragma once
 
-#include <QAbstractTableModel>
 #include <QTimer>
 #include <vector>
 
 #include "app/backend/net/server_socket.h"
 #include "app/backend/remote/server_report.h"
+#include "app/ui/widgets/table_model.h"
 #include "engine/client/session/connect_string.h"
 
 namespace qs::app {
 
-class ServerTable : public QAbstractTableModel {
+class ServerTable : public TableModel {
     Q_OBJECT
 public:
-    enum Column { Address, Role, Zxid, Latency, Connections, Waiting, Znodes, Version, ColumnCount };
+    enum Column { Address, Role, Zxid, Latency, Connections, Waiting, Znodes, Version };
 
     ServerTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
                 QObject* parent = nullptr);
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
+    std::size_t size() const override { return m_rows.size(); }
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 signals:
     /// A server has answered; nullopt: it has not, or does not serve. `server`: its row.

@@ -21,7 +21,10 @@ constexpr int AdminPatienceMs = 4000;
 
 SessionTable::SessionTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
                            QObject* parent)
-    : QAbstractTableModel(parent), m_tls(tls) {
+    : TableModel({tr("Client"), tr("Server"), tr("Session"), tr("Ephemerals"), tr("Requests"), tr("Last request"),
+                  tr("Latency")},
+                 parent),
+      m_tls(tls) {
     for (const client::ServerAddress& server : servers)
         m_servers.push_back({server});
 }
@@ -153,15 +156,7 @@ QStringList SessionTable::ownedBy(SessionId session) const {
     return found == m_owners.end() ? QStringList() : found->second;
 }
 
-// --- QAbstractTableModel -------------------------------------------------------------------------------------------
-
-int SessionTable::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-int SessionTable::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
+// --- Item data ------------------------------------------------------------------------------------------------------
 
 QVariant SessionTable::data(const QModelIndex& index, int role) const {
     const bool isNumber = index.column() >= Owns && index.column() != Last;
@@ -187,26 +182,6 @@ QString SessionTable::words(const Row& row, int column) const {
             return client.last;
         default:
             return tr("%1 ms").arg(locale.toString(client.latencyMs, 'f', 0));
-    }
-}
-
-QVariant SessionTable::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    switch (section) {
-        case Client:
-            return tr("Client");
-        case Server:
-            return tr("Server");
-        case Session:
-            return tr("Session");
-        case Owns:
-            return tr("Ephemerals");
-        case Requests:
-            return tr("Requests");
-        case Last:
-            return tr("Last request");
-        default:
-            return tr("Latency");
     }
 }
 

@@ -3,20 +3,20 @@
 // allow them is asked through its admin server, if it has one at the usual port.
 #pragma once
 
-#include <QAbstractTableModel>
 #include <QNetworkAccessManager>
 #include <vector>
 
 #include "app/backend/net/server_socket.h"
 #include "app/backend/remote/session_report.h"
+#include "app/ui/widgets/table_model.h"
 #include "engine/client/session/connect_string.h"
 
 namespace qs::app {
 
-class SessionTable : public QAbstractTableModel {
+class SessionTable : public TableModel {
     Q_OBJECT
 public:
-    enum Column { Client, Server, Session, Owns, Requests, Last, Latency, ColumnCount };
+    enum Column { Client, Server, Session, Owns, Requests, Last, Latency };
     static constexpr int AdminPort = 8080;  ///< as in ZooKeeper's default configuration
 
     SessionTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
@@ -37,10 +37,8 @@ public:
     /// Paths of the ephemeral znodes of the session, as the servers have them.
     QStringList ownedBy(SessionId session) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
+    std::size_t size() const override { return m_rows.size(); }
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 signals:
     /// All servers have answered, or have let the time for it pass.

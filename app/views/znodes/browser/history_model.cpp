@@ -73,7 +73,7 @@ std::vector<ZnodeChange> changesOf(const tree::Txn& txn, const std::string& path
 }
 
 HistoryModel::HistoryModel(const trace::Tables& tables, QObject* parent)
-    : QAbstractTableModel(parent), m_tables(tables) {
+    : TableModel({tr("zxid"), tr("When"), tr("Change"), tr("Data"), tr("By")}, parent), m_tables(tables) {
     m_timer.setInterval(0);
     connect(&m_timer, &QTimer::timeout, this, &HistoryModel::step);
 }
@@ -146,14 +146,6 @@ int HistoryModel::rowOf(Zxid zxid) const {
     return found == m_rows.end() ? -1 : static_cast<int>(found - m_rows.begin());
 }
 
-int HistoryModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-int HistoryModel::columnCount(const QModelIndex&) const {
-    return ColumnCount;
-}
-
 QString HistoryModel::words(const ZnodeChange& change) const {
     switch (change.what) {
         case ZnodeChange::What::Created:
@@ -194,27 +186,6 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const {
             return previewOf(row.change.data);
         case By:
             return actor(row);
-        case ColumnCount:
-            break;
-    }
-    return {};
-}
-
-QVariant HistoryModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    switch (static_cast<Column>(section)) {
-        case ZxidColumn:
-            return tr("zxid");
-        case When:
-            return tr("When");
-        case What:
-            return tr("Change");
-        case Value:
-            return tr("Data");
-        case By:
-            return tr("By");
-        case ColumnCount:
-            break;
     }
     return {};
 }

@@ -3,13 +3,13 @@
 // more, the model walks only the new ones.
 #pragma once
 
-#include <QAbstractTableModel>
 #include <QTimer>
 #include <functional>
 #include <string>
 #include <vector>
 
 #include "app/model/clients/session_ledger.h"
+#include "app/ui/widgets/table_model.h"
 
 namespace qs::app {
 
@@ -25,10 +25,10 @@ struct ZnodeChange {
 /// Effects of the transaction on the znode at `path`, in order; empty: it does not touch the znode.
 std::vector<ZnodeChange> changesOf(const tree::Txn& txn, const std::string& path);
 
-class HistoryModel : public QAbstractTableModel {
+class HistoryModel : public TableModel {
     Q_OBJECT
 public:
-    enum Column { ZxidColumn, When, What, Value, By, ColumnCount };
+    enum Column { ZxidColumn, When, What, Value, By };
 
     explicit HistoryModel(const trace::Tables& tables, QObject* parent = nullptr);
 
@@ -45,10 +45,8 @@ public:
     /// Row of the transaction with that zxid; -1: none.
     int rowOf(Zxid zxid) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
+    std::size_t size() const override { return m_rows.size(); }
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 signals:
     void progressed();

@@ -13,7 +13,7 @@ QString who(SessionId session, const RequestLedger& requests, int role) {
 }  // namespace
 
 WatchHolders::WatchHolders(const TraceIndex& index, const ClientFacts& facts, QObject* parent)
-    : QAbstractTableModel(parent), m_index(index), m_facts(facts) {}
+    : TableModel({tr("Who watches"), tr("At"), tr("What")}, parent), m_index(index), m_facts(facts) {}
 
 void WatchHolders::refresh(const std::string& path) {
     std::vector<Row> rows;
@@ -38,14 +38,6 @@ void WatchHolders::refresh(const std::string& path) {
     endResetModel();
 }
 
-int WatchHolders::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-int WatchHolders::columnCount(const QModelIndex&) const {
-    return ColumnCount;
-}
-
 QVariant WatchHolders::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) return {};
     const Row& row = m_rows.at(static_cast<std::size_t>(index.row()));
@@ -57,13 +49,8 @@ QVariant WatchHolders::data(const QModelIndex& index, int role) const {
     return deletions ? tr("deletions below %1").arg(above) : tr("all below %1").arg(above);
 }
 
-QVariant WatchHolders::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return section == Who ? tr("Who watches") : section == Server ? tr("At") : tr("What");
-}
-
 FiredWatches::FiredWatches(const TraceIndex& index, const ClientFacts& facts, QObject* parent)
-    : QAbstractTableModel(parent), m_index(index), m_facts(facts) {}
+    : TableModel({tr("When"), tr("Event"), tr("Znode"), tr("Who was told")}, parent), m_index(index), m_facts(facts) {}
 
 bool FiredWatches::shown(const WatchEvent& event) const {
     return event.at <= m_upTo && (m_onlyPath.empty() || m_index.tables().text(event.path) == m_onlyPath);
@@ -97,14 +84,6 @@ const WatchEvent& FiredWatches::eventAt(int row) const {
     return m_facts.sessions.fired().at(m_rows.at(m_rows.size() - 1 - static_cast<std::size_t>(row)));
 }
 
-int FiredWatches::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-int FiredWatches::columnCount(const QModelIndex&) const {
-    return ColumnCount;
-}
-
 QVariant FiredWatches::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) return {};
     const WatchEvent& event = eventAt(index.row());
@@ -119,25 +98,6 @@ QVariant FiredWatches::data(const QModelIndex& index, int role) const {
             return QString::fromStdString(m_index.tables().text(event.path));
         case Who:
             return who(event.session, m_facts.requests, role);
-        case ColumnCount:
-            break;
-    }
-    return {};
-}
-
-QVariant FiredWatches::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    switch (static_cast<Column>(section)) {
-        case When:
-            return tr("When");
-        case Event:
-            return tr("Event");
-        case Path:
-            return tr("Znode");
-        case Who:
-            return tr("Who was told");
-        case ColumnCount:
-            break;
     }
     return {};
 }

@@ -1,18 +1,18 @@
 // Two tables over SessionLedger: the watches that clients hold on a znode, and the watches that have fired.
 #pragma once
 
-#include <QAbstractTableModel>
 #include <string>
 #include <vector>
 
 #include "app/model/clients/client_facts.h"
+#include "app/ui/widgets/table_model.h"
 
 namespace qs::app {
 
-class WatchHolders : public QAbstractTableModel {
+class WatchHolders : public TableModel {
     Q_OBJECT
 public:
-    enum Column { Who, Server, Kind, ColumnCount };
+    enum Column { Who, Server, Kind };
 
     WatchHolders(const TraceIndex& index, const ClientFacts& facts, QObject* parent = nullptr);
     /// Shows the watches on `path` and the recursive watches on its ancestors, at the moment that the index shows.
@@ -20,10 +20,8 @@ public:
     /// Sequence number of the WatchSet record behind the row.
     std::uint64_t recordAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).set; }
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
+    std::size_t size() const override { return m_rows.size(); }
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
     struct Row {
@@ -41,10 +39,10 @@ private:
 };
 
 /// Table of the watches that have fired, newest first.
-class FiredWatches : public QAbstractTableModel {
+class FiredWatches : public TableModel {
     Q_OBJECT
 public:
-    enum Column { When, Event, Path, Who, ColumnCount };
+    enum Column { When, Event, Path, Who };
 
     FiredWatches(const TraceIndex& index, const ClientFacts& facts, QObject* parent = nullptr);
     /// Shows the watches that have fired up to the moment that the index shows. `onlyPath`: only those on this path;
@@ -52,10 +50,8 @@ public:
     void refresh(const std::string& onlyPath);
     const WatchEvent& eventAt(int row) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
+    std::size_t size() const override { return m_rows.size(); }
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
     bool shown(const WatchEvent& event) const;

@@ -21,6 +21,9 @@ bool holds(std::string_view bytes, const std::string& lowerNeedle) {
 
 }  // namespace
 
+ZnodeSearch::ZnodeSearch(ZnodeSource& source, QObject* parent)
+    : TableModel({tr("Found"), tr("Data")}, parent), m_source(source) {}
+
 void ZnodeSearch::start(const std::string& root, const QString& text, bool inData) {
     clear();
     for (const QString& word : text.simplified().split(u' ')) {
@@ -119,24 +122,11 @@ QStringList ZnodeSearch::soughtInData() const {
     return out;
 }
 
-int ZnodeSearch::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : m_rows;
-}
-
-int ZnodeSearch::columnCount(const QModelIndex&) const {
-    return ColumnCount;
-}
-
 QVariant ZnodeSearch::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
     const Hit& hit = m_found.at(static_cast<std::size_t>(index.row()));
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
     return index.column() == Path ? hit.path : hit.preview;
-}
-
-QVariant ZnodeSearch::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return section == Path ? tr("Found") : tr("Data");
 }
 
 }  // namespace qs::app

@@ -1,25 +1,24 @@
 // Searches the names and data of the znodes in a ZnodeSource. The results are the rows of this model.
 #pragma once
 
-#include <QAbstractTableModel>
 #include <QStringList>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "app/ui/widgets/table_model.h"
 #include "app/views/znodes/browser/znode_source.h"
 
 namespace qs::app {
 
-class ZnodeSearch : public QAbstractTableModel {
+class ZnodeSearch : public TableModel {
     Q_OBJECT
 public:
-    enum Column { Path, Content, ColumnCount };
+    enum Column { Path, Content };
     /// The search ends at this number of matches.
     static constexpr int MostMatches = 10'000;
 
-    explicit ZnodeSearch(ZnodeSource& source, QObject* parent = nullptr)
-        : QAbstractTableModel(parent), m_source(source) {}
+    explicit ZnodeSearch(ZnodeSource& source, QObject* parent = nullptr);
 
     /// Searches the subtree at `root` for paths that contain every word of `text`, ignoring case. At least one word
     /// must match the znode's own name. If `inData` is true, a word may instead match the data, which is decompressed
@@ -37,10 +36,8 @@ public:
         return row.siblingAtColumn(Path).data().toString().toStdString();
     }
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
+    std::size_t size() const override { return static_cast<std::size_t>(m_rows); }
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 signals:
     /// More znodes were searched, or the search ended.
