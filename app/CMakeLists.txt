@@ -33,7 +33,7 @@ qs_module(backend USES engine/base backend/simulator backend/local backend/daemo
 
 qs_module(model/store USES engine/base engine/zookeeper/tree engine/trace/* engine/invariants common)
 qs_module(model/state USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/record
-          engine/protocols/paxos model/store)
+          engine/trace/command engine/protocols/paxos model/store)
 qs_module(model/history USES engine/base engine/zookeeper/codec engine/trace/* model/store model/state)
 qs_module(model/clients USES engine/base engine/zookeeper/tree engine/trace/* engine/client/recipes model/store
           model/state model/history)

@@ -86,7 +86,7 @@ ServerPlay::ServerPlay(scenario::Scenario scenario, const trace::Setting& settin
       m_desk(desk),
       m_ended(std::move(ended)),
       m_histories(setting.firstSequence),
-      m_picture(setting) {}
+      m_picture(setting, m_tables, m_histories) {}
 
 std::string ServerPlay::problemOf(const scenario::Scenario& scenario) {
     using namespace scenario;
@@ -151,7 +151,7 @@ void ServerPlay::proceed() {
         const trace::Record record = m_coming.front();
         m_coming.pop_front();
         if (m_unseen.empty()) m_judge.noteNodesBefore(nextOn(), Servers(*this));
-        m_picture.fold(record, m_tables, m_histories);
+        m_picture.apply(record);
         m_unseen.push_back(record);
         m_now = std::max(m_now, record.at);
         noteDone(record);

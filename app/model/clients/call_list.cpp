@@ -1,6 +1,6 @@
 #include "app/model/clients/call_list.h"
 
-#include "app/model/state/fault_fold.h"
+#include "app/model/state/interval_index.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/command/command.h"
 
@@ -28,7 +28,7 @@ void CallList::observe(const trace::Batch& batch, const trace::Tables& tables, c
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
             onEnd(record, *gone, tables.said(gone->reason), requests);
         } else if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
-            if (issued->source != trace::CommandSource::OutsideClient) onCommand(record, tables.text(issued->text));
+            onCommand(record, *issued, tables);
         } else if (trace::as<trace::NodeKilled>(record)) {
             lose(record, [&record](const auto& open) { return open.second.node == record.node; });
         } else if (const auto* link = trace::as<trace::ClientLinkChanged>(record)) {
@@ -44,10 +44,10 @@ void CallList::add(const trace::Record& record) {
     m_calls.push_back({seqOf(record), 0, m_applied.of(record.node), 0, 0});
 }
 
-void CallList::onCommand(const trace::Record& record, const std::string& text) {
-    if (text.starts_with("name ")) m_naming = record.seq;
-    if (!mayBreakConnection(text)) return;
-    const auto parsed = command::parse(text);
+void CallList::onCommand(const trace::Record& record, const trace::CommandIssued& issued, const trace::Tables& tables) {
+    if (issued.source != trace::CommandSource::OutsideClient && tables.text(issued.text).starts_with("name "))
+        m_naming = record.seq;
+    const auto parsed = connectionResetOf(record, tables);
     if (!parsed) return;
     if (const auto* reset = std::get_if<command::ResetClient>(&*parsed)) m_breaking[reset->client] = seqOf(record);
     if (const auto* close = std::get_if<command::ConnectionClose>(&*parsed))

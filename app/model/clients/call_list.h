@@ -50,7 +50,7 @@ private:
     };
 
     void add(const trace::Record& record);
-    void onCommand(const trace::Record& record, const std::string& text);
+    void onCommand(const trace::Record& record, const trace::CommandIssued& issued, const trace::Tables& tables);
     void onEnd(const trace::Record& record, const trace::ClientDisconnected& gone, const Text& why,
                const RequestLedger& requests);
     void onCall(const trace::Record& record, const trace::ClientCall& call, const RequestLedger& requests);

@@ -26,7 +26,8 @@ VirtualTime silentSince(const ConnectionSpan& span, const TraceIndex& index, con
     const RecipeClient* client = index.shown().recipes().clientOf(span.session);
     const bool stands = client && client->state == trace::ClientState::Frozen;
     if (isServed && !stands) return VirtualTime::never();
-    const VirtualTime frozen = isServed ? client->since : ledger.frozenSince(span.node);
+    const VirtualTime frozen =
+        isServed ? client->since : index.intervals().lastFault(FaultKind::Frozen, span.node, {}, UINT64_MAX)->beginAt;
     return std::max(std::min(frozen, now), ledger.closedLast(span.session, now));
 }
 
@@ -55,13 +56,13 @@ SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& 
     VirtualTime since;
     if (span) {
         const std::string then = clients.requests.nameAt(clients.requests.nameOf(session), index.shown().seq());
-        const VirtualTime cut = ledger.cutSince(then, span->node, now);
+        const VirtualTime cut = index.intervals().cutSince(then, span->node, now);
         out.isCutOff = !cut.isNever();
         out.isOutside = span->outside;
         since = std::min(silentSince(*span, index, ledger), std::max(cut, span->from));
     }
     if (since.isNever()) return out;
-    const VirtualTime leading = ledger.leaderSince(now);
+    const VirtualTime leading = index.intervals().leaderSince(now);
     if (!leading.isNever()) since = std::max(since, leading);
     out.state = RunningOut;
     out.left = std::max(since + timeout - now, VirtualTime{});

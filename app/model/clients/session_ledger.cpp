@@ -35,8 +35,6 @@ void SessionLedger::observe(const trace::Batch& batch, const trace::Tables& tabl
         onNode(record);
         onSession(record, tables);
         onWatch(record, tables);
-        if (const auto* link = trace::as<trace::ClientLinkChanged>(record))
-            m_cuts[tables.text(link->client)].emplace_back(record.at, NodeSet{link->cutFrom});
     }
 }
 
@@ -51,17 +49,9 @@ void SessionLedger::close(ConnectionSpan& span, VirtualTime at) {
 
 void SessionLedger::onNode(const trace::Record& record) {
     if (trace::as<trace::NodeKilled>(record)) {
-        m_roles.erase(record.node);
         for (auto& [id, span] : m_connections) {
             if (span.node == record.node) close(span, record.at);
         }
-    } else if (const auto* role = trace::as<trace::RoleChanged>(record)) {
-        m_roles[record.node] = role->role;
-    } else if (trace::as<trace::ServingStarted>(record)) {
-        const auto now = m_roles.find(record.node);
-        if (now != m_roles.end() && now->second == trace::Role::Leading) m_leaderStarts.push_back(record.at);
-    } else if (trace::as<trace::NodeFrozen>(record)) {
-        m_frozen[record.node] = record.at;
     }
 }
 
@@ -167,25 +157,6 @@ std::vector<trace::TxnRef> SessionLedger::readings(SessionId session, const std:
 VirtualTime SessionLedger::expiredAt(SessionId session) const {
     const auto it = m_expired.find(session);
     return it == m_expired.end() ? VirtualTime::never() : it->second;
-}
-
-VirtualTime SessionLedger::leaderSince(VirtualTime t) const {
-    const auto after = std::upper_bound(m_leaderStarts.begin(), m_leaderStarts.end(), t);
-    return after == m_leaderStarts.begin() ? VirtualTime::never() : *std::prev(after);
-}
-
-VirtualTime SessionLedger::cutSince(const std::string& client, NodeId node, VirtualTime t) const {
-    VirtualTime out = VirtualTime::never();
-    const auto changes = m_cuts.find(client);
-    if (changes == m_cuts.end()) return out;
-    for (const auto& [at, cutFrom] : changes->second)
-        if (at <= t) out = cutFrom.contains(node) ? std::min(out, at) : VirtualTime::never();
-    return out;
-}
-
-VirtualTime SessionLedger::frozenSince(NodeId node) const {
-    const auto it = m_frozen.find(node);
-    return it == m_frozen.end() ? VirtualTime::never() : it->second;
 }
 
 }  // namespace qs::app

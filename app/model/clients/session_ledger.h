@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "app/model/store/applied_txns.h"
-#include "engine/base/membership.h"
 #include "engine/trace/record/batch.h"
 
 namespace qs::app {
@@ -70,13 +69,6 @@ public:
     VirtualTime expiredAt(SessionId session) const;
     /// All sessions that have expired so far, with their expiredAt().
     const std::map<SessionId, VirtualTime>& expired() const { return m_expired; }
-    /// The time at which the newest leader up to `t` began to serve. The timeout of every session starts anew then.
-    /// never(): there was no leader.
-    VirtualTime leaderSince(VirtualTime t) const;
-    /// The time at which the node was last frozen, even if it runs again; never(): it was not frozen so far.
-    VirtualTime frozenSince(NodeId node) const;
-    /// The time since which the client of that name is cut off from the node at `t`; never(): it is not cut off then.
-    VirtualTime cutSince(const std::string& client, NodeId node, VirtualTime t) const;
     /// All events of watches that have fired, in order.
     const std::vector<WatchEvent>& fired() const { return m_fired; }
 
@@ -89,12 +81,7 @@ private:
     std::map<ConnectionId, ConnectionSpan> m_connections;
     std::map<SessionId, std::vector<ConnectionId>> m_bySession;
     std::map<SessionId, VirtualTime> m_expired;
-    std::map<NodeId, trace::Role> m_roles;
     AppliedTxns m_applied;
-    std::map<NodeId, VirtualTime> m_frozen;
-    /// For each client, the times at which its faults changed, with the nodes from which it was cut off afterwards.
-    std::map<std::string, std::vector<std::pair<VirtualTime, NodeSet>>> m_cuts;
-    std::vector<VirtualTime> m_leaderStarts;
     std::vector<WatchEvent> m_fired;
 };
 

@@ -6,6 +6,17 @@
 
 namespace qs::app {
 
+namespace {
+
+Service serviceOf(const NodeSpan& node, bool readOnly) {
+    if (!node.alive) return Service::Down;
+    if (node.frozen) return Service::Frozen;
+    if (node.serving) return Service::Serving;
+    return readOnly ? Service::ReadOnly : Service::NotServing;
+}
+
+}  // namespace
+
 void Bucket::merge(const Bucket& later) {
     QS_CHECK(end() == later.begin && nodes.size() == later.nodes.size());
     width = width + later.width;
@@ -19,22 +30,44 @@ void Bucket::merge(const Bucket& later) {
     }
 }
 
-Activity::Activity(const Membership& membership)
-    : m_nodes(membership.all().nodes()),
-      m_disturbances(membership),
+Activity::Activity(const Membership& membership, const trace::Tables& tables, const IntervalIndex& intervals,
+                   const Picture& before)
+    : m_tables(tables),
+      m_intervals(intervals),
+      m_before(before),
+      m_nodes(membership.all().nodes()),
       m_applied(m_nodes.size()),
       m_levels(m_nodes.size()) {
-    for (std::size_t i = 0; i < m_nodes.size(); ++i)
+    for (std::size_t i = 0; i < m_nodes.size(); ++i) {
         m_indexOf[m_nodes[i]] = i;
+        m_outages.open({Service::Down, m_nodes[i], {}}, {});
+    }
 }
 
-void Activity::fold(const trace::Record& r, const Picture& before, const trace::Tables& tables) {
-    m_disturbances.fold(r);
+void Activity::apply(const trace::Record& r) {
     if (trace::as<trace::EpochEstablished>(r)) ++grown(r.at).elections;
     if (trace::as<trace::Committed>(r)) ++grown(r.at).committed;
-    foldQueues(r, before);
-    foldHistory(r, tables);
-    foldCalls(r);
+    applyToBands(r);
+    applyToQueues(r);
+    applyToLags(r);
+    if (const auto answered = m_unanswered.fold(r)) grown(r.at).writes.add((r.at - answered->calledAt).us);
+}
+
+void Activity::applyToBands(const trace::Record& r) {
+    for (const FaultSpan& fault : m_intervals.faultsChangedBy(r.seq)) {
+        if (fault.begin == r.seq) m_faults.open({fault.kind, fault.from, fault.to}, r.at, fault.endAt);
+        if (fault.end == r.seq) m_faults.close({fault.kind, fault.from, fault.to}, r.at);
+    }
+    if (!m_indexOf.contains(r.node)) return;
+    const NodeSpan& node = m_intervals.spans(r.node).back();
+    const auto* readOnly = trace::as<trace::ReadOnlyChanged>(r);
+    if (node.seq != r.seq && !readOnly) return;
+    const bool wasReadOnly = m_before.node(r.node).zab.readOnly;
+    const Service was = serviceOf(m_intervals.spanAt(r.node, r.seq - 1), wasReadOnly);
+    const Service now = serviceOf(node, readOnly ? readOnly->on : wasReadOnly);
+    if (now == was) return;
+    m_outages.close({was, r.node, {}}, r.at);
+    if (now != Service::Serving) m_outages.open({now, r.node, {}}, r.at);
 }
 
 void Activity::advance(VirtualTime moment) {
@@ -114,10 +147,10 @@ std::int64_t Activity::electionsBefore(VirtualTime moment) const {
 
 // --- Queues --------------------------------------------------------------------------------------------------------
 
-void Activity::foldQueues(const trace::Record& r, const Picture& before) {
+void Activity::applyToQueues(const trace::Record& r) {
     const auto ended = [&](std::uint64_t sent) {
-        const auto it = before.flights().find(sent);
-        if (it == before.flights().end() || trace::isHeartbeat(it->second.message.kind)) return;
+        const auto it = m_before.flights().find(sent);
+        if (it == m_before.flights().end() || trace::isHeartbeat(it->second.message.kind)) return;
         countOnTheWay(r.at, it->second.message.to, -1);
     };
     if (const auto* sent = trace::as<trace::MessageSent>(r)) {
@@ -160,16 +193,16 @@ void Activity::setOpen(VirtualTime at, NodeId leader, int open) {
 
 // --- Lag -----------------------------------------------------------------------------------------------------------
 
-void Activity::foldHistory(const trace::Record& r, const trace::Tables& tables) {
+void Activity::applyToLags(const trace::Record& r) {
     const auto decided = [&](trace::TxnRef txn) {
-        const HistoryPlace place = m_places.of(txn, m_decided, tables);
+        const HistoryPlace place = m_places.of(txn, m_decided, m_tables);
         if (place.count > m_decided.count) m_decided = place;
         setLags(r.at);
     };
     const auto stands = [&](trace::TxnRef txn) {
         const auto it = m_indexOf.find(r.node);
         if (it == m_indexOf.end()) return;
-        m_applied[it->second] = m_places.of(txn, m_applied[it->second], tables);
+        m_applied[it->second] = m_places.of(txn, m_applied[it->second], m_tables);
         setLags(r.at);
     };
     if (const auto* committed = trace::as<trace::Committed>(r)) decided(committed->txn);
@@ -186,12 +219,6 @@ void Activity::setLags(VirtualTime at) {
         m_levels[i].lag = static_cast<std::int32_t>(std::max<std::int64_t>(missing, 0));
         bucket.nodes[i].lag = std::max(bucket.nodes[i].lag, m_levels[i].lag);
     }
-}
-
-// --- Latency -------------------------------------------------------------------------------------------------------
-
-void Activity::foldCalls(const trace::Record& r) {
-    if (const auto answered = m_unanswered.fold(r)) grown(r.at).writes.add((r.at - answered->calledAt).us);
 }
 
 }  // namespace qs::app

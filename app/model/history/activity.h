@@ -6,8 +6,9 @@
 #include <map>
 #include <vector>
 
-#include "app/model/history/disturbances.h"
+#include "app/model/history/band_list.h"
 #include "app/model/history/latency_histogram.h"
+#include "app/model/state/interval_index.h"
 #include "app/model/state/picture.h"
 #include "app/model/state/unanswered_writes.h"
 #include "app/model/store/history_places.h"
@@ -15,6 +16,9 @@
 namespace qs::app {
 
 inline constexpr VirtualTime BucketWidth = VirtualTime::ofMs(250);
+
+/// The service that a node provides to clients. Serving means leading, following or observing in an established epoch.
+enum class Service : std::uint8_t { Serving, ReadOnly, NotServing, Frozen, Down };
 
 struct NodeActivity {
     std::int32_t lag = 0;       ///< number of transactions that a leader has committed and the node has not applied
@@ -37,17 +41,20 @@ struct Bucket {
     void merge(const Bucket& later);
 };
 
-class Activity {
+class Activity final : public Projection {
 public:
-    explicit Activity(const Membership& membership);
+    /// Requires: `intervals` receives each record before this projection, and `before` receives it afterwards.
+    Activity(const Membership& membership, const trace::Tables& tables, const IntervalIndex& intervals,
+             const Picture& before);
 
-    /// Takes in the next record. `before`: the picture before it. Requires: `tables` hold what the record refers to.
-    void fold(const trace::Record& r, const Picture& before, const trace::Tables& tables);
+    void apply(const trace::Record& r) override;
     /// Extends the activity up to `moment`, without further records.
     void advance(VirtualTime moment);
 
     const std::vector<NodeId>& nodes() const { return m_nodes; }
-    const Disturbances& disturbances() const { return m_disturbances; }
+    const BandList<FaultKind>& faults() const { return m_faults; }
+    /// Returns the intervals in which a node was in any state but Serving. A node is Down until it first starts.
+    const BandList<Service>& outages() const { return m_outages; }
     /// The end of the newest bucket, which is the only one that may still change.
     VirtualTime end() const;
     /// The buckets that overlap the span, merged until each but the last is at least `narrowest` wide and there are no
@@ -63,16 +70,20 @@ public:
 private:
     Bucket& grown(VirtualTime at);
     void retire();
-    void foldQueues(const trace::Record& r, const Picture& before);
-    void foldHistory(const trace::Record& r, const trace::Tables& tables);
-    void foldCalls(const trace::Record& r);
+    void applyToBands(const trace::Record& r);
+    void applyToQueues(const trace::Record& r);
+    void applyToLags(const trace::Record& r);
     void countOnTheWay(VirtualTime at, NodeId to, int change);
     void setOpen(VirtualTime at, NodeId leader, int open);
     void setLags(VirtualTime at);
 
+    const trace::Tables& m_tables;
+    const IntervalIndex& m_intervals;
+    const Picture& m_before;
     std::vector<NodeId> m_nodes;
     std::map<NodeId, std::size_t> m_indexOf;
-    Disturbances m_disturbances;
+    BandList<FaultKind> m_faults;
+    BandList<Service> m_outages;
     UnansweredWrites m_unanswered;
     HistoryPlaces m_places;
     std::vector<HistoryPlace> m_applied;  ///< last transaction applied by each node, in the order of m_nodes

@@ -46,7 +46,6 @@ public:
         m_closed.push_back(band);
         if (m_closed.size() > MaxClosed) compact(at);
     }
-    bool isOpen(const Key& key) const { return m_open.contains(key); }
 
     /// The bands that overlap the span from `from` to `to`, ordered by `begin`.
     std::vector<Band<Kind>> between(VirtualTime from, VirtualTime to) const {

@@ -2,7 +2,7 @@
 
 #include <limits>
 
-#include "app/model/state/fault_fold.h"
+#include "app/model/state/interval_index.h"
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
 #include "engine/zookeeper/codec/client_protocol.h"

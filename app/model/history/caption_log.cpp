@@ -169,18 +169,19 @@ bool CaptionLog::isNews(const Caption& caption) const {
     return caption.kind != CaptionKind::Killed || m_lastDiskEnd == 0 || caption.record.cause != m_lastDiskEnd;
 }
 
-void CaptionLog::fold(const trace::Record& r, const Picture& before, const RecordStore& records) {
-    std::optional<Caption> found = captionOf(r, {before, m_membership, records, m_undecided, m_unanswered, m_places});
+void CaptionLog::apply(const trace::Record& r) {
+    std::optional<Caption> found =
+        captionOf(r, {m_before, m_membership, m_records, m_undecided, m_unanswered, m_places});
     const bool tells = found && isNews(*found);
-    m_places.fold(r, before, m_unanswered, records.tables());
-    m_undecided.fold(r);
+    m_places.fold(r, m_before, m_unanswered, m_records.tables());
+    m_undecided.apply(r);
     m_unanswered.fold(r);
     const auto* issued = trace::as<trace::CommandIssued>(r);
     const bool users = issued && issued->source == trace::CommandSource::User;
     if (users || (issued && issued->source == trace::CommandSource::Scenario)) m_deeds.push_back({r.seq, users});
     if (found && found->kind == CaptionKind::FirstProposal) m_lastProposal = r.at;
     if (trace::as<trace::DiskFailed>(r)) m_lastDiskEnd = r.seq;
-    if (tells) joinAndAdd(std::move(*found), before, records.tables());
+    if (tells) joinAndAdd(std::move(*found));
     if (trace::as<trace::MessageSent>(r)) followStep(r);
 }
 
@@ -196,24 +197,25 @@ void CaptionLog::followStep(const trace::Record& sent) {
 
 /// Adds `found`. If a recent caption tells the same story and is still true, `found` replaces it and covers its
 /// records, too.
-void CaptionLog::joinAndAdd(Caption found, const Picture& before, const trace::Tables& tables) {
+void CaptionLog::joinAndAdd(Caption found) {
     const VirtualTime close = closeness(found.kind);
     const VirtualTime now = found.record.at;
     const auto oldest = m_captions.end() - std::min<std::ptrdiff_t>(LookBack, std::ssize(m_captions));
     for (auto it = m_captions.end(); close.us > 0 && it != oldest;) {
         --it;
         const bool joins = now - it->record.at < close && now - it->firstAt < LongestSpan;
-        if (!joins || !sameStory(*it, found, tables) || !stillHolds(*it, before)) continue;
+        if (!joins || !sameStory(*it, found, m_records.tables()) || !stillHolds(*it, m_before)) continue;
         take(found, *it);
         m_captions.erase(it);
         break;
     }
-    add(std::move(found));
+    m_captions.push_back(std::move(found));
+    if (m_captions.size() > MaxCaptions) dropBefore(m_captions[1].record.seq);
 }
 
-void CaptionLog::add(Caption caption) {
-    m_captions.push_back(std::move(caption));
-    if (m_captions.size() > MaxCaptions) m_captions.pop_front();
+void CaptionLog::dropBefore(std::uint64_t seq) {
+    while (!m_captions.empty() && m_captions.front().record.seq < seq)
+        m_captions.pop_front();
 }
 
 const Caption* CaptionLog::at(std::uint64_t seq) const {

@@ -11,13 +11,15 @@
 
 namespace qs::app {
 
-class CaptionLog {
+class CaptionLog final : public Projection {
 public:
-    explicit CaptionLog(const Membership& membership) : m_membership(membership) {}
+    /// Requires: `before` receives each record after this projection.
+    CaptionLog(const Membership& membership, const RecordStore& records, const Picture& before)
+        : m_membership(membership), m_records(records), m_before(before) {}
 
-    /// Takes in the next record. `before`: the picture before it. `records`: all records up to `r`; may hold later
-    /// ones.
-    void fold(const trace::Record& r, const Picture& before, const RecordStore& records);
+    void apply(const trace::Record& r) override;
+    /// Drops the captions whose newest record precedes `seq`.
+    void dropBefore(std::uint64_t seq) override;
 
     /// Adds a text that the scenario says. Requires: the record `saying.after` was folded, and so were all earlier
     /// texts.
@@ -48,8 +50,7 @@ public:
 
 private:
     bool isNews(const Caption& caption) const;
-    void joinAndAdd(Caption found, const Picture& before, const trace::Tables& tables);
-    void add(Caption caption);
+    void joinAndAdd(Caption found);
     void followStep(const trace::Record& sent);
     /// The last text of the scenario at or before the record `seq`, however long ago; null: there is none.
     const trace::Saying* saidBy(std::uint64_t seq) const;
@@ -57,6 +58,8 @@ private:
     std::optional<Cursor> lastStop(std::uint64_t seq) const;
 
     Membership m_membership;
+    const RecordStore& m_records;
+    const Picture& m_before;
     std::deque<Caption> m_captions;
     std::vector<trace::Saying> m_sayings;
     VirtualTime m_lastProposal = VirtualTime::ofMs(-1'000'000);

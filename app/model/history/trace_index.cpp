@@ -17,17 +17,17 @@ TraceIndex::TraceIndex(const trace::Setting& setting, QObject* parent)
       m_setting(setting),
       m_records(setting.paxos),
       m_histories(setting.firstSequence),
-      m_live(setting),
+      m_live(setting, tables(), m_histories),
       m_keyframes{m_live},
-      m_activity(setting.membership),
-      m_captions(setting.membership) {}
+      m_intervals(m_records, setting.membership),
+      m_activity(setting.membership, tables(), m_intervals, m_live),
+      m_captions(setting.membership, m_records, m_live) {}
 
 void TraceIndex::take(const trace::Batch& batch) {
     m_records.append(batch);
     for (const trace::Record& r : batch.records) {
-        m_activity.fold(r, m_live, tables());
-        m_captions.fold(r, m_live, m_records);
-        m_live.fold(r, tables(), m_histories);
+        for (Projection* projection : m_projections)
+            projection->apply(r);
         // A keyframe copies every message in flight. Spacing large keyframes out keeps memory linear in the records.
         const std::uint64_t spacing =
             std::max<std::uint64_t>(KeyframeEvery, RecordsPerCopiedMessage * m_live.flights().size());
@@ -48,7 +48,7 @@ void TraceIndex::show(std::uint64_t seq, VirtualTime moment) {
     const bool goOn = m_past && m_past->seq() <= seq && m_past->now() <= moment && m_past->seq() >= keyframe.seq();
     if (!goOn) m_past = keyframe;
     for (std::uint64_t next = m_past->seq() + 1; next <= seq; ++next)
-        m_past->fold(m_records.at(next), tables(), m_histories);
+        m_past->apply(m_records.at(next));
     m_past->advance(moment);
     emit momentChanged();
 }

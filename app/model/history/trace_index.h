@@ -10,6 +10,7 @@
 
 #include "app/model/history/activity.h"
 #include "app/model/history/caption_log.h"
+#include "app/model/state/interval_index.h"
 #include "app/model/state/picture.h"
 #include "app/model/store/record_store.h"
 
@@ -65,6 +66,7 @@ public:
     /// Checks and findings at the newest moment, even while the past is shown.
     const std::vector<trace::CheckStatus>& checks() const { return m_checks; }
     const std::vector<trace::Finding>& findings() const { return m_findings; }
+    const IntervalIndex& intervals() const { return m_intervals; }
     const Activity& activity() const { return m_activity; }
     const CaptionLog& captions() const { return m_captions; }
 
@@ -84,8 +86,12 @@ private:
     Picture m_live;
     std::deque<Picture> m_keyframes;  ///< Copies of earlier states, ordered by seq().
     std::optional<Picture> m_past;
+    IntervalIndex m_intervals;
     Activity m_activity;
     CaptionLog m_captions;
+    /// The projections in the order in which they receive a record. A projection sees those before it in the state
+    /// after the record, and those after it in the state before the record.
+    std::vector<Projection*> m_projections{&m_intervals, &m_activity, &m_captions, &m_live};
     std::vector<trace::CheckStatus> m_checks;
     std::vector<trace::Finding> m_findings;
 };

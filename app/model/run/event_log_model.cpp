@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/model/state/fault_fold.h"
+#include "app/model/state/interval_index.h"
 #include "app/model/store/slice.h"
 #include "app/model/text/record_words.h"
 #include "engine/trace/text/transcript.h"

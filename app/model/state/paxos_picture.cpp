@@ -21,7 +21,7 @@ int PaxosPicture::numberOf(trace::TextRef value) const {
     return static_cast<int>(std::ranges::find(m_values, value) - m_values.begin());
 }
 
-void PaxosPicture::fold(const trace::Record& r) {
+void PaxosPicture::apply(const trace::Record& r) {
     const auto found = m_nodes.find(r.node);
     if (found == m_nodes.end()) return;
     PaxosNodeView& node = found->second;

@@ -68,7 +68,7 @@ public:
     explicit PaxosPicture(const PaxosRules& rules);
 
     /// Takes in the next record if it is an event of Paxos.
-    void fold(const trace::Record& r);
+    void apply(const trace::Record& r);
     /// `node` has received this message from `sender`.
     void hear(NodeId node, NodeId sender, const trace::MessageSent& message);
     /// A new process knows only what is on its disk.

@@ -17,8 +17,12 @@ double FlightView::fraction(VirtualTime now) const {
     return startFraction + (1.0 - startFraction) * std::clamp(done, 0.0, 1.0);
 }
 
-Picture::Picture(const trace::Setting& setting)
-    : m_paxos(setting.paxos), m_isLeaderless(setting.protocol == Protocol::Eventual), m_store(setting.store) {
+Picture::Picture(const trace::Setting& setting, const trace::Tables& tables, TreeHistories& histories)
+    : m_tables(&tables),
+      m_histories(&histories),
+      m_paxos(setting.paxos),
+      m_isLeaderless(setting.protocol == Protocol::Eventual),
+      m_store(setting.store) {
     for (const NodeId id : setting.membership.all().nodes()) {
         NodeView& node = m_nodes[id];
         node.id = id;
@@ -107,7 +111,8 @@ void Picture::onHold(const trace::HoldChanged& e, bool isStaged) {
 
 // --- The fold ------------------------------------------------------------------------------------------------------
 
-void Picture::fold(const trace::Record& r, const trace::Tables& tables, TreeHistories& histories) {
+void Picture::apply(const trace::Record& r) {
+    const trace::Tables& tables = *m_tables;
     m_now = r.at;
     m_seq = r.seq;
     const auto found = m_nodes.find(r.node);
@@ -149,11 +154,11 @@ void Picture::fold(const trace::Record& r, const trace::Tables& tables, TreeHist
                    },
                    [&](const trace::TimerFired& e) { node.timers.erase(e.timer); },
                    [&](const trace::ServingStarted&) {
-                       m_zab.fold(r, node, tables, histories);
+                       m_zab.apply(r, node, tables, *m_histories);
                        if (m_isLeaderless) node.zab.role = trace::Role::Following;
                    },
-                   [&](const trace::Of<trace::LogEvents> auto&) { m_zab.fold(r, node, tables, histories); },
-                   [&](const trace::Of<trace::ZabEvents> auto&) { m_zab.fold(r, node, tables, histories); },
+                   [&](const trace::Of<trace::LogEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
+                   [&](const trace::Of<trace::ZabEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
                    [&](const trace::ClientConnected& e) {
                        m_clients[e.connection] = {e.connection, r.node, {}, e.outside, 0, {}};
                    },
@@ -174,8 +179,8 @@ void Picture::fold(const trace::Record& r, const trace::Tables& tables, TreeHist
                    [&](const trace::SessionExpired& e) { m_recipes.expire(e.session); },
                    [](const trace::AnswerArrived&) {},
                    [](const trace::RequestGivenUp&) {},
-                   [&](const trace::Of<trace::PaxosEvents> auto&) { m_paxos.fold(r); },
-                   [&](const trace::Of<trace::RecipeEvents> auto&) { m_recipes.fold(r, tables); },
+                   [&](const trace::Of<trace::PaxosEvents> auto&) { m_paxos.apply(r); },
+                   [&](const trace::Of<trace::RecipeEvents> auto&) { m_recipes.apply(r, tables); },
                    [](const trace::Of<trace::StoreEvents> auto&) {},
                    [&](const trace::ClientLinkChanged& e) {
                        m_clientFaults.erase(tables.text(e.client));

@@ -10,6 +10,7 @@
 #include "app/model/state/paxos_picture.h"
 #include "app/model/state/recipe_ledger.h"
 #include "app/model/state/zab_picture.h"
+#include "app/model/store/projection.h"
 #include "app/model/store/tree_histories.h"
 #include "engine/trace/record/disk_faults.h"
 #include "engine/trace/record/setting.h"
@@ -76,12 +77,12 @@ struct ClientView {
 /// Whether the transaction opens a session. Nobody asks for that by itself, so it is no write to be told of.
 bool opensSession(trace::TxnRef txn, const trace::Tables& tables);
 
-class Picture {
+class Picture final : public Projection {
 public:
-    explicit Picture(const trace::Setting& setting);
+    /// `tables` and `histories` are used by apply() only. Copies of the picture share them.
+    Picture(const trace::Setting& setting, const trace::Tables& tables, TreeHistories& histories);
 
-    /// Takes in the next record. Requires: `tables` hold what the record refers to.
-    void fold(const trace::Record& r, const trace::Tables& tables, TreeHistories& histories);
+    void apply(const trace::Record& r) override;
     /// Moves on to `moment` without further records. Removes committed proposals after 1.5 s, and the newest of all
     /// only once its leader no longer leads.
     void advance(VirtualTime moment);
@@ -125,6 +126,8 @@ private:
     bool isStaging(const trace::Record& r) const;
     void onHold(const trace::HoldChanged& e, bool isStaged);
 
+    const trace::Tables* m_tables;
+    TreeHistories* m_histories;
     VirtualTime m_now;
     std::uint64_t m_seq = 0;
     std::map<NodeId, NodeView> m_nodes;

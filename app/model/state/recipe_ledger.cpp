@@ -4,7 +4,7 @@
 
 namespace qs::app {
 
-void RecipeLedger::fold(const trace::Record& r, const trace::Tables& tables) {
+void RecipeLedger::apply(const trace::Record& r, const trace::Tables& tables) {
     if (const auto* group = trace::as<trace::RecipeChanged>(r)) {
         m_groups.insert_or_assign(group->recipe, *group);
     } else if (const auto* named = trace::as<trace::SessionNamed>(r)) {

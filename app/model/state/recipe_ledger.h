@@ -34,7 +34,7 @@ struct FileWriteView {
 
 class RecipeLedger {
 public:
-    void fold(const trace::Record& r, const trace::Tables& tables);
+    void apply(const trace::Record& r, const trace::Tables& tables);
     /// Takes in that a session has expired.
     void expire(SessionId session);
 

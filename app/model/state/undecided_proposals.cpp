@@ -4,7 +4,7 @@
 
 namespace qs::app {
 
-void UndecidedProposals::fold(const trace::Record& r) {
+void UndecidedProposals::apply(const trace::Record& r) {
     if (const auto* proposed = trace::as<trace::Proposed>(r)) {
         m_open[proposed->txn.index] = proposed->zxid;
     } else if (const auto* committed = trace::as<trace::Committed>(r)) {

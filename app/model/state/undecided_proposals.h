@@ -10,7 +10,7 @@ namespace qs::app {
 
 class UndecidedProposals {
 public:
-    void fold(const trace::Record& r);
+    void apply(const trace::Record& r);
 
     struct Fate {
         int kept = 0;

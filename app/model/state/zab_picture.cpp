@@ -21,7 +21,7 @@ void resetTree(NodeView& node, trace::TxnRef txn, const trace::Tables& tables, T
     node.applied = tables.zxid(txn);
 }
 
-void apply(NodeView& node, trace::TxnRef txn, const trace::Tables& tables, TreeHistories& histories) {
+void applyTxn(NodeView& node, trace::TxnRef txn, const trace::Tables& tables, TreeHistories& histories) {
     if (tables.previous(txn) != node.history) {
         resetTree(node, txn, tables, histories);
         return;
@@ -142,7 +142,7 @@ void ZabPicture::onCommitted(const trace::Committed& e, VirtualTime at) {
 
 // --- The fold ------------------------------------------------------------------------------------------------------
 
-void ZabPicture::fold(const trace::Record& r, NodeView& node, const trace::Tables& tables, TreeHistories& histories) {
+void ZabPicture::apply(const trace::Record& r, NodeView& node, const trace::Tables& tables, TreeHistories& histories) {
     std::visit(overload{
                    [](const Foreign auto&) {},
                    [&](const trace::TxnLogged& e) {
@@ -154,7 +154,7 @@ void ZabPicture::fold(const trace::Record& r, NodeView& node, const trace::Table
                    [](const trace::SnapshotBegun&) {},
                    [&](const trace::Proposed& e) { onProposed(e, r, tables); },
                    [&](const trace::Committed& e) { onCommitted(e, r.at); },
-                   [&](const trace::Applied& e) { apply(node, e.txn, tables, histories); },
+                   [&](const trace::Applied& e) { applyTxn(node, e.txn, tables, histories); },
                    [&](const trace::TreeReset& e) { resetTree(node, e.txn, tables, histories); },
                    [&](const trace::ServingStarted&) { node.serving = true; },
                    [&](const trace::ServingStopped&) { node.serving = false; },

@@ -51,7 +51,7 @@ struct ProposalView {
 class ZabPicture {
 public:
     /// Takes in the next record if it is an event of the replicated log or of ZAB. `node`: the node of the record.
-    void fold(const trace::Record& r, NodeView& node, const trace::Tables& tables, TreeHistories& histories);
+    void apply(const trace::Record& r, NodeView& node, const trace::Tables& tables, TreeHistories& histories);
     /// The leader receives an ack of `from`. That of NEWLEADER, with the counter 0, speaks for the whole log.
     void hearAck(NodeId leader, NodeId from, Zxid zxid);
     /// Removes what Picture::advance() says.

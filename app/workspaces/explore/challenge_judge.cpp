@@ -8,13 +8,13 @@ ChallengeJudge::ChallengeJudge(const TraceIndex& index, Challenge::Kind kind)
 bool ChallengeJudge::follow() {
     const std::uint64_t before = m_read;
     while (m_read < m_index.records().size())
-        take(m_index.records().at(++m_read));
+        apply(m_index.records().at(++m_read));
     if (m_read == before) return false;
     m_verdict = judge();
     return true;
 }
 
-void ChallengeJudge::take(const trace::Record& r) {
+void ChallengeJudge::apply(const trace::Record& r) {
     m_coach.follow(r, m_index.tables());
     if (trace::as<trace::NodeKilled>(r) || trace::as<trace::NodeFrozen>(r)) m_down.insert(r.node);
     if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeThawed>(r)) m_down.erase(r.node);

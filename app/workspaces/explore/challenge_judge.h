@@ -7,7 +7,7 @@
 
 namespace qs::app {
 
-class ChallengeJudge {
+class ChallengeJudge final : private Projection {
 public:
     enum class Verdict : std::uint8_t {
         Open,
@@ -36,7 +36,7 @@ public:
     const explorer::PaxosCoach& coach() const { return m_coach; }
 
 private:
-    void take(const trace::Record& r);
+    void apply(const trace::Record& r) override;
     Verdict judge();
     Challenge::Defeat defeatNow() const;
 

@@ -120,7 +120,7 @@ ChartContent availability(const Activity& activity, const TimeSpan& span, Virtua
     ChartContent out;
     const VirtualTime to = std::min(span.to, now);
     if (to <= span.from) return out;
-    const auto outages = activity.disturbances().outages().between(span.from, to);
+    const auto outages = activity.outages().between(span.from, to);
     for (const NodeId node : activity.nodes()) {
         ServiceLane lane{node, {}};
         VirtualTime reached = span.from;
@@ -164,7 +164,7 @@ ChartContent contentOf(ChartKind kind, const Activity& activity, const TimeSpan&
 QList<FaultBand> faultsIn(const Activity& activity, const TimeSpan& span, VirtualTime now) {
     QList<FaultBand> out;
     const VirtualTime to = std::min(span.to, now);
-    for (const auto& band : activity.disturbances().faults().between(span.from, to)) {
+    for (const auto& band : activity.faults().between(span.from, to)) {
         out.append({band.key.kind, band.key.from, band.key.to, inSeconds(std::max(band.begin, span.from)),
                     inSeconds(std::min(band.end, to))});
     }

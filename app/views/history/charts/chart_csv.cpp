@@ -46,7 +46,7 @@ QByteArray word(FaultKind kind) {
 
 QByteArray faultWords(const Activity& activity, const Bucket& bucket) {
     QByteArrayList out;
-    for (const Fault& fault : activity.disturbances().faults().between(bucket.begin, bucket.end())) {
+    for (const Fault& fault : activity.faults().between(bucket.begin, bucket.end())) {
         QByteArray text = word(fault.key.kind) + ' ' + QByteArray::number(fault.key.from.value);
         if (fault.key.to) text += "->" + QByteArray::number(fault.key.to.value);
         if (!out.contains(text)) out << text;
@@ -91,7 +91,7 @@ QByteArray csvOf(const Activity& activity, VirtualTime now) {
         QByteArrayList cells{secondsCell(bucket.begin), secondsCell(bucket.width), QByteArray::number(bucket.committed),
                              QByteArray::number(bucket.elections), QByteArray::number(bucket.writes.count())};
         cells << latencies(bucket.writes) << QByteArray::number(bucket.open);
-        const auto outages = activity.disturbances().outages().between(bucket.begin, bucket.end());
+        const auto outages = activity.outages().between(bucket.begin, bucket.end());
         for (std::size_t i = 0; i < activity.nodes().size(); ++i) {
             cells << QByteArray::number(bucket.nodes[i].lag) << QByteArray::number(bucket.nodes[i].inFlight)
                   << number(servedPart(outages, activity.nodes()[i], bucket));

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <tuple>
 #include <utility>
 
 #include "app/model/state/picture.h"
@@ -43,23 +42,20 @@ bool changesZnodes(const tree::TxnBody& body) {
 
 }  // namespace
 
-BandIndex::BandIndex(const RecordStore& records, const Membership& membership)
-    : m_records(records), m_membership(membership), m_stops(1), m_reigns(1) {
-    for (const NodeId node : membership.all().nodes())
-        m_nodes[node] = {};
-}
+BandIndex::BandIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership)
+    : m_records(records), m_intervals(intervals), m_membership(membership), m_stops(1), m_reigns(1) {}
 
 bool BandIndex::follow() {
     m_changed = false;
     while (m_read < m_records.size())
-        take(m_records.at(++m_read));
+        apply(m_records.at(++m_read));
     return m_changed;
 }
 
-void BandIndex::take(const trace::Record& r) {
+void BandIndex::apply(const trace::Record& r) {
     takeFaults(r);
     takeClientFault(r);
-    takeNode(r);
+    if (r.node && m_membership.all().contains(r.node) && m_intervals.spanAt(r.node, r.seq).seq == r.seq) takeLeader(r);
     if (trace::as<trace::Committed>(r)) takeDecision(r);
     if (trace::as<trace::ValueChosen>(r)) add(BandStop::Kind::Decided, r);
     takeBallot(r);
@@ -153,35 +149,11 @@ void BandIndex::release() {
 
 // --- Leaders -------------------------------------------------------------------------------------------------------
 
-void BandIndex::takeNode(const trace::Record& r) {
-    const auto found = m_nodes.find(r.node);
-    if (found == m_nodes.end()) return;
-    Node& node = found->second;
-    if (trace::as<trace::NodeStarted>(r)) {
-        node.alive = true;
-    } else if (trace::as<trace::NodeKilled>(r)) {
-        node = {};
-    } else if (trace::as<trace::NodeFrozen>(r)) {
-        node.frozen = true;
-    } else if (trace::as<trace::NodeThawed>(r)) {
-        node.frozen = false;
-    } else if (trace::as<trace::ServingStarted>(r)) {
-        node.serving = true;
-    } else if (trace::as<trace::ServingStopped>(r)) {
-        node.serving = false;
-    } else if (const auto* changed = trace::as<trace::RoleChanged>(r)) {
-        node.role = changed->role;
-        node.epoch = changed->epoch;
-    } else {
-        return;
-    }
-    takeLeader(r);
-}
-
 /// The leader of the highest epoch counts, if there are several. A frozen one leads nobody.
 void BandIndex::takeLeader(const trace::Record& r) {
     Reign now{0, {}, {}};
-    for (const auto& [id, node] : m_nodes) {
+    for (const NodeId id : m_membership.all().nodes()) {
+        const NodeSpan& node = m_intervals.spanAt(id, r.seq);
         const bool leads = node.serving && !node.frozen && node.role == trace::Role::Leading;
         if (leads && (!now.leader || node.epoch > now.epoch)) now = {0, id, node.epoch};
     }
@@ -278,29 +250,20 @@ void BandIndex::takeExpiry(const trace::Record& r) {
 bool BandIndex::reachesQuorum(NodeId leader) const {
     NodeSet reached;
     for (const NodeId voter : m_membership.voters.nodes())
-        if (m_nodes.at(voter).alive && hear(leader, voter) && hear(voter, leader)) reached.insert(voter);
+        if (m_intervals.spanAt(voter, m_read).alive && hear(leader, voter) && hear(voter, leader))
+            reached.insert(voter);
     return m_membership.isQuorum(reached);
 }
 
 // --- Faults --------------------------------------------------------------------------------------------------------
 
-/// Whether a scenario holds messages, to show one after the other.
-bool BandIndex::isStaging(const trace::Record& r) const {
-    if (!trace::as<trace::HoldChanged>(r) || !m_records.contains(r.cause)) return false;
-    const auto* issued = trace::as<trace::CommandIssued>(m_records.at(r.cause));
-    return issued && issued->source == trace::CommandSource::Scenario;
-}
-
 void BandIndex::takeFaults(const trace::Record& r) {
-    for (const FaultChange& change : m_faults.fold(r)) {
-        if (change.begins && isStaging(r)) continue;
-        const FaultKey key{change.kind, change.from, change.to};
-        const bool news = change.begins ? m_open.insert(key).second : m_open.erase(key) > 0;
-        if (!news) continue;
-        BandStop& stop = add(change.begins ? BandStop::Kind::Fault : BandStop::Kind::Mended, r, change.kind);
-        for (const NodeId node : {change.from, change.to})
+    for (const FaultSpan& fault : m_intervals.faultsChangedBy(r.seq)) {
+        if (fault.injected == 0 || fault.injected > r.seq) continue;
+        BandStop& stop = add(fault.end == r.seq ? BandStop::Kind::Mended : BandStop::Kind::Fault, r, fault.kind);
+        for (const NodeId node : {fault.from, fault.to})
             if (node) stop.nodes.insert(node);
-        if (change.kind == FaultKind::Cut) stop.sides = sides();
+        if (fault.kind == FaultKind::Cut) stop.sides = sides();
     }
 }
 
@@ -316,8 +279,7 @@ void BandIndex::takeClientFault(const trace::Record& r) {
     if (const auto* link = trace::as<trace::ClientLinkChanged>(r)) {
         const std::string& client = tables.text(link->client);
         const auto fault = link->cutFrom != 0 ? Cut : link->delay.us != 0 ? Delayed : Mended;
-        const bool wasFaulty = m_faultyClients.erase(client) > 0;
-        if (fault != Mended) m_faultyClients.insert(client);
+        const bool wasFaulty = m_intervals.clientFault(client, r.seq - 1).any();
         if ((fault != Mended || wasFaulty) && !isOfRenaming(r, m_records)) mark(fault, client);
     } else if (const auto* changed = trace::as<trace::ClientChanged>(r)) {
         const bool runs = changed->state == trace::ClientState::Running;
@@ -325,13 +287,9 @@ void BandIndex::takeClientFault(const trace::Record& r) {
              : changed->state == trace::ClientState::Frozen ? Frozen
                                                             : Dead,
              tables.text(changed->client));
-    } else if (const auto* issued = trace::as<trace::CommandIssued>(r)) {
-        const std::string& text = tables.text(issued->text);
-        if (issued->source == trace::CommandSource::OutsideClient || !mayBreakConnection(text)) return;
-        const auto parsed = command::parse(text);
-        if (!parsed) return;
-        if (const auto* reset = std::get_if<command::ResetClient>(&*parsed)) mark(Broken, reset->client);
-        if (std::holds_alternative<command::ConnectionClose>(*parsed)) mark(Broken, {});
+    } else if (const auto command = connectionResetOf(r, tables)) {
+        const auto* reset = std::get_if<command::ResetClient>(&*command);
+        mark(Broken, reset ? reset->client : std::string());
     }
 }
 

@@ -5,11 +5,10 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <string>
 #include <vector>
 
-#include "app/model/state/fault_fold.h"
+#include "app/model/state/interval_index.h"
 #include "app/model/store/record_store.h"
 #include "engine/base/membership.h"
 
@@ -74,14 +73,14 @@ struct Holding {
     VirtualTime until = VirtualTime::never();
 };
 
-class BandIndex {
+class BandIndex final : private Projection {
 public:
     static constexpr double Tail = 150;  ///< room between the last stop and the present, in pixels, unless time stands
     static constexpr double Fold = 168;  ///< greatest distance of two stops, in pixels
     /// The time band interrupts its bars at a quiet time of at least this length, and writes the length there.
     static constexpr VirtualTime Quiet = VirtualTime::ofMs(4000);
 
-    BandIndex(const RecordStore& records, const Membership& membership);
+    BandIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership);
 
     /// Reads the records appended to the store since the last call. Returns whether the story has gone on.
     bool follow();
@@ -105,21 +104,10 @@ public:
     VirtualTime quietAfter(std::size_t stop) const { return m_stops[stop + 1].at - m_stops[stop].until; }
 
 private:
-    struct Node {
-        trace::Role role = trace::Role::Down;
-        Epoch epoch;
-        bool alive = false;
-        bool frozen = false;
-        bool serving = false;
-    };
-    using FaultKey = std::tuple<FaultKind, NodeId, NodeId>;
-
-    void take(const trace::Record& r);
-    void takeNode(const trace::Record& r);
+    void apply(const trace::Record& r) override;
     void takeLeader(const trace::Record& r);
     void takeFaults(const trace::Record& r);
     void takeClientFault(const trace::Record& r);
-    bool isStaging(const trace::Record& r) const;
     void takeBallot(const trace::Record& r);
     void takeHolding(const trace::Record& r);
     void endHolding(trace::TextRef client, const trace::Record& r);
@@ -132,16 +120,13 @@ private:
     double distance(std::size_t last, const BandStop& next) const;
     double tail() const;
     bool reachesQuorum(NodeId leader) const;
-    bool hear(NodeId a, NodeId b) const { return !m_open.contains({FaultKind::Cut, a, b}); }
+    bool hear(NodeId a, NodeId b) const { return !m_intervals.isCut(a, b, m_read); }
     std::vector<int> sides() const;
 
     const RecordStore& m_records;
+    const IntervalIndex& m_intervals;
     const Membership m_membership;
-    std::uint64_t m_read = 0;
-    std::map<NodeId, Node> m_nodes;
-    FaultFold m_faults;
-    std::set<FaultKey> m_open;
-    std::set<std::string> m_faultyClients;  ///< clients that are cut off or delayed
+    std::uint64_t m_read = 0;  ///< The record that was applied last, or is being applied.
     std::vector<BandStop> m_stops;
     std::vector<Reign> m_reigns;
     std::vector<Holding> m_holdings;

@@ -23,7 +23,7 @@ constexpr double Near = 14;       ///< a click this close to a symbol means its 
 }  // namespace
 
 TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
-    : QWidget(parent), m_index(index), m_state(state), m_band(index.records(), index.membership()) {
+    : QWidget(parent), m_index(index), m_state(state), m_band(index.records(), index.intervals(), index.membership()) {
     setObjectName(QStringLiteral("timeBand"));
     setFocusPolicy(Qt::StrongFocus);
     setCursor(Qt::PointingHandCursor);

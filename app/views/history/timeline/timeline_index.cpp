@@ -56,13 +56,11 @@ ConnectionId connectionOf(const trace::Record& r) {
 
 }  // namespace
 
-TimelineIndex::TimelineIndex(const RecordStore& records, const Membership& membership)
-    : m_records(records), m_openAtChunk(1) {
+TimelineIndex::TimelineIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership)
+    : m_records(records), m_intervals(intervals), m_openAtChunk(1) {
     addLane({Lane::Kind::Ensemble, {}, {}});
-    for (const NodeId node : membership.all().nodes()) {
+    for (const NodeId node : membership.all().nodes())
         m_laneOfNode[node] = addLane({Lane::Kind::Node, node, {}});
-        m_stretches[node] = {Stretch{}};
-    }
 }
 
 std::size_t TimelineIndex::addLane(const Lane& lane) {
@@ -76,17 +74,17 @@ std::uint64_t TimelineIndex::follow() {
     m_changedFrom = m_read + 1;
     m_end.resize(m_records.size() + 1);
     while (m_read < m_records.size())
-        take(m_records.at(m_read + 1));
+        apply(m_records.at(m_read + 1));
     // With server processes, a session gets its name a moment after it has opened.
     for (std::size_t lane = 0; lane < m_lanes.size(); ++lane)
         if (const std::size_t earlier = laneOfProgram(m_lanes[lane].session); earlier < lane) join(lane--, earlier);
     return m_changedFrom;
 }
 
-void TimelineIndex::take(const trace::Record& r) {
+void TimelineIndex::apply(const trace::Record& r) {
     takeClient(r);
-    takeState(r);
-    takeFaults(r);
+    for (const FaultSpan& fault : m_intervals.faultsChangedBy(r.seq))
+        if (fault.end == r.seq) m_changedFrom = std::min(m_changedFrom, fault.begin);
     if (trace::as<trace::MessageSent>(r)) m_open.push_back(static_cast<std::uint32_t>(r.seq));
     const auto* received = trace::as<trace::MessageReceived>(r);
     const auto* dropped = trace::as<trace::MessageDropped>(r);
@@ -167,51 +165,6 @@ MarkCounts TimelineIndex::countBefore(std::size_t lane, std::uint64_t seq) const
     const std::uint64_t block = seq == 0 ? 0 : (seq - 1) / BlockSize;
     if (block <= totals.firstBlock || totals.atBlock.empty()) return {};
     return totals.atBlock[std::min<std::size_t>(block - totals.firstBlock, totals.atBlock.size()) - 1];
-}
-
-// --- States --------------------------------------------------------------------------------------------------------
-
-void TimelineIndex::takeState(const trace::Record& r) {
-    const auto lane = m_stretches.find(r.node);
-    if (lane == m_stretches.end()) return;
-    Stretch next = lane->second.back();
-    if (trace::as<trace::NodeStarted>(r)) next.alive = true;
-    if (trace::as<trace::NodeKilled>(r)) next = {};
-    if (trace::as<trace::NodeFrozen>(r)) next.frozen = true;
-    if (trace::as<trace::NodeThawed>(r)) next.frozen = false;
-    if (trace::as<trace::ServingStarted>(r)) next.serving = true;
-    if (trace::as<trace::ServingStopped>(r)) next.serving = false;
-    if (const auto* role = trace::as<trace::RoleChanged>(r)) {
-        next.role = role->role;
-        next.phase = role->phase;
-        next.epoch = role->epoch;
-    }
-    const Stretch& last = lane->second.back();
-    const bool same = last.role == next.role && last.phase == next.phase && last.epoch == next.epoch &&
-                      last.alive == next.alive && last.frozen == next.frozen && last.serving == next.serving;
-    if (same) return;
-    next.seq = r.seq;
-    next.from = r.at;
-    lane->second.push_back(next);
-}
-
-// --- Faults --------------------------------------------------------------------------------------------------------
-
-void TimelineIndex::takeFaults(const trace::Record& r) {
-    for (const FaultChange& change : m_changes.fold(r)) {
-        const std::tuple key{change.kind, change.from, change.to};
-        const auto open = m_openFaults.find(key);
-        if (change.begins && open == m_openFaults.end()) {
-            m_openFaults.emplace(key, m_faults.size());
-            m_faults.push_back({change.kind, change.from, change.to, r.seq, 0, r.at, change.until});
-        } else if (!change.begins && open != m_openFaults.end()) {
-            FaultSpan& ended = m_faults[open->second];
-            m_changedFrom = std::min(m_changedFrom, ended.begin);
-            ended.end = r.seq;
-            ended.endAt = r.at;
-            m_openFaults.erase(open);
-        }
-    }
 }
 
 }  // namespace qs::app

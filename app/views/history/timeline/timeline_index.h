@@ -1,5 +1,5 @@
-// The data that the space-time diagram derives from the records of a run: its lanes, the states of each replica, the
-// faults with their beginning and end, and the record that ended each message. It reads every record once, in order.
+// The data that the space-time diagram derives from the records of a run: its lanes, and the record that ended each
+// message. Node states and faults come from the IntervalIndex.
 #pragma once
 
 #include <algorithm>
@@ -8,10 +8,9 @@
 #include <functional>
 #include <map>
 #include <string>
-#include <tuple>
 #include <vector>
 
-#include "app/model/state/fault_fold.h"
+#include "app/model/state/interval_index.h"
 #include "app/model/store/record_store.h"
 #include "engine/base/membership.h"
 
@@ -25,41 +24,19 @@ struct Lane {
     SessionId session;  ///< the newest session of the client; none: the lane of all further clients
 };
 
-/// A period in which the state of a replica stays the same. It ends where the next one begins.
-struct Stretch {
-    std::uint64_t seq = 0;  ///< seq of the record that began the period
-    VirtualTime from;
-    trace::Role role = trace::Role::Down;
-    trace::Phase phase = trace::Phase::None;
-    Epoch epoch;
-    bool alive = false;
-    bool frozen = false;
-    bool serving = false;
-};
-
-/// A fault, with the time in which it lasted.
-struct FaultSpan {
-    FaultKind kind;
-    NodeId from;              ///< the faulty node, or the sender of the faulty link
-    NodeId to;                ///< the receiver of the faulty link; none: the fault concerns a node
-    std::uint64_t begin = 0;  ///< seq of the record that began the fault
-    /// Seq of the record that ended the fault; 0: none has; a clog also ends without a record, at endAt.
-    std::uint64_t end = 0;
-    VirtualTime beginAt;
-    VirtualTime endAt = VirtualTime::never();
-};
+using Stretch = NodeSpan;
 
 /// Category of a record. Where there are more records than pixels, the diagram shows only their number in each
 /// category. Count: number of categories; also marks a record without a category.
 enum class Mark : std::uint8_t { Message, Transaction, Client, Fault, Count };
 using MarkCounts = std::array<std::uint32_t, static_cast<std::size_t>(Mark::Count)>;
 
-class TimelineIndex {
+class TimelineIndex final : private Projection {
 public:
     /// Gives the name of the program that has a session; empty: not known, or not yet.
     using ProgramOf = std::function<std::string(SessionId)>;
 
-    TimelineIndex(const RecordStore& records, const Membership& membership);
+    TimelineIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership);
 
     /// The sessions of one program share a lane from the next follow() on.
     void setPrograms(ProgramOf programOf) { m_programOf = std::move(programOf); }
@@ -75,9 +52,9 @@ public:
     std::size_t laneOf(NodeId node) const { return m_laneOfNode.at(node); }
     /// Lane of the client session that the record is about; 0: none, or not known yet.
     std::size_t laneOf(const trace::Record& r) const;
-    const std::vector<Stretch>& stretches(NodeId node) const { return m_stretches.at(node); }
+    const std::vector<Stretch>& stretches(NodeId node) const { return m_intervals.spans(node); }
     /// All faults, in the order in which they began.
-    const std::vector<FaultSpan>& faults() const { return m_faults; }
+    const std::vector<FaultSpan>& faults() const { return m_intervals.faults(); }
     /// Seq of the record that received or dropped the message; 0: none yet, or `sent` is no message.
     std::uint64_t endOf(std::uint64_t sent) const { return sent < m_end.size() ? m_end[sent] : 0; }
     /// Messages in flight at the newest moment, by the seq of their MessageSent record, ascending.
@@ -101,9 +78,7 @@ private:
         std::vector<MarkCounts> atBlock;
     };
 
-    void take(const trace::Record& r);
-    void takeState(const trace::Record& r);
-    void takeFaults(const trace::Record& r);
+    void apply(const trace::Record& r) override;
     void takeClient(const trace::Record& r);
     /// The first lane of the session's program; lanes().size(): it has none.
     std::size_t laneOfProgram(SessionId session) const;
@@ -112,6 +87,7 @@ private:
     std::size_t addLane(const Lane& lane);
 
     const RecordStore& m_records;
+    const IntervalIndex& m_intervals;
     ProgramOf m_programOf = [](SessionId) { return std::string(); };
     std::uint64_t m_read = 0;
     std::uint64_t m_changedFrom = 1;
@@ -119,10 +95,6 @@ private:
     std::map<NodeId, std::size_t> m_laneOfNode;
     std::map<SessionId, std::size_t> m_laneOfSession;
     std::map<ConnectionId, SessionId> m_sessions;
-    std::map<NodeId, std::vector<Stretch>> m_stretches;
-    std::vector<FaultSpan> m_faults;
-    FaultFold m_changes;
-    std::map<std::tuple<FaultKind, NodeId, NodeId>, std::size_t> m_openFaults;
     std::deque<std::uint32_t> m_end;  ///< results of endOf(), by the seq of the MessageSent record
     std::vector<std::uint32_t> m_open;
     std::vector<std::vector<std::uint32_t>> m_openAtChunk;

@@ -24,7 +24,7 @@ TimelineView::TimelineView(const TraceIndex& index, ViewState& state, QWidget* p
     : QAbstractScrollArea(parent),
       m_index(index),
       m_state(state),
-      m_timeline(index.records(), index.membership()),
+      m_timeline(index.records(), index.intervals(), index.membership()),
       m_axis(index.records()) {
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);

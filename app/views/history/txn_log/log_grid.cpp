@@ -32,7 +32,10 @@ int roundedWidth(const QFontMetrics& metrics, const QString& text) {
 }  // namespace
 
 LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
-    : QAbstractScrollArea(parent), m_index(index), m_state(state), m_ledger(index.records(), index.setting()) {
+    : QAbstractScrollArea(parent),
+      m_index(index),
+      m_state(state),
+      m_ledger(index.records(), index.intervals(), index.setting()) {
     setFocusPolicy(Qt::StrongFocus);
     setFrameShape(QFrame::NoFrame);
     setAccessibleName(tr("Log grid"));

@@ -17,7 +17,8 @@ std::uint32_t ifBy(std::uint32_t fact, std::uint64_t seq) {
 
 }  // namespace
 
-LogLedger::LogLedger(const RecordStore& records, const trace::Setting& setting) : m_records(records) {
+LogLedger::LogLedger(const RecordStore& records, const IntervalIndex& intervals, const trace::Setting& setting)
+    : m_records(records), m_intervals(intervals) {
     for (const NodeSet& side : {setting.membership.voters, setting.membership.observers}) {
         for (const NodeId id : side.nodes())
             m_replicas.push_back(id);
@@ -34,7 +35,7 @@ bool LogLedger::follow() {
         row.lives.resize(txns);
     const Slice slice;
     while (m_read < m_records.size() && !slice.isOver())
-        fold(m_records.at(++m_read));
+        apply(m_records.at(++m_read));
     return m_read == m_records.size();
 }
 
@@ -124,7 +125,7 @@ TxnRef LogLedger::transactionOf(const trace::Record& r) const {
 
 // --- The fold ------------------------------------------------------------------------------------------------------
 
-void LogLedger::fold(const trace::Record& r) {
+void LogLedger::apply(const trace::Record& r) {
     const auto seq = static_cast<std::uint32_t>(r.seq);
     if (const auto* e = trace::as<trace::Proposed>(r)) {
         addColumn(e->txn, seq);
@@ -137,12 +138,12 @@ void LogLedger::fold(const trace::Record& r) {
     } else if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
         commitHistory(established->txn, seq);
     } else if (Replica* row = replica(r.node)) {
-        foldDisk(*row, r);
-        foldTree(*row, r);
+        applyToDisk(*row, r);
+        applyToTree(*row, r);
     }
 }
 
-void LogLedger::foldDisk(Replica& row, const trace::Record& r) {
+void LogLedger::applyToDisk(Replica& row, const trace::Record& r) {
     const auto seq = static_cast<std::uint32_t>(r.seq);
     if (const auto* e = trace::as<trace::TxnLogged>(r)) {
         write(row, e->txn, seq);
@@ -161,7 +162,7 @@ void LogLedger::foldDisk(Replica& row, const trace::Record& r) {
     }
 }
 
-void LogLedger::foldTree(Replica& row, const trace::Record& r) {
+void LogLedger::applyToTree(Replica& row, const trace::Record& r) {
     const auto seq = static_cast<std::uint32_t>(r.seq);
     if (const auto* e = trace::as<trace::Applied>(r)) {
         moveTree(row, e->txn, seq, false);
@@ -169,7 +170,6 @@ void LogLedger::foldTree(Replica& row, const trace::Record& r) {
         moveTree(row, reset->txn, seq, true);
     } else if (trace::as<trace::NodeKilled>(r)) {
         moveTree(row, {}, seq, true);
-        row.ends.push_back(seq);
     }
 }
 
@@ -282,9 +282,8 @@ LogLedger::Life LogLedger::lifeAt(const Replica& row, TxnRef txn, std::uint64_t 
 bool LogLedger::knowsCommit(std::size_t row, TxnRef txn, std::uint64_t seq) const {
     const std::uint64_t committed = committedAt(txn, seq);
     if (committed == 0 || m_records.at(committed).node != m_replicas[row]) return false;
-    const auto& ends = m_rows[row].ends;
-    const auto end = std::ranges::upper_bound(ends, committed);
-    return end == ends.end() || *end > seq;
+    const FaultSpan* crash = m_intervals.lastFault(FaultKind::Dead, m_replicas[row], {}, seq);
+    return !crash || crash->begin < committed;
 }
 
 EntryMark LogLedger::mark(const Moment& moment, std::size_t row, TxnRef txn) const {

@@ -7,6 +7,7 @@
 #include <optional>
 #include <vector>
 
+#include "app/model/state/interval_index.h"
 #include "app/model/store/record_store.h"
 #include "app/views/history/txn_log/history_branches.h"
 #include "engine/trace/record/setting.h"
@@ -40,9 +41,9 @@ struct EntryFacts {
     std::uint64_t removed = 0;
 };
 
-class LogLedger {
+class LogLedger final : private Projection {
 public:
-    LogLedger(const RecordStore& records, const trace::Setting& setting);
+    LogLedger(const RecordStore& records, const IntervalIndex& intervals, const trace::Setting& setting);
 
     /// Reads new records, for a few milliseconds at most. Returns true if it has read the last one.
     bool follow();
@@ -93,14 +94,13 @@ private:
         std::map<trace::TxnRef, std::vector<Life>> earlier;  ///< lives before the newest one, oldest first
         std::vector<trace::TxnRef> unsynced;                 ///< transactions that are written and not durable
         std::vector<Position> tree;                          ///< last applied transaction, from each `seq` on
-        std::vector<std::uint32_t> ends;                     ///< seqs of the records with which its processes ended
         std::vector<std::size_t> jumps;  ///< indices in `tree` whose transaction does not follow the previous one
         bool reading = false;            ///< the starting process reports the transactions found on its disk
     };
 
-    void fold(const trace::Record& r);
-    void foldDisk(Replica& replica, const trace::Record& r);
-    void foldTree(Replica& replica, const trace::Record& r);
+    void apply(const trace::Record& r) override;
+    void applyToDisk(Replica& replica, const trace::Record& r);
+    void applyToTree(Replica& replica, const trace::Record& r);
     void write(Replica& replica, trace::TxnRef txn, std::uint32_t seq);
     void persist(Replica& replica, trace::TxnRef txn, std::uint32_t seq);
     void truncate(Replica& replica, Zxid to, std::uint32_t seq);
@@ -121,6 +121,7 @@ private:
     std::uint64_t appliedSince(const Replica& replica, trace::TxnRef txn, std::uint64_t seq) const;
 
     const RecordStore& m_records;
+    const IntervalIndex& m_intervals;
     HistoryBranches m_branches;
     std::vector<NodeId> m_replicas;
     std::vector<Replica> m_rows;

@@ -211,7 +211,7 @@ private slots:
         f.b.add(ms(2000), 0, trace::LinkChanged{NodeId{1}, NodeId{2}, trace::LinkState::Up});
         f.b.add(ms(2100), 3, trace::NodeStarted{2});
         f.upTo(ms(3000));
-        const Disturbances& d = f.activity().disturbances();
+        const Activity& d = f.activity();
         const auto faults = d.faults().between({}, ms(3000));
         const auto spanOf = [&](FaultKind kind) {
             const auto it =

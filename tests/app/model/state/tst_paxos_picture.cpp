@@ -307,7 +307,7 @@ private slots:
         PaxosPicture picture(rules);
         trace::Interner tables;
         std::uint64_t seq = 0;
-        const auto add = [&](NodeId node, const trace::Event& event) { picture.fold({++seq, {}, 0, node, event}); };
+        const auto add = [&](NodeId node, const trace::Event& event) { picture.apply({++seq, {}, 0, node, event}); };
         for (std::uint32_t round = 1; round <= 200; ++round) {
             const NodeId proposer{static_cast<std::uint8_t>(1 + round % 2)};
             const Ballot ballot = Ballot::of(round, proposer);

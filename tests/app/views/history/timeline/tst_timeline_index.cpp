@@ -2,6 +2,7 @@
 
 #include "app/views/history/timeline/timeline_index.h"
 #include "tests/support/batches.h"
+#include "tests/support/indexed_records.h"
 
 namespace tst_timeline_index {
 
@@ -12,8 +13,8 @@ class TestTimelineIndex : public QObject {
     Q_OBJECT
 private slots:
     void messagesEndWhereTheyAreReceivedOrLost() {
-        RecordStore records;
-        TimelineIndex timeline(records, Membership::ofSize(3, 0));
+        test::IndexedRecords records;
+        TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));
         test::Batches b;
         const auto one = b.add({}, 1, b.message(2, MessageKind::Ack, {}, VirtualTime::ofMs(9)));
         const auto two = b.add({}, 1, b.message(3, MessageKind::Ack, {}, VirtualTime::ofMs(9)));
@@ -30,8 +31,8 @@ private slots:
     }
 
     void openMessagesAreKnownAtEachChunk() {
-        RecordStore records;
-        TimelineIndex timeline(records, Membership::ofSize(3, 0));
+        test::IndexedRecords records;
+        TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));
         test::Batches b;
         const auto held = b.add({}, 1, b.message(2, MessageKind::Ack, {}, VirtualTime::never()));
         while (b.add({}, 1, trace::NodeFrozen{}) < 3 * TimelineIndex::ChunkSize) {
@@ -46,8 +47,8 @@ private slots:
 
     /// With server processes, a session gets its name after it has opened.
     void theSessionsOfAProgramShareALane() {
-        RecordStore records;
-        TimelineIndex timeline(records, Membership::ofSize(3, 0));
+        test::IndexedRecords records;
+        TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));
         std::map<SessionId, std::string> names;
         timeline.setPrograms([&names](SessionId session) { return names[session]; });
         test::Batches b;
@@ -70,8 +71,8 @@ private slots:
     }
 
     void statesAndFaultsAreStretches() {
-        RecordStore records;
-        TimelineIndex timeline(records, Membership::ofSize(3, 0));
+        test::IndexedRecords records;
+        TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));
         test::Batches b;
         b.add(VirtualTime::ofMs(1), 2, trace::NodeStarted{1});
         b.add(VirtualTime::ofMs(2), 2, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
@@ -98,8 +99,8 @@ private slots:
 
     /// countBefore() adds up whole blocks, and gives the same numbers as counting the records one by one.
     void countsAreThoseOfASlowTwin() {
-        RecordStore records;
-        TimelineIndex timeline(records, Membership::ofSize(3, 0));
+        test::IndexedRecords records;
+        TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));
         test::Batches b;
         for (int i = 0; i < 5000; ++i) {
             if (i % 3 == 0) {
@@ -126,8 +127,8 @@ private slots:
     }
 
     void sessionsHaveLanes() {
-        RecordStore records;
-        TimelineIndex timeline(records, Membership::ofSize(3, 0));
+        test::IndexedRecords records;
+        TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));
         test::Batches b;
         b.add({}, 1, trace::SessionOpened{ConnectionId{7}, SessionId{77}, 4000, false});
         const auto call = b.add({}, 1, trace::ClientCall{ConnectionId{7}, SessionId{77}, 1, 1, {}});

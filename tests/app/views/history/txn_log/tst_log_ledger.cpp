@@ -3,6 +3,7 @@
 
 #include "app/views/history/txn_log/log_ledger.h"
 #include "tests/support/batches.h"
+#include "tests/support/indexed_records.h"
 
 namespace tst_log_ledger {
 
@@ -20,8 +21,8 @@ VirtualTime ms(int t) {
 /// A ledger over a trace of three replicas. Helpers like propose() add one record, 1 ms after the last one, and return
 /// its seq.
 struct Run {
-    RecordStore store;
-    LogLedger ledger{store, trace::Setting{Membership::ofSize(3, 0)}};
+    test::IndexedRecords store;
+    LogLedger ledger{store, store.intervals, trace::Setting{Membership::ofSize(3, 0)}};
     test::Batches batches;
     int clock = 0;
 

@@ -1,0 +1,164 @@
+#include "app/model/state/interval_index.h"
+
+#include <algorithm>
+
+namespace qs::app {
+
+namespace {
+
+/// Returns the command that directly caused the record, or null.
+const trace::CommandIssued* commandBehind(const trace::Record& r, const RecordStore& records) {
+    return records.contains(r.cause) ? trace::as<trace::CommandIssued>(records.at(r.cause)) : nullptr;
+}
+
+}  // namespace
+
+bool isOfRenaming(const trace::Record& r, const RecordStore& records) {
+    const auto* issued = commandBehind(r, records);
+    return issued && records.tables().text(issued->text).starts_with("name ");
+}
+
+std::optional<command::Command> connectionResetOf(const trace::Record& r, const trace::Tables& tables) {
+    const auto* issued = trace::as<trace::CommandIssued>(r);
+    if (!issued || issued->source == trace::CommandSource::OutsideClient) return std::nullopt;
+    const std::string& text = tables.text(issued->text);
+    if (!text.starts_with("reset client ") && !text.ends_with(" close")) return std::nullopt;  // Faster than parsing.
+    const auto parsed = command::parse(text);
+    const bool resets = parsed && (std::holds_alternative<command::ResetClient>(*parsed) ||
+                                   std::holds_alternative<command::ConnectionClose>(*parsed));
+    return resets ? std::optional(*parsed) : std::nullopt;
+}
+
+IntervalIndex::IntervalIndex(const RecordStore& records, const Membership& membership) : m_records(records) {
+    for (const NodeId node : membership.all().nodes())
+        m_nodes[node].emplace_back();
+}
+
+void IntervalIndex::apply(const trace::Record& r) {
+    if (const auto node = m_nodes.find(r.node); node != m_nodes.end()) applyToNode(r, node->second);
+    applyToLinks(r);
+}
+
+void IntervalIndex::applyToNode(const trace::Record& r, std::vector<NodeSpan>& spans) {
+    const auto set = [&](FaultKind kind, bool active) { setFault(r, kind, r.node, {}, active); };
+    NodeSpan next = spans.back();
+    if (trace::as<trace::NodeStarted>(r)) {
+        next.alive = true;
+        set(FaultKind::Dead, false);
+    } else if (trace::as<trace::NodeKilled>(r)) {
+        // A dead process is not frozen. Faults of its machine, such as a slow disk, remain.
+        next = {.seq = next.seq, .from = next.from, .epoch = {}};
+        set(FaultKind::Frozen, false);
+        set(FaultKind::Dead, true);
+    } else if (trace::as<trace::NodeFrozen>(r) || trace::as<trace::NodeThawed>(r)) {
+        next.frozen = trace::as<trace::NodeFrozen>(r) != nullptr;
+        set(FaultKind::Frozen, next.frozen);
+    } else if (trace::as<trace::ServingStarted>(r)) {
+        next.serving = true;
+        if (next.role == trace::Role::Leading) m_leaderStarts.push_back(r.at);
+    } else if (trace::as<trace::ServingStopped>(r)) {
+        next.serving = false;
+    } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
+        next.role = role->role;
+        next.phase = role->phase;
+        next.epoch = role->epoch;
+    } else if (const auto* slowed = trace::as<trace::NodeSlowed>(r)) {
+        set(FaultKind::Slow, slowed->cost.us != 0);
+    } else if (const auto* disk = trace::as<trace::DiskChanged>(r)) {
+        set(FaultKind::Disk, disk->state != trace::DiskState::Ok);
+    } else if (const auto* clock = trace::as<trace::ClockChanged>(r)) {
+        set(FaultKind::Clock, clock->ahead.us != 0 || clock->perMille != 1000);
+    }
+    if (next == spans.back()) return;
+    next.seq = r.seq;
+    next.from = r.at;
+    spans.push_back(next);
+}
+
+void IntervalIndex::applyToLinks(const trace::Record& r) {
+    if (const auto* link = trace::as<trace::LinkChanged>(r)) {
+        setFault(r, FaultKind::Cut, link->from, link->to, link->state == trace::LinkState::Cut);
+    } else if (const auto* delayed = trace::as<trace::LinkDelayed>(r)) {
+        setFault(r, FaultKind::Delay, delayed->from, delayed->to, delayed->by.us != 0);
+    } else if (const auto* hold = trace::as<trace::HoldChanged>(r)) {
+        int& holds = m_holds[{hold->from, hold->to}];
+        holds = std::max(0, holds + (hold->on ? 1 : -1));
+        setFault(r, FaultKind::Hold, hold->from, hold->to, holds > 0);
+    } else if (const auto* clog = trace::as<trace::LinkClogged>(r)) {
+        // A new clog replaces the previous one.
+        setFault(r, FaultKind::Clog, clog->from, clog->to, false);
+        setFault(r, FaultKind::Clog, clog->from, clog->to, clog->until > r.at, clog->until);
+    } else if (const auto* client = trace::as<trace::ClientLinkChanged>(r)) {
+        const ClientLinkFault fault{NodeSet{client->cutFrom}, client->delay};
+        m_clients[m_records.tables().text(client->client)].push_back({r.seq, r.at, fault});
+    }
+}
+
+void IntervalIndex::setFault(const trace::Record& r, FaultKind kind, NodeId from, NodeId to, bool active,
+                             VirtualTime until) {
+    std::vector<std::size_t>& history = m_byLocation[{kind, from, to}];
+    if (history.empty() || m_faults[history.back()].end != 0) {
+        if (!active) return;
+        history.push_back(m_faults.size());
+        m_faults.push_back({kind, from, to, r.seq, 0, r.at, until});
+    }
+    FaultSpan& fault = m_faults[history.back()];
+    const auto* issued = commandBehind(r, m_records);
+    const bool isStaged = kind == FaultKind::Hold && issued && issued->source == trace::CommandSource::Scenario;
+    if (!active) {
+        fault.end = r.seq;
+        fault.endAt = r.at;
+    } else if (fault.injected == 0 && !isStaged) {
+        fault.injected = r.seq;
+    } else if (fault.begin != r.seq) {
+        return;
+    }
+    m_changedBy.emplace(r.seq, history.back());
+}
+
+std::vector<FaultSpan> IntervalIndex::faultsChangedBy(std::uint64_t seq) const {
+    std::vector<FaultSpan> out;
+    for (auto [it, end] = m_changedBy.equal_range(seq); it != end; ++it)
+        out.push_back(m_faults[it->second]);
+    return out;
+}
+
+const FaultSpan* IntervalIndex::lastFault(FaultKind kind, NodeId from, NodeId to, std::uint64_t seq) const {
+    const auto history = m_byLocation.find({kind, from, to});
+    if (history == m_byLocation.end()) return nullptr;
+    const auto later =
+        std::ranges::upper_bound(history->second, seq, {}, [this](std::size_t i) { return m_faults[i].begin; });
+    return later == history->second.begin() ? nullptr : &m_faults[*std::prev(later)];
+}
+
+bool IntervalIndex::isCut(NodeId from, NodeId to, std::uint64_t seq) const {
+    const FaultSpan* cut = lastFault(FaultKind::Cut, from, to, seq);
+    return cut && (cut->end == 0 || cut->end > seq);
+}
+
+const NodeSpan& IntervalIndex::spanAt(NodeId node, std::uint64_t seq) const {
+    return *std::prev(std::ranges::upper_bound(spans(node), seq, {}, &NodeSpan::seq));
+}
+
+VirtualTime IntervalIndex::leaderSince(VirtualTime t) const {
+    const auto later = std::upper_bound(m_leaderStarts.begin(), m_leaderStarts.end(), t);
+    return later == m_leaderStarts.begin() ? VirtualTime::never() : *std::prev(later);
+}
+
+ClientLinkFault IntervalIndex::clientFault(const std::string& client, std::uint64_t seq) const {
+    const auto changes = m_clients.find(client);
+    if (changes == m_clients.end()) return {};
+    const auto later = std::ranges::upper_bound(changes->second, seq, {}, &ClientChange::seq);
+    return later == changes->second.begin() ? ClientLinkFault{} : std::prev(later)->fault;
+}
+
+VirtualTime IntervalIndex::cutSince(const std::string& client, NodeId node, VirtualTime t) const {
+    VirtualTime out = VirtualTime::never();
+    const auto changes = m_clients.find(client);
+    if (changes == m_clients.end()) return out;
+    for (const ClientChange& change : changes->second)
+        if (change.at <= t) out = change.fault.cutFrom.contains(node) ? std::min(out, change.at) : VirtualTime::never();
+    return out;
+}
+
+}  // namespace qs::app
