@@ -119,7 +119,10 @@ void ServerPlay::begin() {
 
 void ServerPlay::take(const trace::Batch& batch) {
     m_tables.append(batch.texts, batch.txns);
-    m_requests.observe(batch, m_tables);
+    for (const trace::Record& record : batch.records) {
+        m_clients.apply(record);
+        m_requests.apply(record);
+    }
     m_coming.insert(m_coming.end(), batch.records.begin(), batch.records.end());
     m_heardUpTo = std::max(m_heardUpTo, batch.upTo);
     if (!batch.checks.empty()) m_checks = batch.checks;

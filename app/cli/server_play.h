@@ -53,7 +53,8 @@ private:
     trace::Tables m_tables;
     TreeHistories m_histories;
     Picture m_picture;
-    RequestLedger m_requests;
+    ClientIndex m_clients{m_tables};
+    RequestLedger m_requests{m_clients, m_tables};
     std::vector<trace::CheckStatus> m_checks;
     std::deque<trace::Record> m_coming;   ///< records that are not in m_picture yet
     std::vector<trace::Record> m_unseen;  ///< records that are there, and that no step has seen yet

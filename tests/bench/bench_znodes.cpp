@@ -41,12 +41,12 @@ constexpr std::size_t ValueBytes = 900 * 1024;
 struct Bench {
     test::SmallEnsemble ensemble;
     ViewState state;
-    ClientFacts clients;
+    ClientFacts clients{ensemble.index};
     ZnodePanel panel{ensemble.index, state, clients, ensemble};
     QTreeView* view = panel.findChild<QTreeView*>(u"znodeTree"_s);
 
     explicit Bench(int children = Children, const std::string& name = "child-") {
-        ensemble.observer = [this](const trace::Batch& batch) { clients.observe(batch, ensemble.index.tables()); };
+        ensemble.observer = [this](const trace::Batch&) { clients.finishBatch(); };
         ensemble.create("/folder");
         for (int i = 0; i < children; ++i) {
             ensemble.create("/folder/" + name + std::to_string(1'000'000 + i), "value");

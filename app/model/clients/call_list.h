@@ -9,8 +9,7 @@
 #include <vector>
 
 #include "app/model/clients/request_ledger.h"
-#include "app/model/store/applied_txns.h"
-#include "engine/trace/record/batch.h"
+#include "app/model/history/trace_index.h"
 
 namespace qs::app {
 
@@ -27,10 +26,12 @@ struct Call {
     std::uint32_t backMs = 0;   ///< the same for the answer, after `end`
 };
 
-class CallList {
+class CallList final : public Projection {
 public:
-    /// Requires: called for every batch of the run, in order; `tables` and `requests` know the batch.
-    void observe(const trace::Batch& batch, const trace::Tables& tables, const RequestLedger& requests);
+    /// Requires: `index` and `requests` receive each record before this projection.
+    CallList(const TraceIndex& index, const RequestLedger& requests) : m_index(index), m_requests(requests) {}
+
+    void apply(const trace::Record& record) override;
     /// In the order of `begin`.
     const std::vector<Call>& all() const { return m_calls; }
 
@@ -43,32 +44,22 @@ private:
         std::uint32_t returned = 0;  ///< seq of the answer, which a cut keeps from the client; 0: the node gave none
         VirtualTime returnedAt;
     };
-    struct Fault {
-        NodeSet cutFrom;
-        VirtualTime delay;
-        bool operator==(const Fault&) const = default;
-    };
 
     void add(const trace::Record& record);
-    void onCommand(const trace::Record& record, const trace::CommandIssued& issued, const trace::Tables& tables);
-    void onEnd(const trace::Record& record, const trace::ClientDisconnected& gone, const Text& why,
-               const RequestLedger& requests);
-    void onCall(const trace::Record& record, const trace::ClientCall& call, const RequestLedger& requests);
-    void onReturn(const trace::Record& record, const trace::ClientReturn& answer, const RequestLedger& requests);
-    void onFault(const trace::Record& record, const trace::ClientLinkChanged& changed, const std::string& client,
-                 const RequestLedger& requests);
+    void onEnd(const trace::Record& record, const trace::ClientDisconnected& gone);
+    void onReturn(const trace::Record& record, const trace::ClientReturn& answer);
+    void onFault(const trace::Record& record, const std::string& client);
     template <class Ends>
     void lose(const trace::Record& record, Ends ends);
-    Fault faultOf(SessionId session, const RequestLedger& requests) const;
+    ClientLinkFault faultOf(SessionId session, const trace::Record& record) const;
 
+    const TraceIndex& m_index;
+    const RequestLedger& m_requests;
     std::vector<Call> m_calls;
-    std::map<std::pair<ConnectionId, std::int32_t>, Open> m_open;  ///< by connection and xid
-    std::map<std::string, Fault> m_faults;                         ///< by client
-    std::map<std::string, std::uint32_t> m_breaking;               ///< newest command that breaks a client's connection
-    std::map<ConnectionId, std::uint32_t> m_breakingConnection;    ///< the same for clients without a name
+    std::map<RequestKey, Open> m_open;  ///< Includes answered requests while a cut holds back the response.
+    std::map<std::string, std::uint32_t> m_breaking;             ///< newest command that breaks a client's connection
+    std::map<ConnectionId, std::uint32_t> m_breakingConnection;  ///< the same for clients without a name
     std::set<std::string> m_refused;  ///< reasons for which clients were refused that had seen more than a node
-    std::uint64_t m_naming = 0;       ///< seq of the last command that renamed a client; 0: none has
-    AppliedTxns m_applied;
 };
 
 }  // namespace qs::app

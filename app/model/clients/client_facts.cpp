@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "app/model/clients/window_client.h"
 #include "app/model/store/text.h"
@@ -17,7 +18,7 @@ struct SessionWords {
 };
 
 /// The time since which the connection is closed, or one of its ends stands still; never(): neither is the case.
-VirtualTime silentSince(const ConnectionSpan& span, const TraceIndex& index, const SessionLedger& ledger) {
+VirtualTime silentSince(const ConnectionSpan& span, const TraceIndex& index, const ClientIndex& ledger) {
     const VirtualTime now = index.now();
     if (!span.at(now)) return span.to;
     const auto server = index.nodes().find(span.node);
@@ -33,20 +34,35 @@ VirtualTime silentSince(const ConnectionSpan& span, const TraceIndex& index, con
 
 }  // namespace
 
-void ClientFacts::observe(const trace::Batch& batch, const trace::Tables& tables) {
-    const std::size_t fired = sessions.fired().size();
-    sessions.observe(batch, tables);
-    for (const RequestAnswer& answer : requests.observe(batch, tables))
+ClientFacts::ClientFacts(TraceIndex& index)
+    : sessions(index.clientIndex()),
+      requests(sessions, index.tables()),
+      expiries(index, requests),
+      locks(sessions, index.tables()),
+      calls(index, requests),
+      m_index(index) {
+    index.attach(*this);
+}
+
+void ClientFacts::apply(const trace::Record& record) {
+    requests.apply(record);
+    m_answers.insert(m_answers.end(), requests.answers().begin(), requests.answers().end());
+    expiries.apply(record);
+    locks.apply(record);
+    calls.apply(record);
+}
+
+void ClientFacts::finishBatch() {
+    expiries.advance(m_index.live().now());
+    for (const RequestAnswer& answer : std::exchange(m_answers, {}))
         emit answered(answer);
-    expiries.observe(batch, tables, sessions, requests);
-    locks.observe(batch, tables, sessions);
-    calls.observe(batch, tables, requests);
-    if (sessions.fired().size() > fired) emit watchesFired(fired);
+    const std::size_t first = std::exchange(m_reportedWatches, sessions.fired().size());
+    if (m_reportedWatches > first) emit watchesFired(first);
 }
 
 SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& index, const ClientFacts& clients) {
     using enum SessionLife::State;
-    const SessionLedger& ledger = clients.sessions;
+    const ClientIndex& ledger = clients.sessions;
     const VirtualTime now = index.now();
     const VirtualTime timeout = VirtualTime::ofMs(timeoutMs);
     if (ledger.expiredAt(session) <= now) return {Expired, {}};

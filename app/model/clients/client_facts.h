@@ -9,28 +9,37 @@
 #include "app/model/clients/expiry_ledger.h"
 #include "app/model/clients/lock_ledger.h"
 #include "app/model/clients/request_ledger.h"
-#include "app/model/clients/session_ledger.h"
 #include "app/model/history/trace_index.h"
 
 namespace qs::app {
 
-class ClientFacts : public QObject {
+class ClientFacts : public QObject, private Projection {
     Q_OBJECT
 public:
+    /// Attaches the client projections to `index`, which from then on applies each record to them.
+    explicit ClientFacts(TraceIndex& index);
+
+    /// Emits the signals for the batch that the index has just taken. Call it once after each batch.
+    void finishBatch();
+
+    const ClientIndex& sessions;
     RequestLedger requests;
-    SessionLedger sessions;
     ExpiryLedger expiries;
     LockLedger locks;
     CallList calls;
 
-    /// Requires: called for every batch of the run, in order; `tables` hold the batch's entries.
-    void observe(const trace::Batch& batch, const trace::Tables& tables);
-
 signals:
     /// A request of one of the program's own clients has its answer, or has lost it with its connection.
     void answered(const qs::app::RequestAnswer& answer);
-    /// Watches have fired: those in SessionLedger::fired() from index `first` on.
+    /// Watches have fired: those in ClientIndex::fired() from index `first` on.
     void watchesFired(std::size_t first);
+
+private:
+    void apply(const trace::Record& record) override;
+
+    const TraceIndex& m_index;
+    std::vector<RequestAnswer> m_answers;  ///< The answers that finishBatch() has yet to emit.
+    std::size_t m_reportedWatches = 0;
 };
 
 /// The node whose tree tells of the sessions and znodes: the leader; without one, that of `last`, which was shown

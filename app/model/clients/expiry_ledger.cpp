@@ -17,49 +17,45 @@ bool isOutside(const ConnectionSpan* span) {
 
 }  // namespace
 
-void ExpiryLedger::observe(const trace::Batch& batch, const trace::Tables& tables, const SessionLedger& sessions,
-                           const RequestLedger& requests) {
-    for (const trace::Record& r : batch.records) {
-        if (const auto* expired = trace::as<trace::SessionExpired>(r)) {
-            onExpired(r, expired->session, sessions, requests);
-        } else if (const auto* call = trace::as<trace::ClientCall>(r); call && !m_running.empty()) {
-            if (verbOf(call->opcode) == command::ClientVerb::Close) onEnded(call->session, r.at, requests);
-        } else if (const auto* link = trace::as<trace::ClientLinkChanged>(r)) {
-            m_faulty.erase(tables.text(link->client));
-            if (link->cutFrom != 0 || link->delay.us != 0) m_faulty.insert(tables.text(link->client));
-        } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
-            if (!gone->session && tables.said(gone->reason).phrase == Phrase::SessionExpired)
-                onRefused({r.seq, r.at, {}, isOutside(sessions.connection(gone->connection))});
-        } else if (const auto* opened = trace::as<trace::SessionOpened>(r); opened && !m_awaited.empty()) {
-            // A session lives on if the leader that found it silent fell before it could end it.
-            std::erase_if(m_awaited, [opened](const Event& each) { return each.session == opened->session; });
-            if (!opened->resumed) m_nameless.push_back({r.seq, r.at, opened->session});
-        }
+void ExpiryLedger::apply(const trace::Record& r) {
+    if (const auto* expired = trace::as<trace::SessionExpired>(r)) {
+        onExpired(r, expired->session);
+    } else if (const auto* call = trace::as<trace::ClientCall>(r); call && !m_running.empty()) {
+        if (verbOf(call->opcode) == command::ClientVerb::Close) onEnded(call->session, r.at);
+    } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
+        if (!gone->session && m_index.tables().said(gone->reason).phrase == Phrase::SessionExpired)
+            onRefused({r.seq, r.at, {}, isOutside(m_index.clientIndex().connection(gone->connection))});
+    } else if (const auto* opened = trace::as<trace::SessionOpened>(r); opened && !m_awaited.empty()) {
+        // A session survives if the leader that expired it fails before it can close the session.
+        std::erase_if(m_awaited, [opened](const Event& each) { return each.session == opened->session; });
+        if (!opened->resumed) m_nameless.push_back({r.seq, r.at, opened->session});
     }
+}
+
+void ExpiryLedger::advance(VirtualTime now) {
     std::erase_if(m_nameless, [&](const Event& opened) {
-        if (requests.nameOf(opened.session).empty()) return batch.upTo - opened.at > SoonAfter;
-        onBack(opened, requests);
+        if (m_requests.nameOf(opened.session).empty()) return now - opened.at > SoonAfter;
+        onBack(opened);
         return true;
     });
     for (std::vector<Event>* expiries : {&m_awaited, &m_running})
-        std::erase_if(*expiries, [&batch](const Event& each) { return batch.upTo - each.at > AwaitedFor; });
+        std::erase_if(*expiries, [now](const Event& each) { return now - each.at > AwaitedFor; });
 }
 
-void ExpiryLedger::onExpired(const trace::Record& record, SessionId session, const SessionLedger& sessions,
-                             const RequestLedger& requests) {
+void ExpiryLedger::onExpired(const trace::Record& record, SessionId session) {
     if (std::ranges::count(m_awaited, session, &Event::session) != 0) return;
-    const ConnectionSpan* last = sessions.connectionOf(session, record.at);
+    const ConnectionSpan* last = m_index.clientIndex().connectionOf(session, record.at);
     m_awaited.push_back({record.seq, record.at, session, isOutside(last)});
     m_running.push_back(m_awaited.back());
-    if (last && last->isLeft && last->to <= record.at && !m_faulty.contains(requests.nameOf(session)))
-        onEnded(session, last->to, requests);
+    const bool isFaulty = m_index.intervals().clientFault(m_requests.nameOf(session), record.seq).any();
+    if (last && last->isLeft && last->to <= record.at && !isFaulty) onEnded(session, last->to);
 }
 
 /// The end of a program counts for all of its sessions that have expired.
-void ExpiryLedger::onEnded(SessionId session, VirtualTime at, const RequestLedger& requests) {
-    const std::string& name = requests.nameOf(session);
+void ExpiryLedger::onEnded(SessionId session, VirtualTime at) {
+    const std::string& name = m_requests.nameOf(session);
     std::erase_if(m_running, [&](const Event& each) {
-        const bool isIts = each.session == session || (!name.empty() && requests.nameOf(each.session) == name);
+        const bool isIts = each.session == session || (!name.empty() && m_requests.nameOf(each.session) == name);
         if (isIts) m_ends.emplace(each.session, at);
         return isIts;
     });
@@ -85,9 +81,9 @@ void ExpiryLedger::onRefused(Event refusal) {
 }
 
 /// A client that opens a new session has had the last refusal before it that belongs to nobody.
-void ExpiryLedger::onBack(const Event& opened, const RequestLedger& requests) {
+void ExpiryLedger::onBack(const Event& opened) {
     const auto expired = std::ranges::find_if(m_awaited, [&](const Event& each) {
-        return each.seq < opened.seq && requests.nameOf(each.session) == requests.nameOf(opened.session);
+        return each.seq < opened.seq && m_requests.nameOf(each.session) == m_requests.nameOf(opened.session);
     });
     if (expired == m_awaited.end()) return;
     for (auto refusal = m_refusals.rbegin(); refusal != m_refusals.rend(); ++refusal) {

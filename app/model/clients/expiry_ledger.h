@@ -4,12 +4,10 @@
 #pragma once
 
 #include <map>
-#include <set>
-#include <string>
 #include <vector>
 
 #include "app/model/clients/request_ledger.h"
-#include "app/model/clients/session_ledger.h"
+#include "app/model/history/trace_index.h"
 
 namespace qs::app {
 
@@ -25,14 +23,17 @@ struct ExpiryNews {
     VirtualTime at = VirtualTime::never();  ///< time of Told or Back; never() for the others
 };
 
-class ExpiryLedger {
+class ExpiryLedger final : public Projection {
 public:
     /// Time for which a client is expected to come back. A program may work on for long.
     static constexpr VirtualTime AwaitedFor = VirtualTime::ofMs(600'000);
 
-    /// Requires: called for every batch of the run, in order; the other arguments know the batch.
-    void observe(const trace::Batch& batch, const trace::Tables& tables, const SessionLedger& sessions,
-                 const RequestLedger& requests);
+    /// Requires: `index` and `requests` receive each record before this projection.
+    ExpiryLedger(const TraceIndex& index, const RequestLedger& requests) : m_index(index), m_requests(requests) {}
+
+    void apply(const trace::Record& r) override;
+    /// Matches new sessions whose names have arrived to their expired ones, and stops waiting for overdue clients.
+    void advance(VirtualTime now);
     /// The news that the client of the expired session has at `t`.
     ExpiryNews newsOf(SessionId session, VirtualTime t) const;
     /// The time at which the program of the expired session seems to have ended: it closed a later session, or it
@@ -52,20 +53,20 @@ private:
         bool outside = false;
     };
 
-    void onExpired(const trace::Record& record, SessionId session, const SessionLedger& sessions,
-                   const RequestLedger& requests);
-    void onEnded(SessionId session, VirtualTime at, const RequestLedger& requests);
+    void onExpired(const trace::Record& record, SessionId session);
+    void onEnded(SessionId session, VirtualTime at);
     void onRefused(Event refusal);
-    void onBack(const Event& opened, const RequestLedger& requests);
+    void onBack(const Event& opened);
     void inform(SessionId session, ExpiryNews news);
 
+    const TraceIndex& m_index;
+    const RequestLedger& m_requests;
     std::vector<Event> m_awaited;   ///< expiries whose clients have no news, in order
     std::vector<Event> m_refusals;  ///< in order
     std::vector<Event> m_nameless;  ///< new sessions that wait for their names
     std::vector<Event> m_running;   ///< expiries whose programs have not ended
     std::map<SessionId, ExpiryNews> m_news;
     std::map<SessionId, VirtualTime> m_ends;  ///< see endOf()
-    std::set<std::string> m_faulty;           ///< clients that are cut off or delayed
 };
 
 }  // namespace qs::app

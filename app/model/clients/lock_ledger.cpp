@@ -9,25 +9,25 @@
 namespace qs::app {
 
 /// A node that gets a snapshot applies several transactions without a record for each.
-void LockLedger::observe(const trace::Batch& batch, const trace::Tables& tables, const SessionLedger& sessions) {
+void LockLedger::apply(const trace::Record& record) {
+    m_seq = record.seq;
+    m_now = record.at;
+    const auto* call = m_lost.empty() ? nullptr : trace::as<trace::ClientCall>(record);
+    if (call && verbOf(call->opcode) == command::ClientVerb::Delete) giveBack(m_tables.text(call->path));
+    const auto* applied = trace::as<trace::Applied>(record);
+    if (!applied || applied->txn.index <= m_applied.index) return;
     std::vector<trace::TxnRef> fresh;
-    for (const trace::Record& record : batch.records) {
-        const auto* call = m_lost.empty() ? nullptr : trace::as<trace::ClientCall>(record);
-        if (call && verbOf(call->opcode) == command::ClientVerb::Delete) giveBack(tables.text(call->path), record.at);
-        const auto* applied = trace::as<trace::Applied>(record);
-        if (!applied || applied->txn.index <= m_applied.index) continue;
-        for (trace::TxnRef txn = applied->txn; txn.index > m_applied.index; txn = tables.previous(txn))
-            fresh.push_back(txn);
-        for (; !fresh.empty(); fresh.pop_back())
-            apply(*tables.txn(fresh.back()), record.at, sessions);
-        m_applied = applied->txn;
-    }
+    for (trace::TxnRef txn = applied->txn; txn.index > m_applied.index; txn = m_tables.previous(txn))
+        fresh.push_back(txn);
+    for (; !fresh.empty(); fresh.pop_back())
+        applyTxn(*m_tables.txn(fresh.back()));
+    m_applied = applied->txn;
 }
 
-void LockLedger::apply(const tree::Txn& txn, VirtualTime at, const SessionLedger& sessions) {
+void LockLedger::applyTxn(const tree::Txn& txn) {
     const auto change = [&](const auto& part) {
-        if (const auto* create = std::get_if<tree::CreateTxn>(&part)) join(*create, txn, at);
-        if (const auto* gone = std::get_if<tree::DeleteTxn>(&part)) leave(gone->path, at, false);
+        if (const auto* create = std::get_if<tree::CreateTxn>(&part)) join(*create, txn);
+        if (const auto* gone = std::get_if<tree::DeleteTxn>(&part)) leave(gone->path, false);
     };
     change(txn.body);
     if (const auto* multi = std::get_if<tree::MultiTxn>(&txn.body); multi && !multi->failed())
@@ -36,10 +36,10 @@ void LockLedger::apply(const tree::Txn& txn, VirtualTime at, const SessionLedger
     const auto owned = m_owned.extract(txn.session);
     if (!owned) return;
     for (const std::string& znode : owned.mapped())
-        leave(znode, at, sessions.expiredAt(txn.session) <= at);
+        leave(znode, m_clients.expiredAt(txn.session) <= m_now);
 }
 
-void LockLedger::join(const tree::CreateTxn& create, const tree::Txn& txn, VirtualTime at) {
+void LockLedger::join(const tree::CreateTxn& create, const tree::Txn& txn) {
     if (create.kind != tree::ZnodeKind::Ephemeral) return;
     const auto contender = recipe::contenderOf(tree::baseName(create.path));
     if (!contender) return;
@@ -49,11 +49,11 @@ void LockLedger::join(const tree::CreateTxn& create, const tree::Txn& txn, Virtu
     Queue& queue = m_queues[{tenure.path, static_cast<int>(contender->family)}];
     const auto [place, isNew] = queue.emplace(PlaceKey{contender->number, create.path}, tenure);
     if (!isNew || place != queue.begin()) return;
-    if (queue.size() > 1) end(std::next(place)->second, at, false);  // a number has overflowed, or was given by hand
-    begin(std::move(tenure), at);
+    if (queue.size() > 1) end(std::next(place)->second, false);  // a number has overflowed, or was given by hand
+    begin(std::move(tenure));
 }
 
-void LockLedger::leave(const std::string& znode, VirtualTime at, bool isLost) {
+void LockLedger::leave(const std::string& znode, bool isLost) {
     const auto contender = recipe::contenderOf(tree::baseName(znode));
     if (!contender) return;
     const auto queue = m_queues.find({std::string(tree::parentPath(znode)), static_cast<int>(contender->family)});
@@ -62,43 +62,46 @@ void LockLedger::leave(const std::string& znode, VirtualTime at, bool isLost) {
     const auto place = places.find({contender->number, znode});
     if (place == places.end()) return;
     const bool held = place == places.begin();
-    if (held) end(place->second, at, isLost);
+    if (held) end(place->second, isLost);
     if (held && isLost) {
-        std::erase_if(m_lost, [at](const auto& each) { return at - each.second.until > ExpiryLedger::AwaitedFor; });
-        m_lost.insert_or_assign(znode, place->second).first->second.until = at;
+        std::erase_if(m_lost,
+                      [this](const auto& each) { return m_now - each.second.until > ExpiryLedger::AwaitedFor; });
+        m_lost.insert_or_assign(znode, place->second).first->second.until = m_now;
     }
     if (const auto owned = m_owned.find(place->second.session); owned != m_owned.end()) owned->second.erase(znode);
     places.erase(place);
     if (places.empty()) {
         m_queues.erase(queue);
     } else if (held) {
-        begin(places.begin()->second, at);
+        begin(places.begin()->second);
     }
 }
 
-void LockLedger::giveBack(const std::string& znode, VirtualTime at) {
+void LockLedger::giveBack(const std::string& znode) {
     const auto lost = m_lost.extract(znode);
     if (!lost) return;
     for (Tenure& each : m_tenures)
-        if (each.isLost && each.token == lost.mapped().token && each.path == lost.mapped().path) each.givenBack = at;
+        if (each.isLost && each.token == lost.mapped().token && each.path == lost.mapped().path) each.givenBack = m_now;
 }
 
-void LockLedger::begin(Tenure tenure, VirtualTime at) {
-    tenure.from = at;
+void LockLedger::begin(Tenure tenure) {
+    tenure.from = m_now;
+    tenure.seq = m_seq;
     m_tenures.push_back(std::move(tenure));
-    if (m_tenures.size() % MostTenures != 0) return;
-    const auto half = m_tenures.begin() + std::ssize(m_tenures) / 2;
-    const auto isForgotten = [at](const Tenure& each) {
-        return each.isLost ? at - each.until > ExpiryLedger::AwaitedFor : !each.until.isNever();
-    };
-    m_tenures.erase(std::remove_if(m_tenures.begin(), half, isForgotten), half);
+    if (m_tenures.size() % MostTenures == 0) dropBefore(m_tenures[m_tenures.size() / 2 - 1].seq + 1);
 }
 
-void LockLedger::end(const Tenure& tenure, VirtualTime at, bool isLost) {
+void LockLedger::dropBefore(std::uint64_t seq) {
+    std::erase_if(m_tenures, [&](const Tenure& each) {
+        return each.seq < seq && (each.isLost ? m_now - each.until > ExpiryLedger::AwaitedFor : !each.until.isNever());
+    });
+}
+
+void LockLedger::end(const Tenure& tenure, bool isLost) {
     const auto open = std::find_if(m_tenures.rbegin(), m_tenures.rend(), [&tenure](const Tenure& each) {
         return each.token == tenure.token && each.until.isNever() && each.path == tenure.path;
     });
-    open->until = at;
+    open->until = m_now;
     open->isLost = isLost;
 }
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "app/model/clients/session_ledger.h"
+#include "app/model/state/client_index.h"
 
 namespace qs::app {
 
@@ -24,15 +24,20 @@ struct Tenure {
     /// Time at which a client asked to delete the znode after it was lost, as a library does when the program gives the
     /// lock back. never(): none has.
     VirtualTime givenBack = VirtualTime::never();
+    std::uint64_t seq = 0;  ///< The record that began the tenure.
 };
 
-class LockLedger {
+class LockLedger final : public Projection {
 public:
     /// At this number of tenures, those of the older half are forgotten that have ended, unless they were lost lately.
     static constexpr std::size_t MostTenures = 4096;
 
-    /// Requires: called for every batch of the run, in order; `tables` and `sessions` know the batch.
-    void observe(const trace::Batch& batch, const trace::Tables& tables, const SessionLedger& sessions);
+    /// Requires: `clients` receives each record before this projection.
+    LockLedger(const ClientIndex& clients, const trace::Tables& tables) : m_clients(clients), m_tables(tables) {}
+
+    void apply(const trace::Record& record) override;
+    /// Drops the ended tenures that began before `seq`, except those whose holder may still be unaware of its loss.
+    void dropBefore(std::uint64_t seq) override;
     /// In the order in which they began.
     const std::vector<Tenure>& tenures() const { return m_tenures; }
 
@@ -44,13 +49,17 @@ private:
     /// The tenures that the znodes will have. Invariant: not empty, and that of the first one is in m_tenures.
     using Queue = std::map<PlaceKey, Tenure>;
 
-    void apply(const tree::Txn& txn, VirtualTime at, const SessionLedger& sessions);
-    void join(const tree::CreateTxn& create, const tree::Txn& txn, VirtualTime at);
-    void leave(const std::string& znode, VirtualTime at, bool isLost);
-    void giveBack(const std::string& znode, VirtualTime at);
-    void begin(Tenure tenure, VirtualTime at);
-    void end(const Tenure& tenure, VirtualTime at, bool isLost);
+    void applyTxn(const tree::Txn& txn);
+    void join(const tree::CreateTxn& create, const tree::Txn& txn);
+    void leave(const std::string& znode, bool isLost);
+    void giveBack(const std::string& znode);
+    void begin(Tenure tenure);
+    void end(const Tenure& tenure, bool isLost);
 
+    const ClientIndex& m_clients;
+    const trace::Tables& m_tables;
+    std::uint64_t m_seq = 0;  ///< The last record.
+    VirtualTime m_now;        ///< The time of the last record.
     trace::TxnRef m_applied;  ///< newest transaction that any node has applied
     std::map<QueueKey, Queue> m_queues;
     std::map<SessionId, std::set<std::string>> m_owned;  ///< paths of the znodes in m_queues

@@ -128,41 +128,41 @@ std::string RequestLedger::nameAt(std::string client, std::uint64_t seq) const {
     return client;
 }
 
-std::vector<RequestAnswer> RequestLedger::observe(const trace::Batch& batch, const trace::Tables& tables) {
-    Answers out;
-    for (const trace::Record& record : batch.records) {
-        if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
-            onCommand(record, tables.text(issued->text));
-        } else if (const auto* connected = trace::as<trace::ClientConnected>(record)) {
-            m_connections[connected->connection] = {record.node, connected->outside, {}, {}, false};
-        } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
-            onOpened(record, *opened);
-        } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
-            onExpired(expired->session, record.at);
-        } else if (const auto* named = trace::as<trace::SessionNamed>(record)) {
-            nameOwn(named->session, tables.text(named->client));
-            m_guesses.erase(named->session);
-        } else if (const auto* call = trace::as<trace::ClientCall>(record)) {
-            onCall(record, *call, tables.text(call->path), out);
-        } else if (const auto* answer = trace::as<trace::ClientReturn>(record)) {
-            onReturn(record, *answer, tables, out);
-        } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
-            onDisconnect(record, gone->connection, out);
-        } else if (trace::as<trace::NodeKilled>(record)) {
-            onKilled(record, out);
-        } else if (const auto* gaveUp = trace::as<trace::RequestGivenUp>(record)) {
-            onGivenUp(record, *gaveUp, tables.text(gaveUp->client), out);
-        } else {
-            onTree(record, tables);
-        }
+void RequestLedger::apply(const trace::Record& record) {
+    const trace::Tables& tables = *m_tables;
+    m_answers.clear();
+    for (const RequestKey& key : m_index->aborted())
+        if (auto open = m_open.extract(key)) lose(open.mapped(), record.at);
+    if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
+        onCommand(record, tables.text(issued->text));
+    } else if (const auto* connected = trace::as<trace::ClientConnected>(record)) {
+        m_connectionNames.erase(connected->connection);
+    } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
+        m_connectionNames.erase(gone->connection);
+    } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
+        onOpened(record, *opened);
+    } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
+        onExpired(expired->session, record.at);
+    } else if (const auto* named = trace::as<trace::SessionNamed>(record)) {
+        nameOwn(named->session, tables.text(named->client));
+        m_guesses.erase(named->session);
+    } else if (const auto* call = trace::as<trace::ClientCall>(record)) {
+        onCall(record, *call, tables.text(call->path));
+    } else if (const auto* answer = trace::as<trace::ClientReturn>(record)) {
+        onReturn(record, *answer);
+    } else if (const auto* gaveUp = trace::as<trace::RequestGivenUp>(record)) {
+        onGivenUp(record, *gaveUp);
+    } else if (const auto* committed = trace::as<trace::Committed>(record)) {
+        if (committed->zxid > tables.zxid(m_committed)) m_committed = committed->txn;
     }
-    return out;
+    m_disks.observe(record, tables);
 }
 
 std::set<std::string_view> RequestLedger::connectedClients() const {
     std::set<std::string_view> out;
-    for (const auto& [id, connection] : m_connections)
-        if (!connection.isOver) out.insert(clientOf(connection.session));
+    for (const ConnectionId id : m_index->openConnections())
+        if (const ConnectionSpan* span = m_index->connection(id); !span->hasExpired)
+            out.insert(clientOf(span->session));
     return out;
 }
 
@@ -177,15 +177,14 @@ void RequestLedger::nameOwn(SessionId session, const std::string& client) {
 
 /// A session of an own client without a name gets that of the first client that can have opened it here.
 void RequestLedger::onOpened(const trace::Record& record, const trace::SessionOpened& opened) {
-    Connection& connection = m_connections[opened.connection];
-    connection.session = opened.session;
+    const auto given = m_connectionNames.extract(opened.connection);
     if (const auto known = m_outsideNames.find(opened.session); known != m_outsideNames.end()) {
         const std::string program = programOf(known->second);
         if (program != known->second) nameOutside(opened.session, program);  // its program has come back
-    } else if (!connection.name.empty()) {
-        nameOutside(opened.session, connection.name);
+    } else if (given) {
+        nameOutside(opened.session, given.mapped());
     }
-    if (connection.outside) return;
+    if (const ConnectionSpan* span = m_index->connection(opened.connection); span && span->outside) return;
     if (const auto known = m_clients.find(clientOf(opened.session)); known != m_clients.end()) {
         // The leader that found the session silent fell before it could end it.
         std::erase_if(known->second.lost, [&](const LostSession& lost) { return lost.session == opened.session; });
@@ -203,19 +202,9 @@ void RequestLedger::onOpened(const trace::Record& record, const trace::SessionOp
 }
 
 void RequestLedger::onExpired(SessionId session, VirtualTime at) {
-    for (auto& [connection, its] : m_connections)
-        its.isOver = its.isOver || its.session == session;
     std::erase_if(m_named, [session](const auto& named) { return named.second == session; });
     const auto client = m_clients.find(clientOf(session));
     if (client != m_clients.end()) client->second.lost.push_back({session, at});
-}
-
-/// Notes how far the node has applied the history, and how far it is committed.
-void RequestLedger::onTree(const trace::Record& record, const trace::Tables& tables) {
-    m_applied.fold(record);
-    m_disks.observe(record, tables);
-    const auto* committed = trace::as<trace::Committed>(record);
-    if (committed && committed->zxid > tables.zxid(m_committed)) m_committed = committed->txn;
 }
 
 void RequestLedger::onCommand(const trace::Record& record, const std::string& text) {
@@ -247,11 +236,13 @@ void RequestLedger::onCommand(const trace::Record& record, const std::string& te
 
 /// A renaming holds for the earlier sessions of the client, too. The name that a program gets when it connects is none.
 void RequestLedger::onNamed(const trace::Record& record, const command::NameClient& named) {
-    Connection& connection = m_connections[named.connection];
-    connection.name = named.name;
-    if (!connection.session) return;
-    const std::string before = outsideName(connection.session);
-    nameOutside(connection.session, named.name);
+    const ConnectionSpan* span = m_index->connection(named.connection);
+    if (!span || !span->session || !span->to.isNever()) {
+        m_connectionNames[named.connection] = named.name;
+        return;
+    }
+    const std::string before = outsideName(span->session);
+    nameOutside(span->session, named.name);
     if (before.empty() || std::get<trace::CommandIssued>(record.event).source == trace::CommandSource::OutsideClient)
         return;
     m_renamings.push_back({record.seq, before, named.name});
@@ -311,15 +302,16 @@ std::optional<std::string> RequestLedger::callerOf(const trace::Record& record, 
     if (known != m_names.end()) return known->second;
     std::vector<std::string> callers = possibleCallers(record, call, path);
     std::erase_if(callers, [this](const std::string& name) {
-        return std::ranges::any_of(m_connections, [&](const auto& c) {
-            const auto named = m_names.find(c.second.session);
-            return !c.second.isOver && named != m_names.end() && named->second == name;
+        return std::ranges::any_of(m_index->openConnections(), [&](ConnectionId id) {
+            const ConnectionSpan& span = *m_index->connection(id);
+            const auto named = m_names.find(span.session);
+            return !span.hasExpired && named != m_names.end() && named->second == name;
         });
     });
     if (callers.empty()) return std::nullopt;
-    const auto earlier = std::ranges::count_if(m_connections, [&](const auto& c) {
-        const Connection& other = c.second;
-        return c.first < call.connection && !other.outside && other.node == record.node && other.session &&
+    const auto earlier = std::ranges::count_if(m_index->openConnections(), [&](ConnectionId id) {
+        const ConnectionSpan& other = *m_index->connection(id);
+        return id < call.connection && !other.outside && other.node == record.node && other.session &&
                !m_names.contains(other.session);
     });
     const std::size_t rank = std::min(static_cast<std::size_t>(earlier), callers.size() - 1);
@@ -328,11 +320,9 @@ std::optional<std::string> RequestLedger::callerOf(const trace::Record& record, 
     return callers[rank];
 }
 
-void RequestLedger::onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path,
-                           Answers& out) {
-    const auto connection = m_connections.find(call.connection);
-    if (connection == m_connections.end()) return;
-    if (connection->second.outside) return onOutsideCall(record, call, path);
+void RequestLedger::onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path) {
+    if (!m_index->openConnections().contains(call.connection)) return;
+    if (m_index->connection(call.connection)->outside) return onOutsideCall(record, call, path);
     const auto caller = callerOf(record, call, path);
     if (!caller || !m_clients.contains(*caller)) return;  // a client that shares a lock asks without a command
     std::deque<Asked>& waiting = m_waiting[*caller];
@@ -341,7 +331,7 @@ void RequestLedger::onCall(const trace::Record& record, const trace::ClientCall&
     if (found == waiting.end()) return;  // sent by the client on its own, like setWatches after a reconnect
     // A client's requests arrive in order, so the requests that were sent before `found` were lost on the way.
     for (auto lost = waiting.begin(); lost != found; ++lost)
-        lose(*lost, record.at, out);
+        lose(*lost, record.at);
     found->path = call.path;
     found->request.node = record.node;
     m_history.update(found->number, found->request);
@@ -373,8 +363,8 @@ void RequestLedger::onOutsideCall(const trace::Record& record, const trace::Clie
     m_open[{call.connection, call.xid}] = std::move(asked);
 }
 
-void RequestLedger::onReturn(const trace::Record& record, const trace::ClientReturn& answer,
-                             const trace::Tables& tables, Answers& out) {
+void RequestLedger::onReturn(const trace::Record& record, const trace::ClientReturn& answer) {
+    const trace::Tables& tables = *m_tables;
     const auto open = m_open.find({answer.connection, answer.xid});
     if (open == m_open.end()) return;
     Asked asked = std::move(open->second);
@@ -389,41 +379,21 @@ void RequestLedger::onReturn(const trace::Record& record, const trace::ClientRet
     if (verb == ClientVerb::Get && ok && !asked.outside) {
         const std::string& path = tables.text(asked.path);
         const check::StoreGhost::Versions& kept = m_disks.versions(record.node, path);
-        asked.request.read =
-            kept.empty() ? readResult(path, m_applied.of(record.node), m_committed, tables) : readResult(kept, tables);
+        asked.request.read = kept.empty() ? readResult(path, m_index->applied(record.node), m_committed, tables)
+                                          : readResult(kept, tables);
     }
     if (verb == ClientVerb::Close && ok) m_clients[asked.request.client].to = record.at;
-    finish(std::move(asked), record.at, out);
+    finish(std::move(asked), record.at);
 }
 
-void RequestLedger::onDisconnect(const trace::Record& record, ConnectionId connection, Answers& out) {
-    m_connections.erase(connection);
-    const auto first = m_open.lower_bound({connection, std::numeric_limits<std::int32_t>::min()});
-    auto last = first;
-    while (last != m_open.end() && last->first.first == connection)
-        lose(last++->second, record.at, out);
-    m_open.erase(first, last);
-}
-
-/// A process that is killed tells of no connection that ends with it.
-void RequestLedger::onKilled(const trace::Record& record, Answers& out) {
-    std::erase_if(m_connections, [&](const auto& connection) { return connection.second.node == record.node; });
-    for (auto open = m_open.begin(); open != m_open.end();) {
-        const bool here = open->second.request.node == record.node;
-        if (here) lose(open->second, record.at, out);
-        open = here ? m_open.erase(open) : std::next(open);
-    }
-}
-
-void RequestLedger::lose(Asked& asked, VirtualTime at, Answers& out) {
+void RequestLedger::lose(Asked& asked, VirtualTime at) {
     asked.request.known = false;
-    finish(std::move(asked), at, out);
+    finish(std::move(asked), at);
 }
 
 /// A client says itself that it gave up a request. The trace of the server may have told of the lost connection before.
-void RequestLedger::onGivenUp(const trace::Record& record, const trace::RequestGivenUp& gaveUp,
-                              const std::string& client, Answers& out) {
-    const auto known = m_waiting.find(client);
+void RequestLedger::onGivenUp(const trace::Record& record, const trace::RequestGivenUp& gaveUp) {
+    const auto known = m_waiting.find(m_tables->text(gaveUp.client));
     if (known == m_waiting.end()) return;
     std::deque<Asked>& waiting = known->second;
     const auto asked = std::ranges::find(waiting, gaveUp.request, &Asked::number);
@@ -435,14 +405,14 @@ void RequestLedger::onGivenUp(const trace::Record& record, const trace::RequestG
         asked->request.error = OperationTimeout;
         asked->request.withdrawn = gaveUp.outcome;
     }
-    finish(std::move(*asked), record.at, out);
+    finish(std::move(*asked), record.at);
     waiting.erase(asked);
 }
 
-void RequestLedger::finish(Asked asked, VirtualTime at, Answers& out) {
+void RequestLedger::finish(Asked asked, VirtualTime at) {
     asked.request.at = at;
     m_history.update(asked.number, asked.request);
-    if (!asked.outside) out.push_back(std::move(asked.request));
+    if (!asked.outside) m_answers.push_back(std::move(asked.request));
 }
 
 }  // namespace qs::app

@@ -14,8 +14,7 @@
 #include <vector>
 
 #include "app/model/clients/request_history.h"
-#include "app/model/store/applied_txns.h"
-#include "engine/trace/record/batch.h"
+#include "app/model/state/client_index.h"
 
 namespace qs::app {
 
@@ -41,11 +40,17 @@ struct OwnClient {
 /// The verb of the command that makes such a call; none: a call that a client makes by itself, like setWatches.
 std::optional<command::ClientVerb> verbOf(std::int32_t opcode);
 
-class RequestLedger {
+class RequestLedger final : public Projection {
 public:
-    /// Returns the answers in the batch, in order, without those to outside clients. A request that gets no answer,
-    /// because its connection was lost, is among them with `known` false. Requires: `tables` hold the batch's entries.
-    std::vector<RequestAnswer> observe(const trace::Batch& batch, const trace::Tables& tables);
+    /// Constructs a ledger that stays empty, for views that show no clients. It must not receive records.
+    RequestLedger() = default;
+    /// Requires: `index` receives each record before this projection.
+    RequestLedger(const ClientIndex& index, const trace::Tables& tables) : m_index(&index), m_tables(&tables) {}
+
+    void apply(const trace::Record& record) override;
+    /// Returns the requests of own clients that the last record completed. If a request lost its connection before the
+    /// response, its `known` is false.
+    const std::vector<RequestAnswer>& answers() const { return m_answers; }
     /// Whether a command in the trace has started this client.
     bool hasStarted(const std::string& client) const { return m_clients.contains(client); }
     /// All clients that commands have started, by name.
@@ -72,7 +77,6 @@ private:
         trace::TextRef path = {};  ///< path of the call, with the client's chroot
         bool outside = false;
     };
-    using Answers = std::vector<RequestAnswer>;
 
     void onNamed(const trace::Record& record, const command::NameClient& named);
     void nameOutside(SessionId session, const std::string& name);
@@ -86,30 +90,17 @@ private:
     /// can return to an earlier one, and else the one that started earlier.
     std::pair<bool, std::uint64_t> rankOf(const std::string& client) const;
     void onCommand(const trace::Record& record, const std::string& text);
-    void onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path, Answers& out);
+    void onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);
     void onOutsideCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);
-    void onReturn(const trace::Record& record, const trace::ClientReturn& answer, const trace::Tables& tables,
-                  Answers& out);
-    void onDisconnect(const trace::Record& record, ConnectionId connection, Answers& out);
-    void onKilled(const trace::Record& record, Answers& out);
-    void onGivenUp(const trace::Record& record, const trace::RequestGivenUp& gaveUp, const std::string& client,
-                   Answers& out);
-    void onTree(const trace::Record& record, const trace::Tables& tables);
-    void lose(Asked& asked, VirtualTime at, Answers& out);
-    void finish(Asked asked, VirtualTime at, Answers& out);
+    void onReturn(const trace::Record& record, const trace::ClientReturn& answer);
+    void onGivenUp(const trace::Record& record, const trace::RequestGivenUp& gaveUp);
+    void lose(Asked& asked, VirtualTime at);
+    void finish(Asked asked, VirtualTime at);
     std::optional<std::string> callerOf(const trace::Record& record, const trace::ClientCall& call,
                                         const std::string& path);
     std::vector<std::string> possibleCallers(const trace::Record& record, const trace::ClientCall& call,
                                              const std::string& path) const;
     bool fits(const Asked& asked, const trace::ClientCall& call, const std::string& path) const;
-
-    struct Connection {
-        NodeId node;
-        bool outside = false;
-        SessionId session;    ///< none: the handshake has not ended yet
-        std::string name;     ///< name that a command gave to the outside client before; empty: none
-        bool isOver = false;  ///< the session has expired: the client has left, and the node does not know it yet
-    };
 
     struct Renaming {
         std::uint64_t seq = 0;  ///< the record of the command
@@ -117,22 +108,24 @@ private:
         std::string to;
     };
 
-    std::map<ConnectionId, Connection> m_connections;
-    std::vector<Renaming> m_renamings;           ///< in order
-    std::map<SessionId, std::string> m_names;    ///< names that a call has shown
-    std::map<SessionId, std::string> m_guesses;  ///< names of sessions without a call
-    std::set<std::string> m_hadSession;          ///< all names that have been in m_names
+    const ClientIndex* m_index = nullptr;
+    const trace::Tables* m_tables = nullptr;
+    std::vector<RequestAnswer> m_answers;
+    std::map<ConnectionId, std::string> m_connectionNames;  ///< Names of external clients that have no session yet.
+    std::vector<Renaming> m_renamings;                      ///< in order
+    std::map<SessionId, std::string> m_names;               ///< names that a call has shown
+    std::map<SessionId, std::string> m_guesses;             ///< names of sessions without a call
+    std::set<std::string> m_hadSession;                     ///< all names that have been in m_names
     std::map<SessionId, std::string> m_outsideNames;
     std::map<std::string, int> m_earlier;      ///< number of sessions that had the name before
     std::map<std::string, SessionId> m_named;  ///< sessions that have not ended, by the names that commands gave them
     std::map<std::string, OwnClient> m_clients;
     std::map<std::string, std::deque<Asked>> m_waiting;  ///< requests that no server has received yet, by client's name
-    std::map<std::pair<ConnectionId, std::int32_t>, Asked> m_open;  ///< requests received by a server and not answered
+    std::map<RequestKey, Asked> m_open;                  ///< requests received by a server and not answered
     RequestHistory m_history;
     std::uint64_t m_outsideAsked = 0;  ///< number of requests of outside clients so far
-    AppliedTxns m_applied;
-    check::StoreGhost m_disks;  ///< those of an AP store; empty for other protocols
-    trace::TxnRef m_committed;  ///< newest committed transaction
+    check::StoreGhost m_disks;         ///< those of an AP store; empty for other protocols
+    trace::TxnRef m_committed;         ///< newest committed transaction
 };
 
 }  // namespace qs::app

@@ -31,9 +31,10 @@ void Bucket::merge(const Bucket& later) {
 }
 
 Activity::Activity(const Membership& membership, const trace::Tables& tables, const IntervalIndex& intervals,
-                   const Picture& before)
+                   const ClientIndex& clients, const Picture& before)
     : m_tables(tables),
       m_intervals(intervals),
+      m_clients(clients),
       m_before(before),
       m_nodes(membership.all().nodes()),
       m_applied(m_nodes.size()),
@@ -50,7 +51,11 @@ void Activity::apply(const trace::Record& r) {
     applyToBands(r);
     applyToQueues(r);
     applyToLags(r);
-    if (const auto answered = m_unanswered.fold(r)) grown(r.at).writes.add((r.at - answered->calledAt).us);
+    const auto* answer = trace::as<trace::ClientReturn>(r);
+    if (!answer) return;
+    const auto request = m_clients.pending().find({answer->connection, answer->xid});
+    if (request != m_clients.pending().end() && request->second.isWrite)
+        grown(r.at).writes.add((r.at - request->second.receivedAt).us);
 }
 
 void Activity::applyToBands(const trace::Record& r) {

@@ -8,9 +8,9 @@
 
 #include "app/model/history/band_list.h"
 #include "app/model/history/latency_histogram.h"
+#include "app/model/state/client_index.h"
 #include "app/model/state/interval_index.h"
 #include "app/model/state/picture.h"
-#include "app/model/state/unanswered_writes.h"
 #include "app/model/store/history_places.h"
 
 namespace qs::app {
@@ -43,9 +43,10 @@ struct Bucket {
 
 class Activity final : public Projection {
 public:
-    /// Requires: `intervals` receives each record before this projection, and `before` receives it afterwards.
+    /// Requires: `intervals` receives each record before this projection, and `clients` and `before` receive it
+    /// afterwards.
     Activity(const Membership& membership, const trace::Tables& tables, const IntervalIndex& intervals,
-             const Picture& before);
+             const ClientIndex& clients, const Picture& before);
 
     void apply(const trace::Record& r) override;
     /// Extends the activity up to `moment`, without further records.
@@ -79,12 +80,12 @@ private:
 
     const trace::Tables& m_tables;
     const IntervalIndex& m_intervals;
+    const ClientIndex& m_clients;
     const Picture& m_before;
     std::vector<NodeId> m_nodes;
     std::map<NodeId, std::size_t> m_indexOf;
     BandList<FaultKind> m_faults;
     BandList<Service> m_outages;
-    UnansweredWrites m_unanswered;
     HistoryPlaces m_places;
     std::vector<HistoryPlace> m_applied;  ///< last transaction applied by each node, in the order of m_nodes
     HistoryPlace m_decided;               ///< last transaction that a leader has committed

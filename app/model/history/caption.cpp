@@ -248,7 +248,7 @@ private:
         const bool ordered =
             m_context.records.contains(cause) && trace::as<trace::CommandIssued>(m_context.records.at(cause));
         if (ordered) out->silence = Silence::Ordered;
-        const SessionPlaces::Place* place = m_context.places.of(session);
+        const SessionState* place = m_context.clients.session(session);
         if (!place) return out;
         out->about = place->node;
         if (ordered) return out;
@@ -283,13 +283,13 @@ private:
         std::optional<Caption> out = plain(kind);
         out->was = m_before.node(m_r.node).zab.role;
         out->open = m_before.zab().undecidedOf(m_r.node);
-        out->unanswered = m_context.unanswered.at(m_r.node);
+        out->unanswered = m_context.clients.pendingWritesAt(m_r.node);
         return out;
     }
 
     std::optional<Caption> opened(const trace::SessionOpened& e) const {
         if (!e.resumed) return none();
-        const SessionPlaces::Place* place = m_context.places.of(e.session);
+        const SessionState* place = m_context.clients.session(e.session);
         const bool stayed = place && place->node == m_r.node;
         if (stayed && place->unanswered == 0) return none();
         std::optional<Caption> out = ofClient(CaptionKind::SessionMoved, e.session);
@@ -352,7 +352,7 @@ private:
 
     std::optional<Caption> disconnected(const trace::ClientDisconnected& e) const {
         std::optional<Caption> out = plain(CaptionKind::AnswersLost);
-        out->unanswered = m_context.unanswered.of(e.connection);
+        out->unanswered = m_context.clients.pendingWritesOf(e.connection);
         if (out->unanswered > 0) return out;
         const trace::CommandIssued* deed = this->deed();
         const std::string text = deed ? m_context.records.tables().text(deed->text) : std::string();
@@ -473,7 +473,7 @@ private:
         const tree::Txn& txn = *m_context.records.tables().txn(e.txn);
         const bool closed = std::holds_alternative<tree::CloseSessionTxn>(txn.body);
         if (!closed && isOfRecipe(e.txn)) return none();
-        const SessionPlaces::Place* place = m_context.places.of(txn.session);
+        const SessionState* place = m_context.clients.session(txn.session);
         std::optional<Caption> out = closed && place && place->expired
                                          ? expired(CaptionKind::SessionClosed, txn.session, place->endedBy)
                                          : plain(closed ? CaptionKind::SessionClosed : CaptionKind::Committed);
@@ -490,7 +490,7 @@ private:
 
     /// Whether a client of this program asked for the transaction.
     bool isOwn(trace::TxnRef txn) const {
-        const SessionPlaces::Place* place = m_context.places.of(m_context.records.tables().txn(txn)->session);
+        const SessionState* place = m_context.clients.session(m_context.records.tables().txn(txn)->session);
         return place && place->own;
     }
 

@@ -6,9 +6,8 @@
 #include <set>
 #include <vector>
 
+#include "app/model/state/client_index.h"
 #include "app/model/state/picture.h"
-#include "app/model/state/session_places.h"
-#include "app/model/state/unanswered_writes.h"
 #include "app/model/state/undecided_proposals.h"
 #include "app/model/store/record_store.h"
 
@@ -136,8 +135,7 @@ struct CaptionContext {
     const Membership& membership;
     const RecordStore& records;           ///< all records up to the one that gets the caption; may hold later ones
     const UndecidedProposals& undecided;  ///< the undecided proposals before the record
-    const UnansweredWrites& unanswered;   ///< the unanswered writes before the record
-    const SessionPlaces& places;          ///< the places of the sessions before the record
+    const ClientIndex& clients;           ///< The sessions and pending requests before the record.
 };
 
 /// The caption for a record; none: the record is not notable.

@@ -170,12 +170,9 @@ bool CaptionLog::isNews(const Caption& caption) const {
 }
 
 void CaptionLog::apply(const trace::Record& r) {
-    std::optional<Caption> found =
-        captionOf(r, {m_before, m_membership, m_records, m_undecided, m_unanswered, m_places});
+    std::optional<Caption> found = captionOf(r, {m_before, m_membership, m_records, m_undecided, m_clients});
     const bool tells = found && isNews(*found);
-    m_places.fold(r, m_before, m_unanswered, m_records.tables());
     m_undecided.apply(r);
-    m_unanswered.fold(r);
     const auto* issued = trace::as<trace::CommandIssued>(r);
     const bool users = issued && issued->source == trace::CommandSource::User;
     if (users || (issued && issued->source == trace::CommandSource::Scenario)) m_deeds.push_back({r.seq, users});

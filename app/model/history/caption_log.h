@@ -13,9 +13,10 @@ namespace qs::app {
 
 class CaptionLog final : public Projection {
 public:
-    /// Requires: `before` receives each record after this projection.
-    CaptionLog(const Membership& membership, const RecordStore& records, const Picture& before)
-        : m_membership(membership), m_records(records), m_before(before) {}
+    /// Requires: `clients` and `before` receive each record after this projection.
+    CaptionLog(const Membership& membership, const RecordStore& records, const ClientIndex& clients,
+               const Picture& before)
+        : m_membership(membership), m_records(records), m_clients(clients), m_before(before) {}
 
     void apply(const trace::Record& r) override;
     /// Drops the captions whose newest record precedes `seq`.
@@ -59,14 +60,13 @@ private:
 
     Membership m_membership;
     const RecordStore& m_records;
+    const ClientIndex& m_clients;
     const Picture& m_before;
     std::deque<Caption> m_captions;
     std::vector<trace::Saying> m_sayings;
     VirtualTime m_lastProposal = VirtualTime::ofMs(-1'000'000);
     std::uint64_t m_lastDiskEnd = 0;  ///< seq of the last DiskFailed record; 0: none
     UndecidedProposals m_undecided;
-    UnansweredWrites m_unanswered;
-    SessionPlaces m_places;
     struct Deed {
         std::uint64_t seq = 0;  ///< the record of the command
         bool users = false;     ///< the user's command, not the scenario's

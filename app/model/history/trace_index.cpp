@@ -20,8 +20,9 @@ TraceIndex::TraceIndex(const trace::Setting& setting, QObject* parent)
       m_live(setting, tables(), m_histories),
       m_keyframes{m_live},
       m_intervals(m_records, setting.membership),
-      m_activity(setting.membership, tables(), m_intervals, m_live),
-      m_captions(setting.membership, m_records, m_live) {}
+      m_clients(tables()),
+      m_activity(setting.membership, tables(), m_intervals, m_clients, m_live),
+      m_captions(setting.membership, m_records, m_clients, m_live) {}
 
 void TraceIndex::take(const trace::Batch& batch) {
     m_records.append(batch);

@@ -10,6 +10,7 @@
 
 #include "app/model/history/activity.h"
 #include "app/model/history/caption_log.h"
+#include "app/model/state/client_index.h"
 #include "app/model/state/interval_index.h"
 #include "app/model/state/picture.h"
 #include "app/model/store/record_store.h"
@@ -21,6 +22,9 @@ class TraceIndex : public QObject {
 public:
     explicit TraceIndex(const trace::Setting& setting, QObject* parent = nullptr);
 
+    /// Applies all further records to `projection`, each after the projections of this index have received it.
+    /// Requires: `projection` exists whenever take() is called.
+    void attach(Projection& projection) { m_projections.push_back(&projection); }
     /// Takes in a batch. If the window shows a moment of the past, it stays there. To be followed by tell().
     void take(const trace::Batch& batch);
     /// Emits updated().
@@ -67,6 +71,7 @@ public:
     const std::vector<trace::CheckStatus>& checks() const { return m_checks; }
     const std::vector<trace::Finding>& findings() const { return m_findings; }
     const IntervalIndex& intervals() const { return m_intervals; }
+    const ClientIndex& clientIndex() const { return m_clients; }
     const Activity& activity() const { return m_activity; }
     const CaptionLog& captions() const { return m_captions; }
 
@@ -87,11 +92,12 @@ private:
     std::deque<Picture> m_keyframes;  ///< Copies of earlier states, ordered by seq().
     std::optional<Picture> m_past;
     IntervalIndex m_intervals;
+    ClientIndex m_clients;
     Activity m_activity;
     CaptionLog m_captions;
     /// The projections in the order in which they receive a record. A projection sees those before it in the state
     /// after the record, and those after it in the state before the record.
-    std::vector<Projection*> m_projections{&m_intervals, &m_activity, &m_captions, &m_live};
+    std::vector<Projection*> m_projections{&m_intervals, &m_activity, &m_captions, &m_clients, &m_live};
     std::vector<trace::CheckStatus> m_checks;
     std::vector<trace::Finding> m_findings;
 };

@@ -29,7 +29,7 @@ std::vector<Belief> beliefsAbout(const std::string& path, tree::WatchKind kind, 
                                  const ClientFacts& clients) {
     std::vector<Belief> out;
     for (const SessionId session : sessionsNow(index)) {
-        const auto readings = clients.sessions.readings(session, path, kind, index.now(), index.tables());
+        const auto readings = clients.sessions.readings(session, path, kind, index.now());
         if (readings.empty()) continue;
         const RecipeClient* own = index.shown().recipes().clientOf(session);
         if (own && own->state == trace::ClientState::Dead) continue;

@@ -44,7 +44,7 @@ std::vector<Found> contendersIn(const tree::Tree& tree, const std::string& path)
 
 /// Counts the events of the last znode that went from the lock. Looks at the newest events alone, as each client has
 /// few.
-int toldOf(const std::string& path, const TraceIndex& index, const SessionLedger& ledger) {
+int toldOf(const std::string& path, const TraceIndex& index, const ClientIndex& ledger) {
     constexpr VirtualTime ShownFor = VirtualTime::ofMs(15'000);
     constexpr std::ptrdiff_t MostEvents = 1000;
     const std::vector<WatchEvent>& fired = ledger.fired();
@@ -65,7 +65,7 @@ int toldOf(const std::string& path, const TraceIndex& index, const SessionLedger
 
 /// Finds the place that the client at `place` watches, and notes whether the end of the first place wakes it.
 void findWatch(LockPicture& picture, std::size_t place, const std::map<std::string_view, std::size_t>& places,
-               const TraceIndex& index, const SessionLedger& ledger) {
+               const TraceIndex& index, const ClientIndex& ledger) {
     const VirtualTime now = index.now();
     LockPlace& own = picture.queue[place];
     const ConnectionSpan* span = ledger.connectionOf(own.session, now);

@@ -12,12 +12,14 @@
 namespace qs::app {
 
 struct Run {
-    explicit Run(const trace::Setting& setting) : index(setting), log(index.records()) { log.setClients(clients); }
+    explicit Run(const trace::Setting& setting) : index(setting), log(index.records()), clients(index) {
+        log.setClients(clients);
+    }
 
     void append(const trace::Batch& batch) {
         const std::uint64_t before = index.records().size();
         index.take(batch);
-        clients.observe(batch, index.tables());
+        clients.finishBatch();
         log.follow();
         state.selectClient(clients.requests.presentName(state.selectedClient(), before));
         index.tell();  // last, so that views find the clients as they stand after the batch

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "app/model/clients/session_ledger.h"
+#include "app/model/state/client_index.h"
 #include "app/ui/widgets/table_model.h"
 
 namespace qs::app {

@@ -1,4 +1,4 @@
-// Two tables over SessionLedger: the watches that clients hold on a znode, and the watches that have fired.
+// Two tables over ClientIndex: the watches that clients hold on a znode, and the watches that have fired.
 #pragma once
 
 #include <string>

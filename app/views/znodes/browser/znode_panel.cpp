@@ -574,7 +574,7 @@ void ZnodePanel::takeAnswer(const RequestAnswer& answer) {
     emit said(refused ? tr("Refused, %1: %2").arg(what, why) : tr("Unknown, %1: %2").arg(what, why));
 }
 
-/// Reports the watches of the window's own client that have fired: those in SessionLedger::fired() from index `before`
+/// Reports the watches of the window's own client that have fired: those in ClientIndex::fired() from index `before`
 /// on. Those of an earlier window are no news.
 void ZnodePanel::sayFired(std::size_t before) {
     if (!m_client.hasAsked()) return;

@@ -2,7 +2,7 @@
 // session.
 #include <QTest>
 
-#include "app/model/clients/request_ledger.h"
+#include "app/model/clients/client_facts.h"
 #include "tests/support/small_ensemble.h"
 
 namespace tst_request_ledger {
@@ -14,14 +14,14 @@ namespace {
 
 struct Bench {
     test::SmallEnsemble ensemble;
-    RequestLedger ledger;
+    ClientFacts clients{ensemble.index};
+    const RequestLedger& ledger = clients.requests;
     std::vector<RequestAnswer> answers;
 
     Bench() {
-        ensemble.observer = [this](const trace::Batch& batch) {
-            for (const RequestAnswer& answer : ledger.observe(batch, ensemble.index.tables()))
-                answers.push_back(answer);
-        };
+        ensemble.observer = [this](const trace::Batch&) { clients.finishBatch(); };
+        QObject::connect(&clients, &ClientFacts::answered,
+                         [this](const RequestAnswer& each) { answers.push_back(each); });
     }
     void run(const std::string& text) {
         ensemble.run(text);

@@ -18,11 +18,11 @@ namespace {
 /// A lock whose znodes belong to clients of other programs.
 struct Bench {
     test::SmallEnsemble ensemble;
-    ClientFacts clients;
+    ClientFacts clients{ensemble.index};
     std::uint32_t connections = 900;
 
     Bench() {
-        ensemble.observer = [this](const trace::Batch& batch) { clients.observe(batch, ensemble.index.tables()); };
+        ensemble.observer = [this](const trace::Batch&) { clients.finishBatch(); };
         ensemble.create("/lock");
     }
     /// A client joins the queue with a znode of that name, and has the name `who`, if that is not empty.

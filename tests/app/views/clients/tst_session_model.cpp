@@ -17,12 +17,12 @@ namespace {
 
 struct Bench {
     test::SmallEnsemble ensemble;
-    ClientFacts facts;
+    ClientFacts facts{ensemble.index};
     SessionModel model{ensemble.index, facts};
     QAbstractItemModelTester tester{&model, QAbstractItemModelTester::FailureReportingMode::QtTest};
 
     Bench() {
-        ensemble.observer = [this](const trace::Batch& batch) { facts.observe(batch, ensemble.index.tables()); };
+        ensemble.observer = [this](const trace::Batch&) { facts.finishBatch(); };
     }
     void refresh() {
         ensemble.flush();

@@ -238,13 +238,12 @@ private slots:
     /// The picture shows where the button Write writes, before the first request and after it.
     void theClientOfTheWindowHasAPencil() {
         LabBench bench(3);
-        RequestLedger ledger;
+        RequestLedger ledger(bench.index.clientIndex(), bench.index.tables());
+        bench.index.attach(ledger);
         for (const char* order : {"client ben at 2", "client window at 1,3", "client window: create /a"}) {
             QVERIFY(bench.lab.execute(command::parse(order).value(), trace::CommandSource::User).ok());
             bench.lab.runUntil(bench.lab.now() + VirtualTime::ofMs(10'000));  // by then its card has folded
-            const trace::Batch batch = bench.lab.takeBatch();
-            bench.index.append(batch);
-            ledger.observe(batch, bench.index.tables());
+            bench.observe();
             const NodeId node = nodeOf("window", bench.index.shown(), ledger);
             QCOMPARE(bool(node), order != std::string_view("client ben at 2"));
             for (const NodeItem& item : sceneOf(bench.index, bench.view, {}, ledger).nodes)
@@ -262,7 +261,8 @@ private slots:
     void aClientIsShownWhateverItsSideCanDo() {
         QFETCH(const int, at);
         LabBench bench(3);
-        RequestLedger ledger;
+        RequestLedger ledger(bench.index.clientIndex(), bench.index.tables());
+        bench.index.attach(ledger);
         TopologyCanvas canvas(bench.index, bench.view, bench);
         canvas.setRequests(ledger);
         canvas.resize(1204, 456);
@@ -274,10 +274,7 @@ private slots:
         };
         const auto pass = [&](int millis) {
             bench.lab.runUntil(bench.lab.now() + VirtualTime::ofMs(millis));
-            const trace::Batch batch = bench.lab.takeBatch();
-            bench.index.take(batch);
-            ledger.observe(batch, bench.index.tables());
-            bench.index.tell();
+            bench.observe();
             canvas.grab();
         };
         const auto isShown = [&canvas] {

@@ -37,14 +37,14 @@ namespace {
 struct Bench {
     test::SmallEnsemble e;
     ViewState state;
-    ClientFacts clients;
+    ClientFacts clients{e.index};
     ZnodePanel panel{e.index, state, clients, e};
     QSignalSpy said{&panel, &ZnodePanel::said};
     QTreeView* tree = find<QTreeView>("znodeTree");
     QTabWidget* details = find<QTabWidget>("znodeDetails");
 
     Bench() {
-        e.observer = [this](const trace::Batch& batch) { clients.observe(batch, e.index.tables()); };
+        e.observer = [this](const trace::Batch&) { clients.finishBatch(); };
         panel.resize(300, 760);
         panel.show();
         panel.activateWindow();

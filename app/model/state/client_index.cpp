@@ -1,8 +1,9 @@
-#include "app/model/clients/session_ledger.h"
+#include "app/model/state/client_index.h"
 
 #include <algorithm>
 
 #include "engine/base/phrases.h"
+#include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::app {
 
@@ -29,57 +30,83 @@ std::optional<tree::WatcherType> WatchSpan::at(VirtualTime t) const {
     return std::nullopt;
 }
 
-void SessionLedger::observe(const trace::Batch& batch, const trace::Tables& tables) {
-    for (const trace::Record& record : batch.records) {
-        m_applied.fold(record);
-        onNode(record);
-        onSession(record, tables);
-        onWatch(record, tables);
-    }
+void ClientIndex::apply(const trace::Record& record) {
+    if (const auto* done = trace::as<trace::Applied>(record)) m_applied[record.node] = done->txn;
+    if (const auto* reset = trace::as<trace::TreeReset>(record)) m_applied[record.node] = reset->txn;
+    if (const auto* serving = trace::as<trace::ServingStarted>(record)) m_applied[record.node] = serving->txn;
+    onSession(record);  // Counts the pending writes of a closing connection before onRequest() aborts them.
+    onRequest(record);
+    onWatch(record);
 }
 
-void SessionLedger::close(ConnectionSpan& span, VirtualTime at) {
-    if (!span.to.isNever()) return;
+void ClientIndex::close(ConnectionSpan& span, VirtualTime at) {
+    if (m_open.erase(span.id) == 0) return;
     span.to = at;
     for (WatchSpan& watch : span.watches) {
         watch.dataTo = std::min(watch.dataTo, at);
         watch.childTo = std::min(watch.childTo, at);
     }
+    const auto state = m_sessions.find(span.session);
+    if (state != m_sessions.end() && state->second.own) state->second.unanswered = pendingWritesOf(span.id);
 }
 
-void SessionLedger::onNode(const trace::Record& record) {
-    if (trace::as<trace::NodeKilled>(record)) {
-        for (auto& [id, span] : m_connections) {
-            if (span.node == record.node) close(span, record.at);
-        }
-    }
-}
-
-void SessionLedger::onSession(const trace::Record& record, const trace::Tables& tables) {
+void ClientIndex::onSession(const trace::Record& record) {
     if (const auto* connected = trace::as<trace::ClientConnected>(record)) {
         m_connections[connected->connection] = {record.node, connected->outside,   {}, record.at, VirtualTime::never(),
                                                 {},          connected->connection};
+        m_open.insert(connected->connection);
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         const auto span = m_connections.find(opened->connection);
+        m_sessions[opened->session] = {record.node, span != m_connections.end() && !span->second.outside};
         if (span == m_connections.end()) return;
         span->second.session = opened->session;
         m_bySession[opened->session].push_back(opened->connection);
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
         const auto span = m_connections.find(gone->connection);
         if (span == m_connections.end()) return;
-        span->second.isLeft = tables.said(gone->reason).phrase == Phrase::ClientClosed;
+        span->second.isLeft = m_tables.said(gone->reason).phrase == Phrase::ClientClosed;
         close(span->second, record.at);
+    } else if (trace::as<trace::NodeKilled>(record)) {
+        // A killed process does not report the connections that end with it.
+        for (const ConnectionId id : std::set(m_open))
+            if (ConnectionSpan& span = m_connections.at(id); span.node == record.node) close(span, record.at);
     } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
         m_expired.emplace(expired->session, record.at);
+        for (const ConnectionId id : m_bySession[expired->session])
+            m_connections.at(id).hasExpired = true;
+        const auto state = m_sessions.find(expired->session);
+        if (state == m_sessions.end()) return;
+        state->second.expired = true;
+        state->second.endedBy = record.cause;
+    } else if (const auto* committed = trace::as<trace::Committed>(record)) {
+        const tree::Txn& txn = *m_tables.txn(committed->txn);
+        if (std::holds_alternative<tree::CloseSessionTxn>(txn.body)) m_sessions.erase(txn.session);
     }
 }
 
-void SessionLedger::onWatch(const trace::Record& record, const trace::Tables& tables) {
+void ClientIndex::onRequest(const trace::Record& record) {
+    m_aborted.clear();
+    const auto* gone = trace::as<trace::ClientDisconnected>(record);
+    if (const auto* call = trace::as<trace::ClientCall>(record)) {
+        const bool closes = call->opcode == static_cast<std::int32_t>(codec::Opcode::CloseSession);
+        m_pending[{call->connection, call->xid}] = {record.node, record.at,
+                                                    codec::isWriteOpcode(call->opcode) && !closes};
+    } else if (const auto* answer = trace::as<trace::ClientReturn>(record)) {
+        m_pending.erase({answer->connection, answer->xid});
+    } else if (gone || trace::as<trace::NodeKilled>(record)) {
+        for (const auto& [key, request] : m_pending)
+            if (gone ? key.first == gone->connection : request.node == record.node) m_aborted.push_back(key);
+        for (const RequestKey& key : m_aborted)
+            m_pending.erase(key);
+    }
+}
+
+void ClientIndex::onWatch(const trace::Record& record) {
     // Takes the watches on `path` out of the data table if `data`, and out of the child table if `child`. `onceOnly`:
     // persistent watches stay. A long trace may name one path with several references.
     const auto end = [&](ConnectionSpan& span, bool data, bool child, bool onceOnly, trace::TextRef path) {
         for (WatchSpan& watch : span.watches) {
-            const bool isThere = watch.path == path || tables.text(watch.path) == tables.text(path);
+            const bool isThere = watch.path == path || m_tables.text(watch.path) == m_tables.text(path);
             if (!isThere || (onceOnly && stays(watch.kind))) continue;
             if (data) watch.dataTo = std::min(watch.dataTo, record.at);
             if (child) watch.childTo = std::min(watch.childTo, record.at);
@@ -92,7 +119,7 @@ void SessionLedger::onWatch(const trace::Record& record, const trace::Tables& ta
         const bool child = inChildTable(set->kind);
         end(span->second, data, child, false, set->path);
         const VirtualTime open = VirtualTime::never();
-        span->second.watches.push_back({set->kind, set->path, record.seq, m_applied.of(record.node), record.at,
+        span->second.watches.push_back({set->kind, set->path, record.seq, applied(record.node), record.at,
                                         data ? open : record.at, child ? open : record.at});
     } else if (const auto* removed = trace::as<trace::WatchRemoved>(record)) {
         const auto span = m_connections.find(removed->connection);
@@ -111,12 +138,32 @@ void SessionLedger::onWatch(const trace::Record& record, const trace::Tables& ta
     }
 }
 
-const ConnectionSpan* SessionLedger::connection(ConnectionId id) const {
+const SessionState* ClientIndex::session(SessionId id) const {
+    const auto it = m_sessions.find(id);
+    return it == m_sessions.end() ? nullptr : &it->second;
+}
+
+int ClientIndex::pendingWritesOf(ConnectionId connection) const {
+    const auto counts = [&](const auto& each) { return each.second.isWrite && each.first.first == connection; };
+    return static_cast<int>(std::ranges::count_if(m_pending, counts));
+}
+
+int ClientIndex::pendingWritesAt(NodeId node) const {
+    const auto counts = [&](const auto& each) { return each.second.isWrite && each.second.node == node; };
+    return static_cast<int>(std::ranges::count_if(m_pending, counts));
+}
+
+trace::TxnRef ClientIndex::applied(NodeId node) const {
+    const auto it = m_applied.find(node);
+    return it == m_applied.end() ? trace::TxnRef() : it->second;
+}
+
+const ConnectionSpan* ClientIndex::connection(ConnectionId id) const {
     const auto it = m_connections.find(id);
     return it == m_connections.end() ? nullptr : &it->second;
 }
 
-const ConnectionSpan* SessionLedger::connectionOf(SessionId session, VirtualTime t) const {
+const ConnectionSpan* ClientIndex::connectionOf(SessionId session, VirtualTime t) const {
     const auto it = m_bySession.find(session);
     if (it == m_bySession.end()) return nullptr;
     const ConnectionSpan* closed = nullptr;
@@ -128,7 +175,7 @@ const ConnectionSpan* SessionLedger::connectionOf(SessionId session, VirtualTime
     return closed;
 }
 
-VirtualTime SessionLedger::closedLast(SessionId session, VirtualTime t) const {
+VirtualTime ClientIndex::closedLast(SessionId session, VirtualTime t) const {
     VirtualTime out;
     const auto it = m_bySession.find(session);
     if (it == m_bySession.end()) return out;
@@ -137,8 +184,8 @@ VirtualTime SessionLedger::closedLast(SessionId session, VirtualTime t) const {
     return out;
 }
 
-std::vector<trace::TxnRef> SessionLedger::readings(SessionId session, const std::string& path, tree::WatchKind kind,
-                                                   VirtualTime t, const trace::Tables& tables) const {
+std::vector<trace::TxnRef> ClientIndex::readings(SessionId session, const std::string& path, tree::WatchKind kind,
+                                                 VirtualTime t) const {
     constexpr std::ptrdiff_t NewestConnections = 8;
     constexpr std::ptrdiff_t NewestWatches = 32;
     std::vector<trace::TxnRef> out;
@@ -149,12 +196,13 @@ std::vector<trace::TxnRef> SessionLedger::readings(SessionId session, const std:
         const std::vector<WatchSpan>& watches = m_connections.at(*id).watches;
         const auto last = std::min(NewestWatches, std::ssize(watches));
         for (auto watch = watches.rbegin(); watch != watches.rbegin() + last; ++watch)
-            if (watch->kind == kind && watch->from <= t && tables.text(watch->path) == path) out.push_back(watch->seen);
+            if (watch->kind == kind && watch->from <= t && m_tables.text(watch->path) == path)
+                out.push_back(watch->seen);
     }
     return out;
 }
 
-VirtualTime SessionLedger::expiredAt(SessionId session) const {
+VirtualTime ClientIndex::expiredAt(SessionId session) const {
     const auto it = m_expired.find(session);
     return it == m_expired.end() ? VirtualTime::never() : it->second;
 }

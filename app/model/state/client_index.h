@@ -1,15 +1,16 @@
-// Ledger of all sessions, their connections and their watches over the whole run, folded from the trace records. Each
-// connection and each watch has its beginning and its end, so the ledger can tell which existed at any moment. The
-// trace holds no pings of clients, so the ledger does not know when a session was last renewed.
+// The connections, sessions, watches and pending requests of all clients. Connections and watches keep their start and
+// end times, so they can be queried for any moment. The trace contains no client pings, so the index does not know when
+// a session was last renewed.
 #pragma once
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
-#include "app/model/store/applied_txns.h"
-#include "engine/trace/record/batch.h"
+#include "app/model/store/projection.h"
+#include "engine/trace/record/tables.h"
 
 namespace qs::app {
 
@@ -36,6 +37,8 @@ struct ConnectionSpan {
     std::vector<WatchSpan> watches;
     ConnectionId id;
     bool isLeft = false;  ///< the client has closed it, and not the node
+    /// The session expired after this connection had joined it. The node may not have closed the connection yet.
+    bool hasExpired = false;
     bool at(VirtualTime t) const { return from <= t && t < to; }
 };
 
@@ -48,10 +51,45 @@ struct WatchEvent {
     trace::TextRef path;
 };
 
-class SessionLedger {
+/// The state of a session since it was last opened or resumed.
+struct SessionState {
+    NodeId node;
+    bool own = false;           ///< The client belongs to this program.
+    int unanswered = 0;         ///< The number of writes that were pending when an own client lost its connection.
+    bool expired = false;       ///< A leader has expired the session.
+    std::uint64_t endedBy = 0;  ///< The record that caused the expiry, or 0 if it is unknown.
+};
+
+/// Identifies a request by its connection and xid.
+using RequestKey = std::pair<ConnectionId, std::int32_t>;
+
+/// A request that a node has received and not answered.
+struct PendingRequest {
+    NodeId node;
+    VirtualTime receivedAt;
+    bool isWrite = false;  ///< The request changes znodes. Closing a session does not count.
+};
+
+class ClientIndex final : public Projection {
 public:
-    /// `tables`: those of the whole run, up to the end of the batch.
-    void observe(const trace::Batch& batch, const trace::Tables& tables);
+    explicit ClientIndex(const trace::Tables& tables) : m_tables(tables) {}
+
+    void apply(const trace::Record& record) override;
+
+    // The state after the last applied record.
+
+    const std::set<ConnectionId>& openConnections() const { return m_open; }
+    /// Returns null if no node has served the session, or if its closing transaction is committed.
+    const SessionState* session(SessionId id) const;
+    const std::map<RequestKey, PendingRequest>& pending() const { return m_pending; }
+    int pendingWritesOf(ConnectionId connection) const;
+    int pendingWritesAt(NodeId node) const;
+    /// Returns the requests that were pending until the last record closed their connection or killed their node.
+    const std::vector<RequestKey>& aborted() const { return m_aborted; }
+    /// Returns the last transaction that the node has applied, or TxnRef 0 if there is none.
+    trace::TxnRef applied(NodeId node) const;
+
+    // The history of the run.
 
     /// The connection with that id; null: there is none.
     const ConnectionSpan* connection(ConnectionId id) const;
@@ -63,8 +101,8 @@ public:
     VirtualTime closedLast(SessionId session, VirtualTime t) const;
     /// For each watch of that kind that the session has set on `path` up to `t`, the last transaction that the server
     /// had applied, newest first. Looks at the newest connections and watches alone.
-    std::vector<trace::TxnRef> readings(SessionId session, const std::string& path, tree::WatchKind kind, VirtualTime t,
-                                        const trace::Tables& tables) const;
+    std::vector<trace::TxnRef> readings(SessionId session, const std::string& path, tree::WatchKind kind,
+                                        VirtualTime t) const;
     /// The time at which a leader first found the session silent for longer than its timeout; never(): none has so far.
     VirtualTime expiredAt(SessionId session) const;
     /// All sessions that have expired so far, with their expiredAt().
@@ -74,14 +112,19 @@ public:
 
 private:
     void close(ConnectionSpan& span, VirtualTime at);
-    void onNode(const trace::Record& record);
-    void onSession(const trace::Record& record, const trace::Tables& tables);
-    void onWatch(const trace::Record& record, const trace::Tables& tables);
+    void onRequest(const trace::Record& record);
+    void onSession(const trace::Record& record);
+    void onWatch(const trace::Record& record);
 
+    const trace::Tables& m_tables;
     std::map<ConnectionId, ConnectionSpan> m_connections;
     std::map<SessionId, std::vector<ConnectionId>> m_bySession;
     std::map<SessionId, VirtualTime> m_expired;
-    AppliedTxns m_applied;
+    std::set<ConnectionId> m_open;
+    std::map<SessionId, SessionState> m_sessions;
+    std::map<RequestKey, PendingRequest> m_pending;
+    std::vector<RequestKey> m_aborted;
+    std::map<NodeId, trace::TxnRef> m_applied;
     std::vector<WatchEvent> m_fired;
 };
 
