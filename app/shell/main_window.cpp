@@ -63,7 +63,7 @@ MainWindow::MainWindow(const WindowFacts& facts, const Context& context, ThemeCh
       m_language(language),
       m_run(context.run),
       m_live(context.live),
-      m_history(new FaultHistory(context.sink, this)),
+      m_history(new FaultHistory(context.sink, m_run.index.records(), m_run.clients.requests, this)),
       m_sink(*m_history, m_run.index),
       m_context{context.run, m_sink, context.live},
       m_transport(new Transport(m_run.index, m_run.state, m_live, *this)),
@@ -95,14 +95,14 @@ MainWindow::MainWindow(const WindowFacts& facts, const Context& context, ThemeCh
     connect(&m_live, &LiveFacts::outsideChanged, this, [this] { m_files->setEndpoints(m_live.endpoints()); });
     connect(&m_live, &LiveFacts::challengeAsked, m_files, &RunFiles::beginChallenge);
     connect(&m_run.state, &ViewState::cursorChanged, this, &MainWindow::showCursor);
-    connect(&m_run.index, &TraceIndex::updated, this, [this] { m_history->follow(m_run.index.records()); });
+    connect(&m_run.index, &TraceIndex::updated, this, [this] { m_history->follow(); });
     connect(&m_run.index, &TraceIndex::updated, this, &MainWindow::refreshBadges);
     connect(&m_run.index, &TraceIndex::momentChanged, this, &MainWindow::refreshBadges);
     connect(&m_live, &LiveFacts::trapChanged, this, &MainWindow::refreshBadges);
     connect(&m_theme, &ThemeChoice::themeChanged, this, &MainWindow::setLooks);
     connect(&m_preferences, &Preferences::changed, this, &MainWindow::setLooks);
     setLooks();
-    m_history->follow(m_run.index.records());
+    m_history->follow();
     m_files->setEndpoints(m_live.endpoints());
     showCursor();
     setCentralWidget(m_frame);

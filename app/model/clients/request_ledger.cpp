@@ -118,14 +118,19 @@ const std::string& RequestLedger::nameOf(SessionId session) const {
 
 std::string RequestLedger::presentName(std::string client, std::uint64_t seq) const {
     for (const Renaming& each : m_renamings)
-        if (each.seq > seq && each.from == client) client = each.to;
+        if (each.hasSession && each.seq > seq && each.from == client) client = each.to;
     return client;
 }
 
 std::string RequestLedger::nameAt(std::string client, std::uint64_t seq) const {
     for (auto each = m_renamings.rbegin(); each != m_renamings.rend() && each->seq > seq; ++each)
-        if (each->to == client) client = each->from;
+        if (each->hasSession && each->to == client) client = each->from;
     return client;
+}
+
+const Renaming* RequestLedger::renamingAt(std::uint64_t seq) const {
+    const auto it = std::ranges::lower_bound(m_renamings, seq, {}, &Renaming::seq);
+    return it != m_renamings.end() && it->seq == seq ? &*it : nullptr;
 }
 
 void RequestLedger::apply(const trace::Record& record) {
@@ -237,15 +242,14 @@ void RequestLedger::onCommand(const trace::Record& record, const std::string& te
 /// A renaming holds for the earlier sessions of the client, too. The name that a program gets when it connects is none.
 void RequestLedger::onNamed(const trace::Record& record, const command::NameClient& named) {
     const ConnectionSpan* span = m_index->connection(named.connection);
-    if (!span || !span->session || !span->to.isNever()) {
-        m_connectionNames[named.connection] = named.name;
-        return;
-    }
-    const std::string before = outsideName(span->session);
-    nameOutside(span->session, named.name);
+    const bool hasSession = span && span->session && span->to.isNever();
+    const std::string before =
+        hasSession ? outsideName(span->session) : std::exchange(m_connectionNames[named.connection], named.name);
+    if (hasSession) nameOutside(span->session, named.name);
     if (before.empty() || std::get<trace::CommandIssued>(record.event).source == trace::CommandSource::OutsideClient)
         return;
-    m_renamings.push_back({record.seq, before, named.name});
+    m_renamings.push_back({record.seq, before, named.name, hasSession});
+    if (!hasSession) return;
     for (auto& [session, name] : m_outsideNames)
         if (name == before || programOf(name) == before)
             renameOutside(session, named.name + name.substr(before.size()));

@@ -37,6 +37,14 @@ struct OwnClient {
     std::vector<LostSession> lost = {};     ///< its expired sessions, in order; it opens a new one after each
 };
 
+/// A change of the name of an external client by a `name` command.
+struct Renaming {
+    std::uint64_t seq = 0;  ///< The record of the command.
+    std::string from;
+    std::string to;
+    bool hasSession = true;  ///< Only clients with a session appear in the views under their names.
+};
+
 /// The verb of the command that makes such a call; none: a call that a client makes by itself, like setWatches.
 std::optional<command::ClientVerb> verbOf(std::int32_t opcode);
 
@@ -69,6 +77,8 @@ public:
     std::string nameAt(std::string client, std::uint64_t seq) const;
     /// Number of times that a client was given another name.
     std::size_t renamings() const { return m_renamings.size(); }
+    /// Returns the renaming that the record `seq` commanded, or null.
+    const Renaming* renamingAt(std::uint64_t seq) const;
 
 private:
     struct Asked {
@@ -101,12 +111,6 @@ private:
     std::vector<std::string> possibleCallers(const trace::Record& record, const trace::ClientCall& call,
                                              const std::string& path) const;
     bool fits(const Asked& asked, const trace::ClientCall& call, const std::string& path) const;
-
-    struct Renaming {
-        std::uint64_t seq = 0;  ///< the record of the command
-        std::string from;
-        std::string to;
-    };
 
     const ClientIndex* m_index = nullptr;
     const trace::Tables* m_tables = nullptr;

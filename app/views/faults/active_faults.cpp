@@ -4,6 +4,7 @@
 #include "app/model/text/islands.h"
 #include "app/model/text/paxos_words.h"
 #include "app/views/faults/fault_panel.h"
+#include "app/views/faults/fault_state.h"
 #include "app/views/faults/network_shapes.h"
 #include "app/views/messages/inbox.h"
 
@@ -100,16 +101,6 @@ QString holdWords(const trace::HoldChanged& h, const TraceIndex& index) {
         .arg(what, nameOf(h.from, index.tables()), nameOf(h.to, index.tables()));
 }
 
-command::Release releaseOf(const trace::HoldChanged& h, const TraceIndex& index) {
-    command::MessageSelector m;
-    m.from = command::only(h.from);
-    m.to = command::only(h.to);
-    if (!h.anyKind) m.kind = h.kind;
-    if (h.zxid != Zxid{}) m.zxid = h.zxid;
-    m.path = index.tables().text(h.path);
-    return {m};
-}
-
 QString duration(VirtualTime t) {
     return QString::fromStdString(formatDuration(VirtualTime{t.us < 0 ? -t.us : t.us}));
 }
@@ -168,7 +159,8 @@ void addLinkFaults(const TraceIndex& index, bool manual, QList<ActiveFault>& fau
     addCuts(index, faults);
     for (const HoldView& h : index.holds()) {
         if (h.isStaged || (manual && holdsAll(h))) continue;
-        faults.append({holdWords(h, index), FaultPanel::tr("Release"), releaseOf(h, index)});
+        faults.append(
+            {holdWords(h, index), FaultPanel::tr("Release"), command::Release{selectorOf(h, index.tables())}});
     }
     for (const auto& [link, d] : index.delays()) {
         faults.append({delayWords(d).arg(nameOf(d.from, index.tables()), nameOf(d.to, index.tables()), duration(d.by)),

@@ -2,7 +2,10 @@
 
 #include <QCoreApplication>
 #include <algorithm>
+#include <utility>
 
+#include "app/model/state/interval_index.h"
+#include "app/model/store/program_name.h"
 #include "app/model/store/text.h"
 
 namespace qs::app {
@@ -41,7 +44,9 @@ QString deedInWords(const QString& command) {
         .arg(QCoreApplication::translate("FaultHistory", deed->second), command);
 }
 
-FaultHistory::FaultHistory(CommandSink& sink, QObject* parent) : QObject(parent), m_sink(sink) {}
+FaultHistory::FaultHistory(CommandSink& sink, const RecordStore& records, const RequestLedger& requests,
+                           QObject* parent)
+    : QObject(parent), m_sink(sink), m_records(records), m_requests(requests) {}
 
 void FaultHistory::submit(const command::Command& command) {
     submitEntry({command}, Kind::Do, {});
@@ -91,13 +96,29 @@ bool FaultHistory::kills(const std::deque<Entry>& entries) const {
     return false;
 }
 
-void FaultHistory::follow(const RecordStore& records) {
-    while (m_read < records.size()) {
-        const trace::Record& record = records.at(++m_read);
-        const auto* issued = trace::as<trace::CommandIssued>(record);
-        if (issued && issued->source == trace::CommandSource::User) begin(record, records.tables().text(issued->text));
-        note(record, records.tables());
+void FaultHistory::follow() {
+    while (m_read < m_records.size())
+        apply(m_records.at(++m_read));
+}
+
+void FaultHistory::apply(const trace::Record& record) {
+    const auto* issued = trace::as<trace::CommandIssued>(record);
+    if (issued && issued->source == trace::CommandSource::User) begin(record, m_records.tables().text(issued->text));
+    if (const Renaming* named = m_requests.renamingAt(record.seq)) renameClient(programOf(named->from), named->to);
+    const auto* link = trace::as<trace::ClientLinkChanged>(record);
+    if (!link || !isOfRenaming(record, m_records)) return note(record);
+    // The first record sets the faults of the new name, and the second clears those of the old one. Neither is a
+    // change.
+    const std::string& name = m_records.tables().text(link->client);
+    if (m_newName.empty()) {
+        m_newName = name;
+    } else {
+        renameClient(name, std::exchange(m_newName, {}));
     }
+}
+
+void FaultHistory::dropBefore(std::uint64_t seq) {
+    m_running.erase(m_running.begin(), m_running.lower_bound(seq));
 }
 
 /// Finds the pending command for a CommandIssued record. Commands enter the trace in the order of submission, so
@@ -114,12 +135,11 @@ void FaultHistory::begin(const trace::Record& record, const std::string& text) {
         break;
     }
     m_running.emplace(record.seq, running);
-    if (m_running.size() > MostRunning) m_running.erase(m_running.begin());
+    if (m_running.size() > MostRunning) dropBefore(m_running.begin()->first + 1);
 }
 
-void FaultHistory::note(const trace::Record& record, const trace::Tables& tables) {
-    const auto changes = m_state.apply(record, tables);
-    if (const auto& renaming = m_state.renaming()) rename(*renaming);
+void FaultHistory::note(const trace::Record& record) {
+    const auto changes = m_state.apply(record, m_records.tables());
     const auto isDeath = [](const FaultBefore& change) { return change.place.what == FaultPlace::What::Death; };
     const bool isArmed = std::ranges::any_of(changes, isDeath);
     if (trace::as<trace::DiskFailed>(record)) m_diskFailed = record.seq;
@@ -148,11 +168,12 @@ void FaultHistory::noteDiskDeath(NodeId node) {
     if (entry != m_done.end()) add(*entry, faulty->second.process);
 }
 
-void FaultHistory::rename(const Renaming& renaming) {
+void FaultHistory::renameClient(const std::string& from, const std::string& to) {
+    m_state.renameClient(from, to);
     for (auto* entries : {&m_done, &m_undone})
         for (Entry& entry : *entries)
             for (FaultBefore& fault : entry.before)
-                app::rename(fault, renaming);
+                app::renameClient(fault, from, to);
 }
 
 void FaultHistory::add(Entry& entry, const FaultBefore& change) {

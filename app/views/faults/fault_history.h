@@ -8,6 +8,7 @@
 #include <map>
 #include <vector>
 
+#include "app/model/clients/request_ledger.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/record_store.h"
 #include "app/views/faults/fault_state.h"
@@ -17,18 +18,19 @@ namespace qs::app {
 /// The command with a word for its deed in the language of the window: "crash (kill leader)".
 QString deedInWords(const QString& command);
 
-class FaultHistory : public QObject, public CommandSink {
+class FaultHistory : public QObject, public CommandSink, private Projection {
     Q_OBJECT
 public:
-    /// Commands go on to `sink`, which must outlive this object.
-    explicit FaultHistory(CommandSink& sink, QObject* parent = nullptr);
+    /// Forwards commands to `sink`. Requires: `sink` and `requests` outlive this object.
+    FaultHistory(CommandSink& sink, const RecordStore& records, const RequestLedger& requests,
+                 QObject* parent = nullptr);
 
     void submit(const command::Command& command) override;
     /// Submits several commands that are undone together.
     void submitAll(const std::vector<command::Command>& commands) override;
     QString whyNot(const command::Command& command) const override { return m_sink.whyNot(command); }
     /// Reads the records that were appended to the store since the last call.
-    void follow(const RecordStore& records);
+    void follow();
 
     bool canUndo() const { return !m_done.empty(); }
     bool canRedo() const { return !m_undone.empty(); }
@@ -74,23 +76,29 @@ private:
         FaultBefore process;  ///< the node's process at that time
     };
 
+    void apply(const trace::Record& record) override;
+    /// Stops attributing changes to the commands before `seq`.
+    void dropBefore(std::uint64_t seq) override;
     void submitEntry(const std::vector<command::Command>& commands, Kind kind, const QString& name);
     void begin(const trace::Record& record, const std::string& text);
-    void note(const trace::Record& record, const trace::Tables& tables);
+    void note(const trace::Record& record);
     void noteDiskDeath(NodeId node);
-    void rename(const Renaming& renaming);
+    void renameClient(const std::string& from, const std::string& to);
     static void add(Entry& entry, const FaultBefore& change);
     void takeBack(std::deque<Entry>& entries, Kind kind);
     bool kills(const std::deque<Entry>& entries) const;
     void push(const Running& running, const FaultBefore& change);
 
     CommandSink& m_sink;
+    const RecordStore& m_records;
+    const RequestLedger& m_requests;
     std::uint64_t m_read = 0;  ///< number of records read so far
     quint64 m_clicks = 0;
     std::deque<Pending> m_pending;
     /// The user's newest MostRunning commands in the trace, by seq of their CommandIssued records.
     std::map<std::uint64_t, Running> m_running;
     FaultState m_state;
+    std::string m_newName;  ///< Set between the two records by which a `name` command moves the faults of a client.
     std::map<NodeId, std::uint64_t> m_deadly;  ///< by node: seq of the command that last let it die at its disk
     std::map<NodeId, FaultyDisk> m_faulty;
     std::uint64_t m_diskFailed = 0;  ///< seq of the last DiskFailed record; 0: none

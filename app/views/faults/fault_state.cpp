@@ -7,17 +7,17 @@ namespace qs::app {
 
 using What = FaultPlace::What;
 
-namespace {
-
-command::MessageSelector selectorOf(const trace::HoldChanged& e, const trace::Tables& tables) {
+command::MessageSelector selectorOf(const trace::HoldChanged& hold, const trace::Tables& tables) {
     command::MessageSelector out;
-    out.from = command::only(e.from);
-    out.to = command::only(e.to);
-    if (!e.anyKind) out.kind = e.kind;
-    if (e.zxid != Zxid{}) out.zxid = e.zxid;
-    out.path = tables.text(e.path);
+    out.from = command::only(hold.from);
+    out.to = command::only(hold.to);
+    if (!hold.anyKind) out.kind = hold.kind;
+    if (hold.zxid != Zxid{}) out.zxid = hold.zxid;
+    out.path = tables.text(hold.path);
     return out;
 }
+
+namespace {
 
 command::DiskFault diskCommand(NodeId node, const trace::DiskChanged& disk) {
     using Disk = command::DiskFault::What;
@@ -213,61 +213,23 @@ FaultBefore FaultState::processOf(NodeId node) const {
     return {place, at(place, command::Restart{command::only(node)})};
 }
 
-void rename(FaultBefore& fault, const Renaming& renaming) {
+void renameClient(FaultBefore& fault, const std::string& from, const std::string& to) {
     const bool isOfClient = fault.place.what == What::ClientCut || fault.place.what == What::ClientDelay;
-    if (!isOfClient || fault.place.which != renaming.from) return;
-    fault.place.which = renaming.to;
+    if (!isOfClient || fault.place.which != from) return;
+    fault.place.which = to;
     std::visit(
         [&](auto& command) {
-            if constexpr (requires { command.client = renaming.to; }) command.client = renaming.to;
+            if constexpr (requires { command.client = to; }) command.client = to;
         },
         fault.fault);
 }
 
-/// Whether the record belongs to a command `name`. That one writes the faults of the client twice: first those of the
-/// new name, and then that the old name has none.
-bool FaultState::isRenaming(const trace::Record& r, const trace::Tables& tables) {
-    const auto* link = trace::as<trace::ClientLinkChanged>(r);
-    if (!link || m_naming == 0 || r.cause != m_naming) return false;
-    if (m_newName.empty()) {
-        m_newName = tables.text(link->client);
-        return true;
-    }
-    follow({tables.text(link->client), m_newName});
-    return true;
-}
-
-/// Learns the name of a client. A program without a fault in force changes its name without a record of faults. The
-/// name that a program gets when it connects is no change.
-void FaultState::learnName(const command::NameClient& named, trace::CommandSource source) {
-    Connection& connection = m_connections[named.connection];
-    std::string& known = connection.session ? m_names[connection.session] : connection.name;
-    if (!known.empty() && known != named.name && source != trace::CommandSource::OutsideClient)
-        follow({known, named.name});
-    known = named.name;
-}
-
-/// Follows the sessions, because a name belongs to the session and outlasts its connections.
-void FaultState::learnSessions(const trace::Record& r, const trace::Tables& tables) {
-    if (const auto* opened = trace::as<trace::SessionOpened>(r)) {
-        Connection& connection = m_connections[opened->connection];
-        connection.session = opened->session;
-        if (!connection.name.empty()) m_names.try_emplace(opened->session, connection.name);
-    } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
-        m_connections.erase(gone->connection);
-    } else if (const auto* committed = trace::as<trace::Committed>(r); committed && !m_names.empty()) {
-        const tree::TxnPtr& txn = tables.txn(committed->txn);
-        if (txn && std::holds_alternative<tree::CloseSessionTxn>(txn->body)) m_names.erase(txn->session);
-    }
-}
-
-void FaultState::follow(Renaming renaming) {
-    m_renaming = std::move(renaming);
+void FaultState::renameClient(const std::string& from, const std::string& to) {
     for (auto* known : {&m_faults, &m_supposed}) {
         std::map<FaultPlace, command::Command> renamed;
         for (const auto& [place, fault] : *known) {
             FaultBefore each{place, fault};
-            rename(each, *m_renaming);
+            app::renameClient(each, from, to);
             renamed.insert_or_assign(each.place, each.fault);
         }
         *known = std::move(renamed);
@@ -276,25 +238,14 @@ void FaultState::follow(Renaming renaming) {
 
 std::vector<FaultBefore> FaultState::apply(const trace::Record& r, const trace::Tables& tables) {
     m_now = r.at;
-    m_renaming.reset();
-    if (isRenaming(r, tables)) return {};
     if (const auto* issued = trace::as<trace::CommandIssued>(r)) {
         m_deadly.reset();
-        const std::string& text = tables.text(issued->text);
-        m_naming = text.starts_with("name ") ? r.seq : 0;
-        m_newName.clear();
-        if (!text.starts_with("disk ") && m_naming == 0) return {};
-        const auto command = command::parse(text);
-        if (!command) return {};
-        if (const auto* named = std::get_if<command::NameClient>(&*command)) {
-            learnName(*named, issued->source);
-            return {};
-        }
-        m_deadly = std::get<command::DiskFault>(*command);
         m_deadlySeq = r.seq;
+        const std::string& text = tables.text(issued->text);
+        if (!text.starts_with("disk ")) return {};
+        if (const auto command = command::parse(text)) m_deadly = std::get<command::DiskFault>(*command);
         return {};
     }
-    learnSessions(r, tables);
     std::vector<std::pair<FaultPlace, Fault>> changes;
     if (r.node) {
         onNode(r, changes);

@@ -49,22 +49,19 @@ struct FaultBefore {
     command::Command fault;
 };
 
-/// A program outside that has got another name while something was wrong between it and the nodes.
-struct Renaming {
-    std::string from;
-    std::string to;
-};
-/// Gives the place and its fault the new name if they have the old one.
-void rename(FaultBefore& fault, const Renaming& renaming);
+/// Changes the client that the fault refers to from `from` to `to`. Other faults are left unchanged.
+void renameClient(FaultBefore& fault, const std::string& from, const std::string& to);
+
+/// Returns the selector of the messages that a hold applies to.
+command::MessageSelector selectorOf(const trace::HoldChanged& hold, const trace::Tables& tables);
 
 class FaultState {
 public:
     /// Applies a record. Returns the places that it changed, with what they had before. The death of a client is left
     /// out, because nothing undoes it.
     std::vector<FaultBefore> apply(const trace::Record& record, const trace::Tables& tables);
-    /// The new name that the record last applied has given to a program, if it did. Its faults go with it, and are no
-    /// changes.
-    const std::optional<Renaming>& renaming() const { return m_renaming; }
+    /// Moves the faults of a client to its new name.
+    void renameClient(const std::string& from, const std::string& to);
     /// The process of the node as it is now.
     FaultBefore processOf(NodeId node) const;
     /// The commands that give these places back what they had, in the order in which they are possible. Leaves out
@@ -88,10 +85,6 @@ private:
                          std::vector<std::pair<FaultPlace, Fault>>& out);
     void onClientLink(const trace::ClientLinkChanged& changed, const trace::Tables& tables,
                       std::vector<std::pair<FaultPlace, Fault>>& out) const;
-    bool isRenaming(const trace::Record& record, const trace::Tables& tables);
-    void learnName(const command::NameClient& named, trace::CommandSource source);
-    void learnSessions(const trace::Record& record, const trace::Tables& tables);
-    void follow(Renaming renaming);
     void restoreDisk(NodeId node, const std::vector<FaultBefore>& wanted, Commands& out, Commands& deaths) const;
     /// The fault at the place now; `none` if the trace has told nothing about it.
     command::Command at(const FaultPlace& place, const command::Command& none) const;
@@ -101,15 +94,6 @@ private:
     /// A command that lets processes die at their disks; the Noted records that it causes name the nodes.
     std::optional<command::DiskFault> m_deadly;
     std::uint64_t m_deadlySeq = 0;
-    std::uint64_t m_naming = 0;  ///< seq of the last command if it was `name`; else 0
-    std::string m_newName;       ///< name that it gives; empty until a record of faults tells it
-    std::optional<Renaming> m_renaming;
-    struct Connection {
-        SessionId session;  ///< none: the client has opened none yet
-        std::string name;   ///< name that the client has until it has a session; empty: none
-    };
-    std::map<ConnectionId, Connection> m_connections;  ///< open connections that have a name or a session
-    std::map<SessionId, std::string> m_names;          ///< names of the programs outside, by open session
     VirtualTime m_now;
 };
 

@@ -3,6 +3,7 @@
 #include <QSignalSpy>
 #include <QTest>
 
+#include "app/model/clients/client_facts.h"
 #include "app/model/history/trace_index.h"
 #include "app/views/faults/fault_history.h"
 #include "engine/base/rng.h"
@@ -51,7 +52,7 @@ public:
         for (const trace::Record& r : batch.records)
             if (const auto* killed = trace::as<trace::NodeKilled>(r)) noPower[r.node] = killed->power;
         index.append(batch);
-        history.follow(index.records());
+        history.follow();
     }
     /// All faults that last, in words.
     QString faults() const {
@@ -90,7 +91,8 @@ public:
 
     sim::Lab lab{sim::LabConfig{}};
     TraceIndex index{lab.setting()};
-    FaultHistory history{*this};
+    ClientFacts clients{index};
+    FaultHistory history{*this, index.records(), clients.requests};
     QStringList lines;
     std::map<NodeId, bool> noPower;  ///< by node: whether it died last by a power failure
 };
