@@ -65,8 +65,10 @@ qs_module(server/process USES base base/io zookeeper/codec zookeeper/config trac
           protocols/zab server/replica server/storage server/files server/control server/net server/replay LINKS
           qs_allocator)
 
+qs_module(simulation/executor USES base trace/command trace/record client/recipes)
 qs_module(simulation/simulator USES base zookeeper/codec trace/command trace/record client/session client/recipes
-          protocols/common protocols/zab protocols/paxos protocols/eventual server/replica server/storage)
+          protocols/common protocols/zab protocols/paxos protocols/eventual server/replica server/storage
+          simulation/executor)
 qs_module(simulation/scenario USES base zookeeper/tree trace/command trace/record trace/stream trace/text invariants
           simulation/simulator)
 qs_module(simulation/compare USES base trace/record invariants simulation/simulator simulation/scenario)

@@ -5,7 +5,7 @@
 
 #include "app/common/calm.h"
 #include "engine/base/phrases.h"
-#include "engine/simulation/simulator/sim_client.h"
+#include "engine/simulation/simulator/client_network.h"
 
 namespace qs::app {
 

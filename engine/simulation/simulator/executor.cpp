@@ -2,599 +2,328 @@
 
 #include <algorithm>
 
-#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
+#include "engine/simulation/executor/executor.h"
 #include "engine/trace/command/protocol_words.h"
 
 namespace qs::sim {
 
 namespace {
 
-/// Executes one command on a simulation. Every refusal is decided before anything changes.
-class Executor {
-public:
-    Executor(Simulation& simulation, NodeId leader, trace::CommandSource source)
-        : m_simulation(simulation), m_leader(leader), m_source(source) {}
+using executor::Link;
 
-    Result<Text> run(const command::Command& command) {
-        if (const auto foreign = command::foreignWord(m_simulation.config.protocol, command))
-            return refuse(foreign->problem);
-        m_command = &command;
-        return std::visit(overload{
-                              [&](const command::Kill& c) { return kill(c); },
-                              [&](const command::Restart& c) { return restart(c); },
-                              [&](const command::Freeze& c) { return freeze(c); },
-                              [&](const command::Thaw& c) { return thaw(c); },
-                              [&](const command::Cut& c) { return cut(c); },
-                              [&](const command::Heal& c) { return heal(c); },
-                              [&](const command::HealAll&) { return healAll(); },
-                              [&](const command::ConnectionOpen& c) { return open(c); },
-                              [&](const command::ConnectionSend& c) { return send(c); },
-                              [&](const command::ConnectionClose& c) { return close(c); },
-                              [&](const command::NameClient& c) { return name(c); },
-                              [&](const command::ClientStart& c) { return startClient(c); },
-                              [&](const command::ClientRequest& c) { return request(c); },
-                              [&](const command::RunRecipe& c) { return runRecipe(c); },
-                              [&](const command::ClientAct& c) { return actOnClient(c); },
-                              [&](const command::DiskFault& c) { return disk(c); },
-                              [&](const command::Hold& c) { return hold(c); },
-                              [&](const command::Release& c) { return release(c); },
-                              [&](const command::ReleaseAll&) { return releaseAll(); },
-                              [&](const command::Deliver& c) { return deliver(c); },
-                              [&](const command::Drop& c) { return drop(c); },
-                              [&](const command::Duplicate& c) { return duplicate(c); },
-                              [&](const command::Delay& c) { return delay(c); },
-                              [&](const command::Clog& c) { return clog(c); },
-                              [&](const command::Reset& c) { return reset(c); },
-                              [&](const command::ResetClient& c) { return resetClient(c); },
-                              [&](const command::CutClient& c) { return changeClientFault(c); },
-                              [&](const command::HealClient& c) { return changeClientFault(c); },
-                              [&](const command::DelayClient& c) { return changeClientFault(c); },
-                              [&](const command::ExpireSession& c) { return expire(c); },
-                              [&](const command::PowerOff& c) { return powerOff(c); },
-                              [&](const command::Slow& c) { return slow(c); },
-                              [&](const command::Skew& c) { return skew(c); },
-                              [&](const command::Drift& c) { return drift(c); },
-                              [&](const command::FireTimer& c) { return fire(c); },
-                              [&](const command::Propose& c) { return propose(c); },
-                              [&](const command::HoldTimers& c) { return holdTimers(c.nodes, true); },
-                              [&](const command::ReleaseTimers& c) { return holdTimers(c.nodes, false); },
-                          },
-                          command);
+void releaseAllHolds(Network& network, Nodes& nodes) {
+    for (const MessagePattern& pattern : std::vector(network.holds()))
+        network.release(pattern);
+    for (const auto& [id, node] : nodes.all())
+        if (node.timersHeld) nodes.holdTimers(id, false);
+}
+
+class SimTarget final : public executor::FaultTarget {
+public:
+    explicit SimTarget(Simulation& simulation) : m_sim(simulation) {}
+
+    std::uint64_t record(const std::string& command, trace::CommandSource source) override {
+        return m_sim.journal.write({}, trace::Event{trace::CommandIssued{source, m_sim.journal.text(command)}});
     }
+    void setCause(std::uint64_t cause) override { m_sim.journal.setCause(cause); }
+
+    command::Standing standing() const override { return m_sim.nodes.standing(); }
+    executor::NodeInfo node(NodeId id) const override {
+        const Computer& computer = m_sim.nodes[id];
+        return {computer.process.has_value(), computer.frozen, computer.disk.isFaulty()};
+    }
+    Text start(NodeId id) override {
+        m_sim.nodes.start(id);
+        return {};
+    }
+    void kill(NodeId id) override { m_sim.nodes.kill(id); }
+    void freeze(NodeId id) override { m_sim.nodes.freeze(id); }
+    void thaw(NodeId id) override { m_sim.nodes.thaw(id); }
+
+    void changeDisk(NodeId id, trace::DiskChanged change) override { m_sim.nodes.changeDisk(id, change); }
+    Text damageDisk(NodeId id, const command::DiskFault& damage) override {
+        m_sim.nodes.damageDisk(id, {damage.what, damage.zxid});
+        return {};
+    }
+    bool inspectsDisks() const override { return true; }
+    Text startProblem(NodeId id) const override { return m_sim.nodes[id].disk.problem(); }
+    Text damageProblem(NodeId id, const command::DiskFault& damage) const override {
+        return m_sim.nodes[id].disk.refusal({damage.what, damage.zxid});
+    }
+
+    const std::set<Link>& cuts() const override { return m_sim.network.cuts(); }
+    bool isDelayed(Link link) const override { return m_sim.network.delays().contains(link); }
+    bool mayBeConnected(Link link) const override { return m_sim.peers.connected(link.first, link.second); }
+    void setCut(Link link, bool cut) override {
+        m_sim.network.setCut(link.first, link.second, cut);
+        m_sim.peers.resumeDials(link.first, link.second);
+    }
+    void setDelay(Link link, VirtualTime delay, command::Spread spread) override {
+        m_sim.network.delay(link.first, link.second, {delay, spread});
+    }
+    void resetLink(Link link, std::uint32_t after) override { m_sim.peers.reset(link.first, link.second, after); }
+    bool healOtherFaults() override {
+        const std::size_t recordsBefore = m_sim.journal.fresh().size();
+        releaseAllHolds(m_sim.network, m_sim.nodes);
+        for (const auto& [link, extra] : std::map(m_sim.network.delays()))
+            m_sim.network.delay(link.first, link.second, {});
+        for (const auto& [from, to] : m_sim.network.clogs(m_sim.journal.now()))
+            m_sim.network.unclog(from, to);
+        m_sim.clientNetwork.healAll();
+        return m_sim.journal.fresh().size() > recordsBefore;
+    }
+
+    executor::ClientInfo client(const std::string& name) const override {
+        executor::ClientInfo info;
+        if (const SimClient* builtIn = m_sim.clients.find(name)) {
+            info.builtIn = &builtIn->start;
+            info.process = {builtIn->state, builtIn->machine.closed()};
+            info.closing = builtIn->closing != 0;
+        }
+        info.external = m_sim.clientNetwork.isExternal(name);
+        info.connected = static_cast<bool>(connectionOf(name));
+        info.session = m_sim.clientNetwork.sessionOf(name);
+        info.fault = m_sim.clientNetwork.faultOf(name);
+        return info;
+    }
+    const recipe::Crew& recipes() const override { return m_sim.clients.recipes(); }
+    bool hasSession(SessionId session) override {
+        return m_sim.nodes[m_sim.nodes.leader()].process->tree()->sessions().find(session) != nullptr;
+    }
+    bool isOpen(ConnectionId connection) const override {
+        const ClientLink* link = m_sim.clientNetwork.find(connection);
+        return link && link->isOpenExternally();
+    }
+    /// A program that connects may inherit the name of its earlier session or connection.
+    bool isNameTaken(const std::string& name, trace::CommandSource source) const override {
+        const bool mayInherit = source == trace::CommandSource::OutsideClient;
+        return m_sim.clients.find(name) || (!mayInherit && m_sim.clientNetwork.isExternal(name));
+    }
+    void startClient(const command::ClientStart& start, std::vector<NodeId> servers) override {
+        m_sim.clients.start(start, std::move(servers));
+    }
+    void submit(const command::ClientRequest& request) override { m_sim.clients.submit(request); }
+    Text runRecipe(const command::RunRecipe& recipe) override { return m_sim.clients.runRecipe(recipe); }
+    void actOnClient(const std::string& name, command::ClientAct::What act) override { m_sim.clients.act(name, act); }
+    void resetClient(const command::ResetClient& reset) override {
+        m_sim.clientNetwork.reset(connectionOf(reset.client), reset.after);
+    }
+    void setClientFault(const std::string& name, const command::ClientFault& fault) override {
+        m_sim.clientNetwork.setFault(name, fault);
+    }
+    void nameClient(ConnectionId id, const std::string& name) override { m_sim.clientNetwork.setName(id, name); }
+    void expire(SessionId session) override { m_sim.nodes.feed(m_sim.nodes.leader(), ExpireSession{session}); }
 
 private:
-    using Answer = Result<Text>;
-    using Nodes = std::vector<NodeId>;
-
-    static Error refuse(Text text) { return {{}, std::move(text)}; }
-    static bool all(const Computer&) { return true; }
-    /// Whether a random run gives the command. Such a run may end what has not begun: it goes on as it did when its
-    /// seed was noted, for example in the table of mutants.
-    bool isRandom() const { return m_source == trace::CommandSource::Campaign; }
-
-    /// Writes the command to the trace, as the cause of the next records. After this the command cannot be refused.
-    void accept() {
-        m_simulation.journal.setCause(0);
-        const trace::TextRef text = m_simulation.journal.text(command::recordText(*m_command));
-        m_cause = m_simulation.journal.write({}, trace::Event{trace::CommandIssued{m_source, text}});
-        m_simulation.journal.setCause(m_cause);
-    }
-    /// Makes the command the cause of the next records again, since an action on a node may have set another cause.
-    void again() { m_simulation.journal.setCause(m_cause); }
-
-    Result<Nodes> resolve(const command::Selection& selection) const {
-        return command::select(m_simulation.standing(m_leader), selection);
+    ConnectionId connectionOf(const std::string& name) const {
+        if (const ConnectionId external = m_sim.clientNetwork.externalConnection(name)) return external;
+        const SimClient* builtIn = m_sim.clients.find(name);
+        return builtIn ? builtIn->connection : ConnectionId{};
     }
 
-    std::string nameOf(NodeId node) const { return m_simulation.journal.tables().nameOf(node); }
-    std::string list(const Nodes& nodes) const {
-        std::string out;
-        for (const NodeId n : nodes)
-            out += (out.empty() ? "" : ",") + nameOf(n);
-        return out;
-    }
+    Simulation& m_sim;
+};
 
-    /// Calls `act` for each node that command::choose() returns for `fits` and `misfit`, and answers with the phrase
-    /// `done`, in whose place the numbers of these nodes stand.
-    template <class Fits, class Act>
-    Answer each(const command::Selection& selection, Phrase misfit, Phrase done, Fits fits, Act act) {
-        const auto chosen = command::choose(
-            m_simulation.standing(m_leader), selection, [&](NodeId n) { return fits(m_simulation.computer(n)); },
-            misfit);
-        if (!chosen) return chosen.error();
-        accept();
-        for (const NodeId n : *chosen) {
-            again();
-            act(n);
-        }
-        return Text(done, {list(*chosen)});
-    }
+/// Adds the commands that need control over single messages, timers, clocks or file operations.
+class SimExecutor : executor::Executor {
+public:
+    SimExecutor(SimTarget& target, Simulation& simulation, const command::Command& command, trace::CommandSource source)
+        : Executor(target, command, source),
+          m_now(simulation.journal.now()),
+          m_network(simulation.network),
+          m_nodes(simulation.nodes),
+          m_clientNetwork(simulation.clientNetwork) {}
 
-    Answer kill(const command::Kill& c) {
-        return each(
-            c.nodes, Phrase::IsAlreadyDead, Phrase::Killed, [](const Computer& m) { return m.process.has_value(); },
-            [&](NodeId n) { m_simulation.killNode(n); });
-    }
-    Answer restart(const command::Restart& c) {
-        const auto nodes = resolve(c.nodes);
-        if (!nodes) return nodes.error();
-        for (const NodeId n : *nodes) {
-            const std::string problem = m_simulation.computer(n).disk.problem();
-            if (!problem.empty() && !c.nodes.isGroup()) return refuse(say<Phrase::CannotStart>(nameOf(n), problem));
-        }
-        return each(
-            c.nodes, c.nodes.isGroup() ? Phrase::IsAliveOrCannotStart : Phrase::IsAlive, Phrase::Restarted,
-            [](const Computer& m) { return !m.process && m.disk.problem().empty(); },
-            [&](NodeId n) { m_simulation.startNode(n); });
-    }
-    Answer freeze(const command::Freeze& c) {
-        return each(
-            c.nodes, Phrase::IsDeadOrFrozen, Phrase::Froze, [](const Computer& m) { return m.process && !m.frozen; },
-            [&](NodeId n) { m_simulation.freezeNode(n); });
-    }
-    Answer thaw(const command::Thaw& c) {
-        return each(
-            c.nodes, Phrase::IsNotFrozen, Phrase::Thawed, [](const Computer& m) { return m.frozen; },
-            [&](NodeId n) { m_simulation.thawNode(n); });
-    }
+    using Executor::run;
 
-    Answer propose(const command::Propose& c) {
-        Nodes able;
-        for (const NodeId n : m_simulation.config.paxos.rules.proposers.nodes())
-            if (m_simulation.computer(n).process && !m_simulation.computer(n).frozen) able.push_back(n);
-        const auto fits = [&](NodeId n) { return std::ranges::find(able, n) != able.end(); };
-        const auto chosen = command::choose(m_simulation.standing(m_leader), c.nodes, fits, Phrase::TakesNoValue);
-        if (!chosen) return chosen.error();
-        accept();
-        for (const NodeId n : *chosen) {
-            again();
-            m_simulation.propose(n, c.value);
-        }
-        return say<Phrase::HasValueToPropose>(list(*chosen));
-    }
+    // --- Nodes -----------------------------------------------------------------------------------------------------
 
-    Answer disk(const command::DiskFault& c) {
-        using What = command::DiskFault::What;
-        const auto alive = [](const Computer& m) { return m.process.has_value(); };
-        const auto change = [&](trace::DiskState state, Phrase done) {
-            const trace::DiskChanged changed{state, state == trace::DiskState::Slow ? c.number : 1};
-            return each(c.nodes, Phrase::None, done, all, [=, this](NodeId n) { m_simulation.changeDisk(n, changed); });
+    Response run(const command::PowerOff& c) {
+        return forEach(c.nodes, alive(), Phrase::IsAlreadyDead, Phrase::PoweredOff,
+                       [&](NodeId n) { m_nodes.kill(n, true); });
+    }
+    Response run(const command::Slow& c) {
+        const bool ends = c.cost.us == 0;
+        const auto fits = [&](NodeId n) { return !ends || m_nodes[n].cost.us != 0 || isFuzzing(); };
+        return forEach(c.nodes, fits, Phrase::IsNotSlow, ends ? Phrase::NoLongerSlow : Phrase::Slowed,
+                       [&](NodeId n) { m_nodes.slow(n, c.cost); });
+    }
+    Response run(const command::Skew& c) { return setClocks(c.nodes, c.ahead, std::nullopt); }
+    Response run(const command::Drift& c) { return setClocks(c.nodes, std::nullopt, c.perMille); }
+    Response run(const command::FireTimer& c) {
+        const auto armed = [&](NodeId n) {
+            return m_nodes[n].timers.contains(c.timer) && !m_nodes[n].mustQueue(m_now);
         };
-        switch (c.what) {
-            case What::Full:
-                return change(trace::DiskState::Full, Phrase::DiskNowFull);
-            case What::NoFiles:
-                return change(trace::DiskState::NoFiles, Phrase::DiskNowOutOfFiles);
-            case What::Short:
-                return change(trace::DiskState::Short, Phrase::DiskNowShort);
-            case What::Failing:
-                return change(trace::DiskState::Failing, Phrase::DiskNowFailing);
-            case What::Lying:
-                return change(trace::DiskState::Lying, Phrase::DiskNowLying);
-            case What::Ok:
-                return each(
-                    c.nodes, Phrase::HasSoundDisk, Phrase::DiskNowOk,
-                    [this](const Computer& m) { return m.disk.isFaulty() || isRandom(); },
-                    [&](NodeId n) {
-                        m_simulation.changeDisk(n, {trace::DiskState::Ok, 1});
-                    });
-            case What::Slow:
-                return change(trace::DiskState::Slow, Phrase::DiskNowSlow);
-            case What::Hold:
-                return change(trace::DiskState::Held, Phrase::DiskNowHeld);
-            case What::Sync:
-                return each(
-                    c.nodes, Phrase::HasNoSync, Phrase::DiskSynced, [](const Computer& m) { return m.syncWaits; },
-                    [&](NodeId n) { m_simulation.finishSync(n); });
-            case What::Crash:
-            case What::PowerOff:
-                return each(c.nodes, Phrase::IsDead, Phrase::WillDieAtDisk, alive,
-                            [&](NodeId n) { dieAtDisk(n, c.number, c.what == What::PowerOff); });
-            case What::Rot:
-            case What::Garbage:
-            case What::Misdirected:
-            case What::Vanish:
-            case What::Tail:
-            case What::Wipe:
-                return harm(c);
-            case What::Swap:
-                return swapDisks(c);
-        }
-        return refuse(say<Phrase::NoSuchFault>());
+        return forEach(c.nodes, armed, Phrase::HasNoSuchTimer, Phrase::TimerFiredAt,
+                       [&](NodeId n) { m_nodes.fireTimer(n, c.timer); });
     }
-    void dieAtDisk(NodeId node, std::uint32_t operations, bool power) {
-        const Text what = power ? say<Phrase::WillLosePowerAfter>(operations) : say<Phrase::WillDieAfter>(operations);
-        m_simulation.journal.write(node, trace::Event{trace::Noted{m_simulation.journal.text(what)}});
-        m_simulation.computer(node).disk.dieAfter(operations, power);
+    Response run(const command::HoldTimers& c) { return holdTimers(c.nodes, true); }
+    Response run(const command::ReleaseTimers& c) { return holdTimers(c.nodes, false); }
+    Response run(const command::Propose& c) {
+        const NodeSet proposers = m_nodes.config().paxos.rules.proposers;
+        const auto fits = [&](NodeId n) { return proposers.contains(n) && m_nodes[n].isRunning(); };
+        return forEach(c.nodes, fits, Phrase::TakesNoValue, Phrase::HasValueToPropose,
+                       [&](NodeId n) { m_nodes.feed(n, Propose{c.value}); });
     }
-    Answer harm(const command::DiskFault& c) {
-        const auto nodes = resolve(c.nodes);
-        if (!nodes) return nodes.error();
-        const Disk::Damage damage{c.what, c.zxid};
-        for (const NodeId n : *nodes) {
-            const Text refusal = m_simulation.computer(n).disk.refusal(damage);
-            if (!refusal.empty() && !c.nodes.isGroup()) return refuse(say<Phrase::NodeIs>(nameOf(n), refusal));
-        }
-        return each(
-            c.nodes, c.nodes.isGroup() ? Phrase::IsAliveOrHasNothing : Phrase::IsAlive, Phrase::DiskDamaged,
-            [&](const Computer& m) { return !m.process && m.disk.refusal(damage).empty(); },
-            [&](NodeId n) { m_simulation.harmDisk(n, damage); });
-    }
-    Answer swapDisks(const command::DiskFault& c) {
-        const auto one = resolve(c.nodes);
-        if (!one) return one.error();
-        const auto other = resolve(c.other);
-        if (!other) return other.error();
-        if (one->size() != 1 || other->size() != 1 || *one == *other) return refuse(say<Phrase::SwapNeedsTwo>());
-        for (const NodeId n : {one->front(), other->front()})
-            if (m_simulation.computer(n).process) return refuse(say<Phrase::NodeIs>(nameOf(n), say<Phrase::IsAlive>()));
-        accept();
-        m_simulation.swapDisks(one->front(), other->front());
-        return say<Phrase::DisksSwapped>(one->front(), other->front());
-    }
-
-    template <class L>
-    Result<std::vector<std::pair<NodeId, NodeId>>> links(const L& c) const {
-        return command::links(m_simulation.standing(m_leader), c.from, c.to, c.bothWays);
-    }
-
-    Answer cut(const command::Cut& c) {
-        const auto pairs = links(c);
-        if (!pairs) return pairs.error();
-        const bool any = std::any_of(pairs->begin(), pairs->end(),
-                                     [&](const auto& p) { return !m_simulation.network.isCut(p.first, p.second); });
-        if (!any) return refuse(say<Phrase::AlreadyCut>());
-        accept();
-        for (const auto& [a, b] : *pairs)
-            m_simulation.network.cut(a, b, m_simulation.journal, m_simulation.schedule);
-        return say<Phrase::LinkCut>();
-    }
-    Answer heal(const command::Heal& c) {
-        const auto pairs = links(c);
-        if (!pairs) return pairs.error();
-        const bool any = std::any_of(pairs->begin(), pairs->end(),
-                                     [&](const auto& p) { return m_simulation.network.isCut(p.first, p.second); });
-        if (!any) return refuse(say<Phrase::NotCut>());
-        accept();
-        for (const auto& [a, b] : *pairs)
-            m_simulation.network.heal(a, b, m_simulation.journal, m_simulation.schedule);
-        return say<Phrase::LinkHealed>();
-    }
-    Answer healAll() {
-        accept();
-        const std::size_t before = m_simulation.journal.fresh().size();
-        const auto cuts = m_simulation.network.cuts();
-        for (const auto& [a, b] : cuts)
-            m_simulation.network.heal(a, b, m_simulation.journal, m_simulation.schedule);
-        endHolds();
-        for (const auto& [link, extra] : std::map(m_simulation.network.delays()))
-            m_simulation.network.delay(link.first, link.second, {}, m_simulation.journal, m_simulation.schedule);
-        for (const auto& [a, b] : m_simulation.network.clogs(m_simulation.journal.now()))
-            m_simulation.network.unclog(a, b, m_simulation.journal, m_simulation.schedule);
-        m_simulation.healClients();
-        return command::answerToHealAll(cuts.size(), m_simulation.journal.fresh().size() > before);
+    Response run(const command::DiskFault& c) {
+        using What = command::DiskFault::What;
+        if (c.what == What::Swap) return swapDisks(c);
+        if (c.what == What::Crash || c.what == What::PowerOff)
+            return forEach(c.nodes, alive(), Phrase::IsDead, Phrase::WillDieAtDisk,
+                           [&](NodeId n) { m_nodes.dieAfter(n, c.number, c.what == What::PowerOff); });
+        if (c.what != What::Sync) return Executor::run(c);
+        const auto waits = [&](NodeId n) { return m_nodes[n].syncWaits; };
+        return forEach(c.nodes, waits, Phrase::HasNoSync, Phrase::DiskSynced, [&](NodeId n) { m_nodes.finishSync(n); });
     }
 
     // --- Messages --------------------------------------------------------------------------------------------------
 
-    /// One pattern for each direction that the selector names.
-    Result<std::vector<MessagePattern>> patterns(const command::MessageSelector& s) const {
-        const auto pairs = links(s);
-        if (!pairs) return pairs.error();
-        std::vector<MessagePattern> out;
-        for (const auto& [a, b] : *pairs)
-            out.push_back({a, b, s.kind, s.zxid, s.path, s.sent});
-        return out;
-    }
-    static Text counted(std::size_t n, Phrase one, Phrase many) {
-        return n == 1 ? Text(one, {}) : Text(many, {std::to_string(n)});
-    }
-    bool isHeld(const MessagePattern& p) const {
-        const auto& holds = m_simulation.network.holds();
-        return std::find(holds.begin(), holds.end(), p) != holds.end();
-    }
-
-    Answer hold(const command::Hold& c) {
+    Response run(const command::Hold& c) {
         const auto kind = c.messages.kind.value_or(trace::MessageKind::Proposal);
-        if (!c.messages.path.empty() && !tellsPath(kind)) return refuse(say<Phrase::KindTellsNoPath>());
-        const auto wanted = patterns(c.messages);
-        if (!wanted) return wanted.error();
-        if (std::all_of(wanted->begin(), wanted->end(), [&](const auto& p) { return isHeld(p); }))
-            return refuse(say<Phrase::HeldAlready>());
-        accept();
-        for (const MessagePattern& p : *wanted)
-            m_simulation.network.hold(p, m_simulation.journal, m_simulation.schedule);
-        return say<Phrase::Holding>();
+        if (!c.messages.path.empty() && !tellsPath(kind)) return reject(say<Phrase::KindTellsNoPath>());
+        const auto isNew = [&](const MessagePattern& p) { return !isHeld(p); };
+        return forEachPattern(c.messages, isNew, Phrase::HeldAlready, &Network::hold, Phrase::Holding);
     }
-    Answer release(const command::Release& c) {
-        const auto wanted = patterns(c.messages);
-        if (!wanted) return wanted.error();
-        if (std::none_of(wanted->begin(), wanted->end(), [&](const auto& p) { return isHeld(p); }))
-            return refuse(say<Phrase::NoSuchHold>());
+    Response run(const command::Release& c) {
+        const auto exists = [&](const MessagePattern& p) { return isHeld(p); };
+        return forEachPattern(c.messages, exists, Phrase::NoSuchHold, &Network::release, Phrase::Released);
+    }
+    Response run(const command::ReleaseAll&) {
+        const auto holdsTimers = [](const auto& node) { return node.second.timersHeld; };
+        if (m_network.holds().empty() && std::ranges::none_of(m_nodes.all(), holdsTimers))
+            return reject(say<Phrase::NothingHeld>());
         accept();
-        for (const MessagePattern& p : *wanted)
-            m_simulation.network.release(p, m_simulation.journal, m_simulation.schedule);
+        releaseAllHolds(m_network, m_nodes);
         return say<Phrase::Released>();
     }
-    void endHolds() {
-        for (const MessagePattern& p : std::vector(m_simulation.network.holds()))
-            m_simulation.network.release(p, m_simulation.journal, m_simulation.schedule);
-        for (const auto& [id, computer] : m_simulation.computers)
-            if (computer.timersHeld) m_simulation.holdTimers(id, false);
+    Response run(const command::Deliver& c) {
+        return forEachPattern(c.messages, std::bind_front(&Network::deliverable, &m_network), Phrase::NotFirstToWait,
+                              &Network::deliver, Phrase::DeliveredOne, Phrase::DeliveredMany);
     }
-    Answer releaseAll() {
-        const auto waits = [](const auto& m) { return m.second.timersHeld; };
-        if (m_simulation.network.holds().empty() && std::ranges::none_of(m_simulation.computers, waits))
-            return refuse(say<Phrase::NothingHeld>());
+    Response run(const command::Drop& c) {
+        return forEachPattern(c.messages, std::bind_front(&Network::underWay, &m_network), Phrase::NotUnderWay,
+                              &Network::drop, Phrase::DroppedOne, Phrase::DroppedMany);
+    }
+    Response run(const command::Duplicate& c) {
+        if (Text reason = m_network.duplicateRefusal(); !reason.empty()) return reject(std::move(reason));
+        return forEachPattern(c.messages, std::bind_front(&Network::underWay, &m_network), Phrase::NotUnderWay,
+                              &Network::duplicate, Phrase::RepeatedOne, Phrase::RepeatedMany);
+    }
+    Response run(const command::Clog& c) {
+        const auto selected = links(c);
+        if (!selected) return selected.error();
+        const bool ends = c.time.us == 0;
+        if (ends && std::ranges::find_first_of(*selected, m_network.clogs(m_now)) == selected->end())
+            return reject(say<Phrase::NotClogged>());
         accept();
-        endHolds();
-        return say<Phrase::Released>();
-    }
-    Answer deliver(const command::Deliver& c) {
-        const auto wanted = patterns(c.messages);
-        if (!wanted) return wanted.error();
-        const auto there = [&](const MessagePattern& p) { return m_simulation.network.deliverable(p); };
-        if (std::none_of(wanted->begin(), wanted->end(), there)) return refuse(say<Phrase::NotFirstToWait>());
-        accept();
-        std::size_t n = 0;
-        for (const MessagePattern& p : *wanted)
-            n += static_cast<std::size_t>(m_simulation.network.deliver(p, m_simulation.journal, m_simulation.schedule));
-        return counted(n, Phrase::DeliveredOne, Phrase::DeliveredMany);
-    }
-    Answer drop(const command::Drop& c) {
-        return eachUnderWay(c.messages, &Network::drop, Phrase::DroppedOne, Phrase::DroppedMany);
-    }
-    Answer duplicate(const command::Duplicate& c) {
-        if (Text why = m_simulation.network.duplicateRefusal(); !why.empty()) return refuse(std::move(why));
-        return eachUnderWay(c.messages, &Network::duplicate, Phrase::RepeatedOne, Phrase::RepeatedMany);
-    }
-    Answer eachUnderWay(const command::MessageSelector& messages,
-                        int (Network::*act)(const MessagePattern&, Journal&, Schedule&), Phrase one, Phrase many) {
-        const auto wanted = patterns(messages);
-        if (!wanted) return wanted.error();
-        const auto there = [&](const MessagePattern& p) { return m_simulation.network.underWay(p); };
-        if (std::none_of(wanted->begin(), wanted->end(), there)) return refuse(say<Phrase::NotUnderWay>());
-        accept();
-        std::size_t n = 0;
-        for (const MessagePattern& p : *wanted)
-            n += static_cast<std::size_t>((m_simulation.network.*act)(p, m_simulation.journal, m_simulation.schedule));
-        return counted(n, one, many);
+        for (const auto& [from, to] : *selected)
+            ends ? m_network.unclog(from, to) : m_network.clog(from, to, c.time);
+        return ends ? say<Phrase::NoLongerClogged>() : say<Phrase::LinkClogged>();
     }
 
-    Answer delay(const command::Delay& c) {
-        const auto pairs = links(c);
-        if (!pairs) return pairs.error();
-        const auto isDelayed = [this](const auto& link) { return m_simulation.network.delays().contains(link); };
-        if (c.by.us == 0 && !isRandom() && std::ranges::none_of(*pairs, isDelayed))
-            return refuse(say<Phrase::NotDelayed>());
-        accept();
-        for (const auto& [a, b] : *pairs)
-            m_simulation.network.delay(a, b, {c.by, c.spread}, m_simulation.journal, m_simulation.schedule);
-        return c.by.us == 0 ? say<Phrase::NoLongerDelayed>() : say<Phrase::LinkDelayed>();
-    }
-    Answer clog(const command::Clog& c) {
-        const auto pairs = links(c);
-        if (!pairs) return pairs.error();
-        if (c.time.us == 0) return unclog(*pairs);
-        accept();
-        for (const auto& [a, b] : *pairs)
-            m_simulation.network.clog(a, b, c.time, m_simulation.journal, m_simulation.schedule);
-        return say<Phrase::LinkClogged>();
-    }
-    Answer unclog(const std::vector<std::pair<NodeId, NodeId>>& pairs) {
-        const auto clogs = m_simulation.network.clogs(m_simulation.journal.now());
-        const auto isClogged = [&](const auto& link) { return std::ranges::find(clogs, link) != clogs.end(); };
-        if (std::ranges::none_of(pairs, isClogged)) return refuse(say<Phrase::NotClogged>());
-        accept();
-        for (const auto& [a, b] : pairs)
-            m_simulation.network.unclog(a, b, m_simulation.journal, m_simulation.schedule);
-        return say<Phrase::NoLongerClogged>();
-    }
-    Answer reset(const command::Reset& c) {
-        const auto pairs = links(c);
-        if (!pairs) return pairs.error();
-        const auto connected = [&](const auto& p) { return m_simulation.network.connected(p.first, p.second); };
-        if (std::none_of(pairs->begin(), pairs->end(), connected)) return refuse(say<Phrase::NoConnectionToReset>());
-        accept();
-        for (const auto& [a, b] : *pairs) {
-            again();
-            if (c.after > 0) {
-                m_simulation.network.breakAfter(a, b, c.after);
-            } else {
-                m_simulation.resetConnections(a, b);
-            }
-        }
-        return c.after > 0 ? say<Phrase::WillBeReset>() : say<Phrase::ConnectionReset>();
-    }
-    Answer resetClient(const command::ResetClient& c) {
-        if (const ConnectionId outside = m_simulation.outsideClient(c.client)) {
-            if (c.after != 0) return refuse(say<Phrase::OutsideClientResetsAtOnce>());
-            accept();
-            m_simulation.breakOutside(outside);
-            return say<Phrase::ConnectionReset>();
-        }
-        if (!m_simulation.knowsClient(c.client)) return refuse(say<Phrase::NoSuchClient>(c.client));
-        const auto it = m_simulation.clients.find(c.client);
-        if (it == m_simulation.clients.end() || !it->second.connection)
-            return refuse(say<Phrase::ClientNotConnected>(c.client));
-        accept();
-        m_simulation.resetClient(c.client, c.after);
-        return c.after == 0 ? say<Phrase::ConnectionReset>() : say<Phrase::WillBeReset>();
-    }
-    /// C: CutClient, HealClient or DelayClient.
-    template <class C>
-    Answer changeClientFault(const C& c) {
-        const auto fault = command::faultAfter(c, m_simulation.faultOf(c.client), m_simulation.knowsClient(c.client),
-                                               m_simulation.standing(m_leader));
-        if (!fault) return fault.error();
-        accept();
-        m_simulation.changeClientFault(c.client, *fault);
-        return command::answerTo(c);
-    }
-    Answer expire(const command::ExpireSession& c) {
-        const SessionId session = c.client.empty() ? c.session : m_simulation.sessionOf(c.client);
-        if (!session) return command::noSessionOf(c.client, m_simulation.knowsClient(c.client));
-        if (!m_leader || m_simulation.computer(m_leader).frozen) return refuse(say<Phrase::NoLeaderNow>());
-        if (!m_simulation.computer(m_leader).process->tree()->sessions().find(session))
-            return refuse(say<Phrase::NoSuchSession>(toString(session)));
-        accept();
-        m_simulation.expireSession(m_leader, session);
-        return say<Phrase::SessionEnds>();
-    }
+    // --- External clients ------------------------------------------------------------------------------------------
 
-    // --- Computers -------------------------------------------------------------------------------------------------
-
-    Answer powerOff(const command::PowerOff& c) {
-        return each(
-            c.nodes, Phrase::IsAlreadyDead, Phrase::PoweredOff, [](const Computer& m) { return m.process.has_value(); },
-            [&](NodeId n) { m_simulation.powerOffNode(n); });
-    }
-    Answer slow(const command::Slow& c) {
-        const bool ends = c.cost.us == 0;
-        return each(
-            c.nodes, Phrase::IsNotSlow, ends ? Phrase::NoLongerSlow : Phrase::Slowed,
-            [&](const Computer& m) { return !ends || m.cost.us != 0 || isRandom(); },
-            [&](NodeId n) { m_simulation.slowNode(n, c.cost); });
-    }
-    /// How far a wall clock is ahead, and the speed of a computer's clocks in thousandths.
-    using Clocks = std::pair<VirtualTime, std::int64_t>;
-    Answer skew(const command::Skew& c) {
-        return setClocks(c.nodes, [&](const Computer& m) { return Clocks(c.ahead, m.clockPerMille); });
-    }
-    Answer drift(const command::Drift& c) {
-        return setClocks(c.nodes, [&](const Computer& m) { return Clocks(m.wallAhead, c.perMille); });
-    }
-    template <class Wanted>
-    Answer setClocks(const command::Selection& selection, Wanted wanted) {
-        const auto nodes = resolve(selection);
-        if (!nodes) return nodes.error();
-        const auto isSo = [&](const Computer& m) { return wanted(m) == Clocks(m.wallAhead, m.clockPerMille); };
-        if (!isRandom() && std::ranges::all_of(*nodes, [&](NodeId n) { return isSo(m_simulation.computer(n)); }))
-            return refuse(say<Phrase::RecipeIsSo>());
-        return each(selection, Phrase::None, Phrase::ClockSet, all, [&](NodeId n) {
-            const Clocks clocks = wanted(m_simulation.computer(n));
-            m_simulation.setClock(n, clocks.first, clocks.second);
-        });
-    }
-
-    Answer fire(const command::FireTimer& c) {
-        return each(
-            c.nodes, Phrase::HasNoSuchTimer, Phrase::TimerFiredAt,
-            [&](const Computer& m) { return m.timers.contains(c.timer) && !m.mustQueue(m_simulation.journal.now()); },
-            [&](NodeId n) { m_simulation.fireTimer(n, c.timer); });
-    }
-
-    Answer holdTimers(const command::Selection& nodes, bool on) {
-        return each(
-            nodes, on ? Phrase::HasTimersHeld : Phrase::HasNoTimersHeld,
-            on ? Phrase::HoldingTimers : Phrase::ReleasedTimers, [on](const Computer& m) { return m.timersHeld != on; },
-            [&](NodeId n) { m_simulation.holdTimers(n, on); });
-    }
-
-    Answer open(const command::ConnectionOpen& c) {
-        if (!m_simulation.membership.all().contains(c.node)) return refuse(say<Phrase::NoSuchNode>(c.node));
-        if (!m_simulation.computer(c.node).process) return refuse(say<Phrase::NodeIsDead>(c.node));
-        if (m_simulation.links.contains(c.connection)) return refuse(say<Phrase::ConnectionNumberInUse>());
+    Response run(const command::ConnectionOpen& c) {
+        if (!m_nodes.membership().all().contains(c.node)) return reject(say<Phrase::NoSuchNode>(c.node));
+        if (!m_nodes[c.node].process) return reject(say<Phrase::NodeIsDead>(c.node));
+        if (m_clientNetwork.find(c.connection)) return reject(say<Phrase::ConnectionNumberInUse>());
         accept();
-        m_simulation.openOutside(c.connection, c.node);
+        m_clientNetwork.open(c.connection, c.node);
         return say<Phrase::ConnectionOpened>();
     }
-    Answer send(const command::ConnectionSend& c) {
-        if (!m_simulation.isOutside(c.connection)) return refuse(say<Phrase::NoSuchConnection>());
-        accept();
-        m_simulation.outsideBytes(c.connection, c.bytes);
-        return say<Phrase::BytesSent>();
+    Response run(const command::ConnectionSend& c) {
+        return sendExternal(c.connection, ToNode::Bytes, c.bytes, Phrase::BytesSent);
     }
-    Answer close(const command::ConnectionClose& c) {
-        if (!m_simulation.isOutside(c.connection)) return refuse(say<Phrase::NoSuchConnection>());
-        accept();
-        m_simulation.closeOutside(c.connection);
-        return say<Phrase::ConnectionClosed>();
+    Response run(const command::ConnectionClose& c) {
+        return sendExternal(c.connection, ToNode::Closed, {}, Phrase::ConnectionClosed);
+    }
+    Response run(const command::ResetClient& c) {
+        if (c.after != 0 && m_clientNetwork.externalConnection(c.client))
+            return reject(say<Phrase::OutsideClientResetsAtOnce>());
+        return Executor::run(c);
     }
 
-    /// A program that connects may get the name of an earlier session or connection (app/backend/net/program_names.h).
-    Answer name(const command::NameClient& c) {
-        if (!m_simulation.isOutside(c.connection) || m_simulation.links.at(c.connection).isOver())
-            return refuse(say<Phrase::NoSuchConnection>());
-        const bool mayInherit = m_source == trace::CommandSource::OutsideClient;
-        if (mayInherit ? m_simulation.clients.contains(c.name) : m_simulation.knowsClient(c.name))
-            return refuse(say<Phrase::AnotherClient>(c.name));
-        accept();
-        m_simulation.nameOutside(c.connection, c.name);
-        return say<Phrase::ClientNamed>(c.name);
-    }
-    /// Whether the client takes no more requests: its session is closed, or about to be.
-    bool hasClosed(const SimClient& client) const {
-        return client.machine.closed() || (client.closing != 0 && !isRandom());
-    }
-    Answer startClient(const command::ClientStart& c) {
-        if (m_simulation.isOutside(c.name)) return refuse(say<Phrase::AnotherClient>(c.name));
-        const auto known = m_simulation.clients.find(c.name);
-        if (known != m_simulation.clients.end()) {
-            if (known->second.start != c) return refuse(say<Phrase::AnotherClient>(c.name));
-            if (hasClosed(known->second)) return refuse(say<Phrase::ClientHasClosed>(c.name));
-            if (Text why = recipe::refusal(known->second.state, c.name); !why.empty()) return refuse(std::move(why));
-            accept();
-            return say<Phrase::ClientRunsAlready>(c.name);
-        }
-        const auto nodes = resolve(c.nodes);
+private:
+    /// A setting without a value remains unchanged.
+    Response setClocks(const command::Selection& selection, std::optional<VirtualTime> ahead,
+                       std::optional<std::int64_t> perMille) {
+        const auto nodes = select(selection);
         if (!nodes) return nodes.error();
-        accept();
-        m_simulation.startClient(c, *nodes);
-        return say<Phrase::ClientStarted>(c.name);
+        const auto isSet = [&](NodeId n) {
+            return ahead == m_nodes[n].wallAhead || perMille == m_nodes[n].clockPerMille;
+        };
+        if (!isFuzzing() && std::ranges::all_of(*nodes, isSet)) return reject(say<Phrase::RecipeIsSo>());
+        return forEach(selection, anyNode, Phrase::None, Phrase::ClockSet, [&](NodeId n) {
+            m_nodes.setClock(n, ahead.value_or(m_nodes[n].wallAhead), perMille.value_or(m_nodes[n].clockPerMille));
+        });
     }
-    /// A run keeps no password, and so that it can be played again, its clients show the hash from the first time on.
-    Answer prove(const command::ClientRequest& c) {
-        const command::Command hashed = withoutPassword(c);
-        m_command = &hashed;
-        return request(std::get<command::ClientRequest>(hashed));
+    Response holdTimers(const command::Selection& selection, bool on) {
+        const auto changes = [&](NodeId n) { return m_nodes[n].timersHeld != on; };
+        return forEach(selection, changes, on ? Phrase::HasTimersHeld : Phrase::HasNoTimersHeld,
+                       on ? Phrase::HoldingTimers : Phrase::ReleasedTimers,
+                       [&](NodeId n) { m_nodes.holdTimers(n, on); });
     }
-    Answer request(const command::ClientRequest& c) {
-        if (c.verb == command::ClientVerb::Auth && !c.hashed) return prove(c);
-        if (m_simulation.isOutside(c.client)) return refuse(say<Phrase::ClientIsOutside>(c.client));
-        const auto it = m_simulation.clients.find(c.client);
-        if (it == m_simulation.clients.end()) return refuse(say<Phrase::NoSuchClient>(c.client));
-        if (m_simulation.crew.has(c.client)) return refuse(say<Phrase::ClientRunsRecipe>(c.client));
-        if (Text why = recipe::refusal(it->second.state, c.client); !why.empty()) return refuse(std::move(why));
-        if (hasClosed(it->second)) return refuse(say<Phrase::ClientHasClosed>(c.client));
+    Response swapDisks(const command::DiskFault& c) {
+        const auto one = select(c.nodes);
+        if (!one) return one.error();
+        const auto other = select(c.other);
+        if (!other) return other.error();
+        if (one->size() != 1 || other->size() != 1 || *one == *other) return reject(say<Phrase::SwapNeedsTwo>());
+        for (const NodeId n : {one->front(), other->front()})
+            if (m_nodes[n].process) return reject(say<Phrase::NodeIs>(nameOf(n), say<Phrase::IsAlive>()));
         accept();
-        m_simulation.clientRequest(c);
-        return say<Phrase::ClientAsked>();
+        m_nodes.swapDisks(one->front(), other->front());
+        return say<Phrase::DisksSwapped>(one->front(), other->front());
     }
 
-    // --- Recipes ---------------------------------------------------------------------------------------------------
-
-    Answer runRecipe(const command::RunRecipe& c) {
-        if (Text why = m_simulation.crew.refusal(c); !why.empty()) return refuse(std::move(why));
+    bool isHeld(const MessagePattern& pattern) const { return std::ranges::count(m_network.holds(), pattern) > 0; }
+    /// Calls `action` with one pattern for each selected direction, or responds with `rejection` if no pattern
+    /// `applies`. Responds with `done`, or with `doneMany` and the sum of the actions' results if that sum is not 1.
+    template <class Count>
+    Response forEachPattern(const command::MessageSelector& s,
+                            const std::function<bool(const MessagePattern&)>& applies, Phrase rejection,
+                            Count (Network::*action)(const MessagePattern&), Phrase done,
+                            Phrase doneMany = Phrase::None) {
+        const auto selected = links(s);
+        if (!selected) return selected.error();
+        std::vector<MessagePattern> patterns;
+        for (const auto& [from, to] : *selected)
+            patterns.push_back({from, to, s.kind, s.zxid, s.path, s.sent});
+        if (std::ranges::none_of(patterns, applies)) return reject(Text(rejection, {}));
         accept();
-        return m_simulation.runRecipe(c);
-    }
-    Answer actOnClient(const command::ClientAct& c) {
-        const std::string name = m_simulation.crew.clientOf(c);
-        if (m_simulation.isOutside(name)) return refuse(say<Phrase::ClientIsOutside>(name));
-        const auto client = m_simulation.clients.find(name);
-        std::optional<recipe::Crew::Process> process;
-        if (client != m_simulation.clients.end()) process = {client->second.state, client->second.machine.closed()};
-        if (Text why = m_simulation.crew.refusal(c, name, process); !why.empty()) return refuse(std::move(why));
-        accept();
-        const Text answer = m_simulation.crew.answer(c, name);
-        m_simulation.actOnClient(c.what, name);
-        return answer;
+        int count = 0;
+        for (const MessagePattern& pattern : patterns)
+            count += (m_network.*action)(pattern);
+        return count == 1 || doneMany == Phrase::None ? Text(done, {}) : Text(doneMany, {std::to_string(count)});
     }
 
-    Simulation& m_simulation;
-    NodeId m_leader;
-    trace::CommandSource m_source;
-    const command::Command* m_command = nullptr;
-    std::uint64_t m_cause = 0;
+    Response sendExternal(ConnectionId connection, ToNode what, const std::string& bytes, Phrase done) {
+        const ClientLink* link = m_clientNetwork.find(connection);
+        if (!link || !link->external) return reject(say<Phrase::NoSuchConnection>());
+        accept();
+        m_clientNetwork.toNode(connection, what, bytes);
+        return Text(done, {});
+    }
+
+    const VirtualTime m_now;
+    Network& m_network;
+    Nodes& m_nodes;
+    ClientNetwork& m_clientNetwork;
 };
 
 }  // namespace
 
-Result<Text> executeCommand(Simulation& simulation, NodeId leader, const command::Command& command,
-                            trace::CommandSource source) {
-    return Executor(simulation, leader, source).run(command);
+Result<Text> executeCommand(Simulation& simulation, const command::Command& command, trace::CommandSource source) {
+    if (const auto foreign = command::foreignWord(simulation.nodes.config().protocol, command))
+        return Error{{}, foreign->problem};
+    // A saved run contains no passwords. Clients always send the hash, so that a replay produces the same trace.
+    const auto* request = std::get_if<command::ClientRequest>(&command);
+    if (request && request->verb == command::ClientVerb::Auth && !request->hashed)
+        return executeCommand(simulation, withoutPassword(*request), source);
+    SimTarget target(simulation);
+    SimExecutor simExecutor(target, simulation, command, source);
+    return std::visit([&](const auto& c) { return simExecutor.run(c); }, command);
 }
 
 }  // namespace qs::sim

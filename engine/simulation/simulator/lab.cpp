@@ -24,8 +24,8 @@ Lab::Lab(const LabConfig& config) : m_simulation(std::make_unique<Simulation>(co
     QS_CHECK(config.voters >= 1 && config.voters <= 9 && config.observers >= 0 && config.observers <= 9);
     QS_CHECK(config.membership().problem().empty());
     QS_CHECK(config.protocol != Protocol::Paxos || config.paxos.rules.variant == config.variant);
-    for (const NodeId id : m_simulation->membership.all().nodes())
-        m_simulation->startNode(id);
+    for (const NodeId id : m_simulation->nodes.membership().all().nodes())
+        m_simulation->nodes.start(id);
 }
 Lab::Lab(const Lab& other) : m_simulation(std::make_unique<Simulation>(*other.m_simulation)) {}
 Lab& Lab::operator=(const Lab& other) {
@@ -37,10 +37,10 @@ Lab& Lab::operator=(Lab&&) noexcept = default;
 Lab::~Lab() = default;
 
 const LabConfig& Lab::config() const {
-    return m_simulation->config;
+    return m_simulation->nodes.config();
 }
 const Membership& Lab::membership() const {
-    return m_simulation->membership;
+    return m_simulation->nodes.membership();
 }
 TimeLimits Lab::timeLimits() const {
     return timeLimitsOf(config());
@@ -63,15 +63,15 @@ trace::Batch Lab::takeBatch() {
     return m_simulation->journal.take();
 }
 std::vector<ClientOutput> Lab::takeClientOutput() {
-    return std::exchange(m_simulation->clientOutput, {});
+    return m_simulation->clientNetwork.takeOutput();
 }
 std::vector<client::NamedAnswer> Lab::takeClientAnswers() {
-    return std::exchange(m_simulation->clientAnswers, {});
+    return m_simulation->clients.takeAnswers();
 }
 
 int Lab::pendingClientRequests() const {
     int out = 0;
-    for (const auto& [name, c] : m_simulation->clients)
+    for (const auto& [name, c] : m_simulation->clients.all())
         if (c.state != trace::ClientState::Dead) out += c.machine.pending();
     return out;
 }
@@ -79,11 +79,11 @@ int Lab::pendingClientRequests() const {
 // --- Time ----------------------------------------------------------------------------------------------------------
 
 std::optional<VirtualTime> Lab::nextEventAt() const {
-    return m_simulation->schedule.empty() ? std::nullopt : std::optional(m_simulation->schedule.nextAt());
+    return m_simulation->scheduler.nextAt();
 }
 
 std::uint64_t Lab::eventsHandled() const {
-    return m_simulation->handled;
+    return m_simulation->scheduler.handled();
 }
 
 std::size_t Lab::messagesInFlight() const {
@@ -91,16 +91,11 @@ std::size_t Lab::messagesInFlight() const {
 }
 
 bool Lab::step() {
-    Simulation& w = *m_simulation;
-    if (w.schedule.empty()) return false;
-    w.journal.setTime(std::max(w.journal.now(), w.schedule.nextAt()));
-    ++w.handled;
-    w.handle(w.schedule.pop());
-    return true;
+    return m_simulation->scheduler.step();
 }
 
 bool Lab::settle() {
-    return m_simulation->settle();
+    return m_simulation->scheduler.settle();
 }
 
 void Lab::runUntil(VirtualTime until) {
@@ -113,26 +108,26 @@ void Lab::runUntil(VirtualTime until) {
 // --- Questions -----------------------------------------------------------------------------------------------------
 
 bool Lab::alive(NodeId node) const {
-    return m_simulation->computer(node).process.has_value();
+    return m_simulation->nodes[node].process.has_value();
 }
 trace::Role Lab::role(NodeId node) const {
-    const Computer& computer = m_simulation->computer(node);
+    const Computer& computer = m_simulation->nodes[node];
     return computer.process ? computer.process->status().role : trace::Role::Down;
 }
 bool Lab::frozen(NodeId node) const {
-    return m_simulation->computer(node).frozen;
+    return m_simulation->nodes[node].frozen;
 }
 bool Lab::poweredOff(NodeId node) const {
-    return m_simulation->computer(node).poweredOff;
+    return m_simulation->nodes[node].poweredOff;
 }
 bool Lab::canStart(NodeId node) const {
-    const Computer& computer = m_simulation->computer(node);
+    const Computer& computer = m_simulation->nodes[node];
     return computer.process || computer.disk.problem().empty();
 }
 bool Lab::converged() const {
     if (config().protocol != Protocol::Eventual && !leader()) return false;
     std::optional<Held> held;
-    for (const auto& [id, computer] : m_simulation->computers) {
+    for (const auto& [id, computer] : m_simulation->nodes.all()) {
         if (!computer.process) continue;
         const Held own = computer.process->held();
         if (!serving(id) || (held && *held != own)) return false;
@@ -144,81 +139,74 @@ bool Lab::linkCut(NodeId from, NodeId to) const {
     return m_simulation->network.isCut(from, to);
 }
 bool Lab::isCutOff(ConnectionId connection) const {
-    return m_simulation->isCutOff(connection);
+    return m_simulation->clientNetwork.isCutOff(connection);
 }
 Activity Lab::activity() const {
     using enum Activity::Kind;
     const Traffic& traffic = m_simulation->network.traffic();
+    const auto isStoring = [](const auto& n) {
+        return n.second.isRunning() && n.second.disk.busyWithMoreThanSessions();
+    };
     const auto kind = [&] {
         if (traffic.electing > 0) return Electing;
         if (traffic.writing > 0) return Writing;
-        if (m_simulation->diskBusy()) return Storing;
-        return m_simulation->clientTraffic() > 0 ? Asking : None;
+        if (std::ranges::any_of(m_simulation->nodes.all(), isStoring)) return Storing;
+        return m_simulation->clientNetwork.traffic() > 0 ? Asking : None;
     };
-    return {kind(), traffic.changes, m_simulation->delivered()};
+    return {kind(), traffic.changes, m_simulation->peers.delivered()};
 }
 
 bool Lab::serving(NodeId node) const {
-    const Computer& computer = m_simulation->computer(node);
-    return computer.process && !computer.frozen && computer.process->serving();
+    const Computer& computer = m_simulation->nodes[node];
+    return computer.isRunning() && computer.process->serving();
 }
 
 NodeId Lab::leader() const {
-    NodeId best;
-    Epoch epoch;
-    for (const auto& [id, computer] : m_simulation->computers) {
-        const Status status = computer.process ? computer.process->status() : Status{};
-        if (!status.serving || status.role != trace::Role::Leading) continue;
-        // A deposed leader may still serve; its epoch is lower.
-        if (!best || status.epoch > epoch) {
-            best = id;
-            epoch = status.epoch;
-        }
-    }
-    return best;
+    return m_simulation->nodes.leader();
 }
 
 const tree::Tree* Lab::treeOf(NodeId node) const {
-    const Computer& computer = m_simulation->computer(node);
+    const Computer& computer = m_simulation->nodes[node];
     return computer.process ? computer.process->tree() : nullptr;
 }
 
 std::vector<NodeId> Lab::nodes(const command::Selection& selection) const {
-    const auto found = command::select(m_simulation->standing(leader()), selection);
+    const auto found = command::select(m_simulation->nodes.standing(), selection);
     return found ? *found : std::vector<NodeId>();
 }
 
 bool Lab::hasClient(const std::string& name) const {
-    if (const ConnectionId outside = m_simulation->outsideClient(name))
-        return static_cast<bool>(m_simulation->links.at(outside).session);
-    const auto it = m_simulation->clients.find(name);
-    return it != m_simulation->clients.end() && it->second.connection && it->second.machine.session();
+    if (const ConnectionId outside = m_simulation->clientNetwork.externalConnection(name))
+        return static_cast<bool>(m_simulation->clientNetwork.find(outside)->session);
+    const SimClient* builtIn = m_simulation->clients.find(name);
+    return builtIn && builtIn->connection && builtIn->machine.session();
 }
 
 std::vector<std::string> Lab::clients() const {
     std::vector<std::string> out;
-    for (const auto& [name, client] : m_simulation->clients)
+    for (const auto& [name, client] : m_simulation->clients.all())
         if (hasClient(name)) out.push_back(name);
-    for (const auto& [session, name] : m_simulation->outsideNames)
+    for (const auto& [session, name] : m_simulation->clientNetwork.names())
         if (hasClient(name)) out.push_back(name);
     return out;
 }
 
 command::NameUse Lab::useOf(const std::string& name) const {
-    return {m_simulation->clients.contains(name), m_simulation->isOutside(name), m_simulation->faultOf(name)};
+    const ClientNetwork& network = m_simulation->clientNetwork;
+    return {m_simulation->clients.find(name) != nullptr, network.isExternal(name), network.faultOf(name)};
 }
 
 bool Lab::namesSession(SessionId session) const {
-    return !m_simulation->nameOf(session).empty();
+    return !m_simulation->clientNetwork.nameOf(session).empty();
 }
 
 std::string Lab::lockHolder() const {
-    return m_simulation->crew.lockHolder();
+    return m_simulation->clients.recipes().lockHolder();
 }
 
 std::string Lab::status() const {
     std::string out;
-    for (const auto& [id, computer] : m_simulation->computers) {
+    for (const auto& [id, computer] : m_simulation->nodes.all()) {
         if (!out.empty()) out += "; ";
         out += computer.process ? computer.process->describe(computer.frozen) : tables().nameOf(id) + " down";
     }
@@ -226,7 +214,7 @@ std::string Lab::status() const {
 }
 
 Result<Text> Lab::execute(const command::Command& command, trace::CommandSource source) {
-    return executeCommand(*m_simulation, leader(), command, source);
+    return executeCommand(*m_simulation, command, source);
 }
 
 }  // namespace qs::sim

@@ -3,20 +3,49 @@
 #include <algorithm>
 
 #include "engine/base/mutant.h"
+#include "engine/simulation/simulator/latency_tables.h"
 
 namespace qs::sim {
 
-VirtualTime Network::draw() {
+namespace {
+
+/// Whether the flight carries a transaction that changes a znode which the pattern names.
+bool carriesTxnAbout(const Payload& payload, std::string_view pattern) {
+    const auto* message = std::get_if<Message>(&payload);
+    return message && message->txn && tree::isAbout(message->txn->body, pattern);
+}
+
+trace::HoldChanged described(const MessagePattern& p, bool on, trace::TextRef path) {
+    return {p.from, p.to, on, !p.kind.has_value(), p.kind.value_or(trace::MessageKind{}), p.zxid.value_or(Zxid{}),
+            path};
+}
+
+bool matches(const MessagePattern& p, const Flight& f) {
+    const bool concerns = std::holds_alternative<Message>(f.payload) ||
+                          (p.kind == trace::MessageKind::End && std::holds_alternative<Fin>(f.payload));
+    return concerns && f.from == p.from && f.to == p.to && (!p.kind || *p.kind == f.kind) &&
+           (!p.zxid || *p.zxid == f.zxid) && (p.path.empty() || carriesTxnAbout(f.payload, p.path)) &&
+           (p.sent == 0 || p.sent == f.sent);
+}
+
+/// A message that nothing holds is delivered only if the pattern names it.
+bool mayDeliver(const MessagePattern& messages, const Flight& flight) {
+    return (flight.held || messages.sent != 0) && matches(messages, flight);
+}
+
+}  // namespace
+
+VirtualTime Network::drawLatency() {
     const std::int64_t percent = m_rng.between(80, 120);
     return VirtualTime{m_latency.us * percent / 100};
 }
 
 /// Draws the flight's time of arrival. It is never before that of an earlier flight on the same lane: one direction of
 /// a quorum connection, or of the election channel between two nodes. A datagram is a lane of its own.
-VirtualTime Network::arrivalOf(const Flight& flight, const Journal& journal) {
+VirtualTime Network::arrivalOf(const Flight& flight) {
     VirtualTime alone;
     VirtualTime& last = flight.datagram != 0 ? alone : m_lastArrival[laneOf(flight)];
-    const VirtualTime due = journal.now() + draw() + extra(flight.from, flight.to);
+    const VirtualTime due = m_journal->now() + drawLatency() + extra(flight.from, flight.to);
     last = QS_MUTANT(OvertakesInConnection) ? due : std::max(due, last);
     const auto clogged = m_clogs.find({flight.from, flight.to});
     if (clogged != m_clogs.end()) last = std::max(last, clogged->second);
@@ -37,12 +66,12 @@ void Network::count(Flight& flight, bool busy) {
 }
 
 /// Schedules the arrival of the flight that was added last, and returns its time; never() if the flight must wait.
-VirtualTime Network::plan(Flight& flight, const Journal& journal, Schedule& schedule) {
+VirtualTime Network::plan(Flight& flight) {
     if (flight.channel == trace::Channel::Datagram) flight.datagram = m_lastFlight;
     flight.held = mustWait(flight);
     if (flight.held) return VirtualTime::never();
-    const VirtualTime due = arrivalOf(flight, journal);
-    schedule.at(due, FlightArrives{m_lastFlight, flight.attempt});
+    const VirtualTime due = arrivalOf(flight);
+    m_scheduler->at(due, FlightArrives{m_lastFlight, flight.attempt});
     return due;
 }
 
@@ -52,11 +81,11 @@ Flight& Network::add(Flight&& flight) {
     return m_flights.emplace_hint(m_flights.end(), ++m_lastFlight, std::move(flight))->second;
 }
 
-void Network::send(NodeId from, Send&& send, std::uint32_t receiverIncarnation, Journal& journal, Schedule& schedule) {
+void Network::send(NodeId from, Send&& send, std::uint32_t receiverIncarnation) {
     trace::MessageSent& said = send.message.said;
     said.to = send.to;
     said.connection = send.connection;
-    if (said.channel == trace::Channel::Election) supersedeHeldVote(from, send.to, journal);
+    if (said.channel == trace::Channel::Election) supersedeHeldVote(from, send.to);
 
     Flight& flight = add({});
     flight.from = from;
@@ -67,35 +96,36 @@ void Network::send(NodeId from, Send&& send, std::uint32_t receiverIncarnation, 
     flight.channel = said.channel;
     flight.zxid = said.zxid();
     flight.repeats = m_repeating;
-    said.opensSession = opensSession(send.message, journal.tables());
+    said.opensSession = opensSession(send.message, m_journal->tables());
     flight.routine = trace::isHeartbeat(said.kind) || said.opensSession;
     flight.payload.emplace<Message>(std::move(send.message));
-    dispatch(flight, journal, schedule);
+    dispatch(flight);
 }
 
 /// Plans the arrival of a message that was added last, and writes the message to the trace. Returns the seq of its
 /// MessageSent record.
-std::uint64_t Network::dispatch(Flight& flight, Journal& journal, Schedule& schedule) {
-    const VirtualTime due = plan(flight, journal, schedule);
+std::uint64_t Network::dispatch(Flight& flight) {
+    const VirtualTime due = plan(flight);
     auto& message = std::get<Message>(flight.payload);
     message.said.expectedAt = due;
-    flight.sent = journal.write(flight.from, trace::Emitted{message.said, message.txn, message.text});
+    flight.sent = m_journal->write(flight.from, trace::Emitted{message.said, message.txn, message.text});
     count(flight);
     return flight.sent;
 }
 
-void Network::sendControl(Flight flight, Journal& journal, Schedule& schedule) {
+void Network::sendControl(Flight flight) {
     flight.channel = trace::Channel::Quorum;
     Flight& added = add(std::move(flight));
-    plan(added, journal, schedule);
+    plan(added);
     count(added);
 }
 
-void Network::supersedeHeldVote(NodeId from, NodeId to, Journal& journal) {
+void Network::supersedeHeldVote(NodeId from, NodeId to) {
     for (auto it = m_flights.begin(); it != m_flights.end();) {
         const Flight& f = it->second;
         if (f.held && f.from == from && f.to == to && f.channel == trace::Channel::Election) {
-            journal.write(from, trace::Event{trace::MessageDropped{f.sent, trace::DropReason::Superseded, f.channel}});
+            m_journal->write(from,
+                             trace::Event{trace::MessageDropped{f.sent, trace::DropReason::Superseded, f.channel}});
             it = m_flights.erase(it);
         } else {
             ++it;
@@ -133,59 +163,216 @@ Network::Arrived Network::arrive(const FlightArrives& due) {
     return m_flights.extract(it);
 }
 
-void Network::dial(const PendingDial& dial, const Journal& journal, Schedule& schedule) {
-    const std::uint64_t id = ++m_lastDial;
-    m_dials.emplace(id, dial);
-    schedule.at(journal.now() + draw(), DialArrives{id});
-}
-
-NodeId Network::dialTarget(std::uint64_t id) const {
-    const auto it = m_dials.find(id);
-    return it == m_dials.end() ? NodeId{} : it->second.to;
-}
-
-std::optional<PendingDial> Network::arriveDial(std::uint64_t id) {
-    const auto it = m_dials.find(id);
-    if (it == m_dials.end()) return std::nullopt;
-    PendingDial& dial = it->second;
-    if (isCut(dial.from, dial.to) || isCut(dial.to, dial.from)) {
-        dial.parked = true;
-        return std::nullopt;
-    }
-    const PendingDial out = dial;
-    m_dials.erase(it);
-    return out;
-}
-
-void Network::abandonDials(NodeId from, NodeId to) {
-    std::erase_if(m_dials, [&](const auto& d) { return d.second.from == from && d.second.to == to; });
-}
-
-void Network::abandonDials(NodeId from) {
-    std::erase_if(m_dials, [&](const auto& d) { return d.second.from == from; });
-}
-
-std::uint32_t Network::connect(NodeId dialer, NodeId acceptor) {
-    m_connections.emplace(++m_lastConnection, QuorumConnection{dialer, acceptor});
-    return m_lastConnection;
-}
-
-QuorumConnection* Network::connection(std::uint32_t id) {
-    const auto it = m_connections.find(id);
-    return it == m_connections.end() ? nullptr : &it->second;
-}
-
-void Network::forget(std::uint32_t id) {
-    m_connections.erase(id);
+void Network::forget(std::uint32_t connection) {
     std::erase_if(m_lastArrival, [&](const auto& lane) {
-        return std::get<2>(lane.first) == trace::Channel::Quorum && std::get<3>(lane.first) == id;
+        return std::get<2>(lane.first) == trace::Channel::Quorum && std::get<3>(lane.first) == connection;
     });
 }
 
-std::vector<std::uint32_t> Network::connectionsOf(NodeId node) const {
-    std::vector<std::uint32_t> out;
-    for (const auto& [id, c] : m_connections) {
-        if ((c.dialer == node && c.dialerOpen) || (c.acceptor == node && c.acceptorOpen)) out.push_back(id);
+/// Whether a new flight must wait: a cut or a hold applies to it, or an earlier flight on its lane is held.
+bool Network::mustWait(const Flight& flight) const {
+    if (isCut(flight.from, flight.to)) return true;
+    if (m_holds.empty()) return false;
+    const auto concerns = [&](const MessagePattern& p) { return matches(p, flight); };
+    if (!flight.freed && std::any_of(m_holds.begin(), m_holds.end(), concerns)) return true;
+    const Lane lane = laneOf(flight);
+    return std::any_of(m_flights.begin(), m_flights.end(),
+                       [&](const auto& f) { return f.second.held && laneOf(f.second) == lane; });
+}
+
+/// Decides anew which flights from `from` to `to` are held, in order of sending. Must be called after a change of the
+/// cuts or holds of this direction, and after a message was delivered or dropped.
+void Network::reconsider(NodeId from, NodeId to) {
+    std::set<Lane> blocked;
+    for (auto& [id, flight] : m_flights) {
+        if (flight.from != from || flight.to != to || flight.arrived) continue;
+        const auto concerns = [&f = flight](const MessagePattern& p) { return matches(p, f); };
+        const bool hold = isCut(from, to) || blocked.contains(laneOf(flight)) ||
+                          (!flight.freed && std::any_of(m_holds.begin(), m_holds.end(), concerns));
+        if (hold) blocked.insert(laneOf(flight));
+        if (hold == flight.held) continue;
+        flight.held = hold;
+        if (hold) {
+            count(flight);
+            ++flight.attempt;
+            if (flight.sent != 0) m_journal->write(from, trace::Event{trace::MessageHeld{flight.sent}});
+            continue;
+        }
+        const VirtualTime due = arrivalOf(flight);
+        count(flight);
+        m_scheduler->at(due, FlightArrives{id, flight.attempt});
+        if (flight.sent != 0) m_journal->write(from, trace::Event{trace::MessageReleased{flight.sent, due}});
+    }
+}
+
+// --- Cuts ----------------------------------------------------------------------------------------------------------
+
+void Network::setCut(NodeId from, NodeId to, bool cut) {
+    QS_CHECK(cut ? m_cuts.insert({from, to}).second : m_cuts.erase({from, to}) == 1);
+    m_journal->write({},
+                     trace::Event{trace::LinkChanged{from, to, cut ? trace::LinkState::Cut : trace::LinkState::Up}});
+    reconsider(from, to);
+}
+
+// --- Single messages -----------------------------------------------------------------------------------------------
+
+bool Network::hold(const MessagePattern& messages) {
+    if (std::find(m_holds.begin(), m_holds.end(), messages) != m_holds.end()) return false;
+    m_holds.push_back(messages);
+    const trace::TextRef path = m_heldPaths.try_emplace(messages.path, m_journal->text(messages.path)).first->second;
+    m_journal->write({}, trace::Event{described(messages, true, path)});
+    reconsider(messages.from, messages.to);
+    return true;
+}
+
+bool Network::release(const MessagePattern& messages) {
+    if (std::erase(m_holds, messages) == 0) return false;
+    const auto path = m_heldPaths.find(messages.path);
+    m_journal->write({}, trace::Event{described(messages, false, path->second)});
+    const auto isOfPath = [&](const MessagePattern& hold) { return hold.path == messages.path; };
+    if (std::ranges::none_of(m_holds, isOfPath)) m_heldPaths.erase(path);
+    reconsider(messages.from, messages.to);
+    return true;
+}
+
+int Network::deliver(const MessagePattern& messages) {
+    if (isCut(messages.from, messages.to)) return 0;
+    std::set<Lane> seen;
+    int delivered = 0;
+    for (auto& [id, flight] : m_flights) {
+        if (flight.from != messages.from || flight.to != messages.to || flight.arrived) continue;
+        const bool head = seen.insert(laneOf(flight)).second;
+        if (!head || !mayDeliver(messages, flight)) continue;
+        if (!flight.held) ++flight.attempt;  // the planned arrival no longer counts
+        flight.held = false;
+        flight.freed = true;
+        count(flight);
+        if (flight.datagram == 0) m_lastArrival[laneOf(flight)] = m_journal->now();
+        m_scheduler->at(m_journal->now(), FlightArrives{id, flight.attempt});
+        if (flight.sent != 0)
+            m_journal->write(flight.from, trace::Event{trace::MessageReleased{flight.sent, m_journal->now()}});
+        ++delivered;
+    }
+    if (delivered > 0) reconsider(messages.from, messages.to);
+    return delivered;
+}
+
+bool Network::deliverable(const MessagePattern& messages) const {
+    if (isCut(messages.from, messages.to)) return false;
+    std::set<Lane> seen;
+    for (const auto& [id, flight] : m_flights) {
+        if (flight.from != messages.from || flight.to != messages.to || flight.arrived) continue;
+        if (seen.insert(laneOf(flight)).second && mayDeliver(messages, flight)) return true;
+    }
+    return false;
+}
+
+bool Network::underWay(const MessagePattern& messages) const {
+    return std::any_of(m_flights.begin(), m_flights.end(),
+                       [&](const auto& f) { return !f.second.arrived && matches(messages, f.second); });
+}
+
+int Network::drop(const MessagePattern& messages) {
+    int lost = 0;
+    for (auto it = m_flights.begin(); it != m_flights.end();) {
+        Flight& flight = it->second;
+        if (flight.arrived || !matches(messages, flight)) {
+            ++it;
+            continue;
+        }
+        m_journal->write(flight.from,
+                         trace::Event{trace::MessageDropped{flight.sent, trace::DropReason::Lost, flight.channel}});
+        count(flight, false);
+        it = m_flights.erase(it);
+        ++lost;
+    }
+    if (lost > 0) reconsider(messages.from, messages.to);
+    return lost;
+}
+
+Text Network::duplicateRefusal() const {
+    constexpr std::size_t MaxInFlight = 10'000;  // Each call of duplicate() can double the number.
+    if (inFlight() <= MaxInFlight) return {};
+    return "cannot duplicate while more than " + std::to_string(MaxInFlight) + " messages are in flight";
+}
+
+int Network::duplicate(const MessagePattern& messages) {
+    std::vector<Flight> copies;
+    for (const auto& [id, flight] : m_flights) {
+        if (!flight.arrived && matches(messages, flight)) copies.push_back(flight);
+    }
+    for (Flight& copy : copies) {
+        copy.held = false;
+        copy.freed = false;
+        copy.counted = false;
+        copy.attempt = 0;
+        const NodeId from = copy.from;
+        const trace::Channel channel = copy.channel;
+        const std::uint64_t original = copy.sent;
+        const std::uint64_t repeated = dispatch(add(std::move(copy)));
+        m_journal->write(from, trace::Event{trace::MessageRepeated{original, repeated, channel}});
+    }
+    return static_cast<int>(copies.size());
+}
+
+// --- Latency -------------------------------------------------------------------------------------------------------
+
+VirtualTime Network::extra(NodeId from, NodeId to) {
+    const auto it = m_delays.find({from, to});
+    if (it == m_delays.end()) return {};
+    const ExtraLatency& e = it->second;
+    switch (e.spread) {
+        case command::Spread::None:
+            return e.mean;
+        case command::Spread::Exponential:
+            return scaled(e.mean, Exponential[m_faultRng.below(Exponential.size())]);
+        case command::Spread::Pareto:
+            return scaled(e.mean, Pareto[m_faultRng.below(Pareto.size())]);
+    }
+    return {};
+}
+
+void Network::delay(NodeId from, NodeId to, ExtraLatency added) {
+    const auto before = m_delays.find({from, to});
+    const bool isShorter = before != m_delays.end() && added.mean < before->second.mean;
+    if (added.mean.us == 0) {
+        m_delays.erase({from, to});
+    } else {
+        m_delays.insert_or_assign({from, to}, added);
+    }
+    m_journal->write({}, trace::Event{trace::LinkDelayed{from, to, added.mean, added.spread}});
+    if (isShorter) replan(from, to);
+}
+
+/// Draws a new time of arrival for each flight from `from` to `to` that is not held. The earlier times do not count.
+void Network::replan(NodeId from, NodeId to) {
+    for (auto& [lane, last] : m_lastArrival) {
+        if (std::get<0>(lane) == from && std::get<1>(lane) == to) last = m_journal->now();
+    }
+    for (auto& [id, flight] : m_flights) {
+        if (flight.from != from || flight.to != to || flight.arrived || flight.held) continue;
+        const VirtualTime due = arrivalOf(flight);
+        m_scheduler->at(due, FlightArrives{id, ++flight.attempt});
+        if (flight.sent != 0) m_journal->write(from, trace::Event{trace::MessageReleased{flight.sent, due}});
+    }
+}
+
+void Network::clog(NodeId from, NodeId to, VirtualTime time) {
+    m_clogs.insert_or_assign({from, to}, m_journal->now() + time);
+    m_journal->write({}, trace::Event{trace::LinkClogged{from, to, m_journal->now() + time}});
+    replan(from, to);
+}
+
+void Network::unclog(NodeId from, NodeId to) {
+    if (m_clogs.erase({from, to}) == 0) return;
+    m_journal->write({}, trace::Event{trace::LinkClogged{from, to, m_journal->now()}});
+    replan(from, to);
+}
+
+std::vector<std::pair<NodeId, NodeId>> Network::clogs(VirtualTime now) const {
+    std::vector<std::pair<NodeId, NodeId>> out;
+    for (const auto& [link, until] : m_clogs) {
+        if (until > now) out.push_back(link);
     }
     return out;
 }

@@ -1,8 +1,7 @@
 // The simulated network between replicas. Connections and votes are FIFO channels with latency; datagrams overtake each
 // other. A connection breaks as a whole, as in TCP; a held message also holds those behind it in its connection. A cut
-// holds the bytes of one direction silently; after the heal they arrive, unless an end has closed. No connection forms
-// while either direction of a pair is cut. A new vote replaces the held votes of the same sender to the same receiver,
-// as in ZooKeeper's election queues. Faults are in network_faults.cpp.
+// holds the bytes of one direction silently; after the heal they arrive, unless an end has closed. A new vote replaces
+// the held votes of the same sender to the same receiver, as in ZooKeeper's election queues.
 #pragma once
 
 #include <map>
@@ -13,13 +12,10 @@
 
 #include "engine/base/rng.h"
 #include "engine/simulation/simulator/process.h"
-#include "engine/simulation/simulator/schedule.h"
+#include "engine/simulation/simulator/scheduler.h"
 #include "engine/trace/command/command.h"
-#include "engine/trace/record/journal.h"
 
 namespace qs::sim {
-
-using trace::Journal;
 
 /// The acceptor's positive answer to a dial, on its way back to the dialer.
 struct Accepted {};
@@ -51,28 +47,6 @@ struct Flight {
     std::uint32_t attempt = 0;
 };
 
-struct PendingDial {
-    NodeId from;
-    NodeId to;
-    std::uint32_t incarnation = 0;  ///< incarnation of the dialing process
-    std::uint64_t cause = 0;        ///< seq of the record that caused the dial
-    bool parked = false;            ///< the dial waits until neither direction of the link is cut
-};
-
-/// A quorum connection. Each end is open until it closes, or learns that the other end has closed.
-struct QuorumConnection {
-    NodeId dialer;
-    NodeId acceptor;
-    bool dialerOpen = true;
-    bool acceptorOpen = true;
-    bool silent = false;  ///< one end closed by a power failure, so the other end was not told
-    /// Number of messages from each end that still arrive before the connection breaks; no entry: messages from that
-    /// end do not break it.
-    std::map<NodeId, std::uint32_t> left = {};
-    bool& open(NodeId end) { return end == dialer ? dialerOpen : acceptorOpen; }
-    NodeId other(NodeId end) const { return end == dialer ? acceptor : dialer; }
-};
-
 /// Selects messages from one node to another. A field without a value matches every message.
 struct MessagePattern {
     NodeId from;
@@ -99,50 +73,51 @@ struct ExtraLatency {
 class Network {
 public:
     Network(Rng rng, Rng faultRng, VirtualTime latency) : m_rng(rng), m_faultRng(faultRng), m_latency(latency) {}
+    void attach(Journal& journal, Scheduler& scheduler) {
+        std::tie(m_journal, m_scheduler) = std::tuple(&journal, &scheduler);
+    }
 
     bool isCut(NodeId from, NodeId to) const { return m_cuts.contains({from, to}); }
-    /// Cuts the direction from `from` to `to`. Returns false if it was cut already.
-    bool cut(NodeId from, NodeId to, Journal& journal, Schedule& schedule);
-    bool heal(NodeId from, NodeId to, Journal& journal, Schedule& schedule);
+    /// Cuts or heals the direction from `from` to `to`, which must be in the opposite state.
+    void setCut(NodeId from, NodeId to, bool cut);
     const std::set<std::pair<NodeId, NodeId>>& cuts() const { return m_cuts; }
 
     /// Holds matching messages, present and future. Returns false if the same hold exists already.
-    bool hold(const MessagePattern& messages, Journal& journal, Schedule& schedule);
+    bool hold(const MessagePattern& messages);
     /// Ends the hold with exactly this pattern. Returns false if there is none.
-    bool release(const MessagePattern& messages, Journal& journal, Schedule& schedule);
+    bool release(const MessagePattern& messages);
     const std::vector<MessagePattern>& holds() const { return m_holds; }
     /// Delivers messages now: on each connection, the first message from `messages.from` to `messages.to`, if it is
     /// held or named by `messages.sent`, and matches. Delivers none while this direction is cut. Returns the number of
     /// messages delivered.
-    int deliver(const MessagePattern& messages, Journal& journal, Schedule& schedule);
+    int deliver(const MessagePattern& messages);
     /// Whether deliver() would find a message.
     bool deliverable(const MessagePattern& messages) const;
     /// Whether drop() and duplicate() would find a message.
     bool underWay(const MessagePattern& messages) const;
-    bool connected(NodeId a, NodeId b) const;
     /// Loses the matching messages and returns their number. The loss of a message on a quorum connection is outside
     /// the fault model (trace::losesMessages).
-    int drop(const MessagePattern& messages, Journal& journal, Schedule& schedule);
+    int drop(const MessagePattern& messages);
     /// Sends each matching message a second time, behind everything sent on the same connection. Returns the number of
     /// copies. A copy on a quorum connection is outside the fault model (trace::losesMessages).
-    int duplicate(const MessagePattern& messages, Journal& journal, Schedule& schedule);
+    int duplicate(const MessagePattern& messages);
     /// Returns an error message if too many messages are in flight for duplicate(), or an empty text otherwise.
     Text duplicateRefusal() const;
     /// Adds `extra` to the latency of messages sent from `from` to `to` from now on. A mean of 0 ends the delay.
-    void delay(NodeId from, NodeId to, ExtraLatency extra, Journal& journal, Schedule& schedule);
+    void delay(NodeId from, NodeId to, ExtraLatency extra);
     const std::map<std::pair<NodeId, NodeId>, ExtraLatency>& delays() const { return m_delays; }
     /// Delays all messages from `from` to `to`, also those under way, until `time` has passed.
-    void clog(NodeId from, NodeId to, VirtualTime time, Journal& journal, Schedule& schedule);
+    void clog(NodeId from, NodeId to, VirtualTime time);
     /// Ends the clog from `from` to `to`, if there is one. Messages under way arrive as if they were sent now.
-    void unclog(NodeId from, NodeId to, Journal& journal, Schedule& schedule);
+    void unclog(NodeId from, NodeId to);
     /// The directions that are clogged at `now`.
     std::vector<std::pair<NodeId, NodeId>> clogs(VirtualTime now) const;
 
     /// Sends a message: writes it to the trace and schedules its arrival. `receiverIncarnation` is the incarnation of
     /// the process that the message is meant for.
-    void send(NodeId from, Send&& send, std::uint32_t receiverIncarnation, Journal& journal, Schedule& schedule);
+    void send(NodeId from, Send&& send, std::uint32_t receiverIncarnation);
     /// Schedules an Accepted, Refused or Fin; these have no MessageSent record.
-    void sendControl(Flight flight, Journal& journal, Schedule& schedule);
+    void sendControl(Flight flight);
     /// Receiver of a flight that is due now; no node if the flight was held, rescheduled or dropped meanwhile.
     NodeId receiver(const FlightArrives& due) const;
     /// Keeps a due flight at its receiver, whose process is frozen or busy. Cuts and holds no longer affect the flight.
@@ -150,22 +125,10 @@ public:
     /// Removes and returns a flight that is due now; empty if it was held, rescheduled or dropped meanwhile.
     using Arrived = std::map<std::uint64_t, Flight>::node_type;
     Arrived arrive(const FlightArrives& due);
-
-    void dial(const PendingDial& dial, const Journal& journal, Schedule& schedule);
-    NodeId dialTarget(std::uint64_t id) const;
-    /// Removes and returns a dial that is due now. nullopt: it was abandoned, or a cut link makes it wait.
-    std::optional<PendingDial> arriveDial(std::uint64_t id);
-    void abandonDials(NodeId from, NodeId to);
-    void abandonDials(NodeId from);
-
-    std::uint32_t connect(NodeId dialer, NodeId acceptor);
-    /// The connection with that id; null if it never existed or both its ends are closed.
-    QuorumConnection* connection(std::uint32_t id);
-    void forget(std::uint32_t id);
-    /// Breaks the open connections between the two nodes once `messages` more messages from `from` have arrived.
-    void breakAfter(NodeId from, NodeId to, std::uint32_t messages);
-    /// Connections with an open end at `node`, in order of their ids.
-    std::vector<std::uint32_t> connectionsOf(NodeId node) const;
+    /// Discards the ordering state of a closed quorum connection.
+    void forget(std::uint32_t connection);
+    /// Returns a random one-way latency, without the delays that commands add.
+    VirtualTime drawLatency();
 
     /// The number of messages in the network, including held ones.
     std::size_t inFlight() const { return m_flights.size(); }
@@ -184,21 +147,20 @@ private:
     static Lane laneOf(const Flight& flight) {
         return {flight.from, flight.to, flight.channel, flight.datagram != 0 ? flight.datagram : flight.connection};
     }
-    static bool matches(const MessagePattern& pattern, const Flight& flight);
-    static bool mayDeliver(const MessagePattern& messages, const Flight& flight);
     bool mustWait(const Flight& flight) const;
-    void reconsider(NodeId from, NodeId to, Journal& journal, Schedule& schedule);
-    void replan(NodeId from, NodeId to, Journal& journal, Schedule& schedule);
+    void reconsider(NodeId from, NodeId to);
+    void replan(NodeId from, NodeId to);
     VirtualTime extra(NodeId from, NodeId to);
-    VirtualTime draw();
-    VirtualTime arrivalOf(const Flight& flight, const Journal& journal);
-    VirtualTime plan(Flight& flight, const Journal& journal, Schedule& schedule);
+    VirtualTime arrivalOf(const Flight& flight);
+    VirtualTime plan(Flight& flight);
     Flight& add(Flight&& flight);
-    std::uint64_t dispatch(Flight& flight, Journal& journal, Schedule& schedule);
-    void supersedeHeldVote(NodeId from, NodeId to, Journal& journal);
+    std::uint64_t dispatch(Flight& flight);
+    void supersedeHeldVote(NodeId from, NodeId to);
     void count(Flight& flight);
     void count(Flight& flight, bool busy);
 
+    Journal* m_journal = nullptr;
+    Scheduler* m_scheduler = nullptr;
     Rng m_rng;
     Rng m_faultRng;  ///< draws extra latencies; separate, so that a delay does not change the latencies of other links
     VirtualTime m_latency;
@@ -211,10 +173,6 @@ private:
     std::map<std::uint64_t, Flight> m_flights;
     std::uint64_t m_lastFlight = 0;
     std::map<Lane, VirtualTime> m_lastArrival;
-    std::map<std::uint64_t, PendingDial> m_dials;
-    std::uint64_t m_lastDial = 0;
-    std::map<std::uint32_t, QuorumConnection> m_connections;
-    std::uint32_t m_lastConnection = 0;
     Traffic m_traffic;
     bool m_repeating = false;
 };

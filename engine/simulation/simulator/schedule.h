@@ -40,7 +40,7 @@ struct ClientReachesNode {
     What what = What::Bytes;
     std::string bytes;
     std::uint64_t cause = 0;  ///< seq of the record that caused the event
-    bool counted = false;     ///< Simulation::clientTraffic() includes the event
+    bool counted = false;     ///< ClientNetwork::traffic() includes the event
 };
 /// A replica accepts or refuses a connection, sends bytes or closes the connection, and this reaches the simulated
 /// client.
@@ -50,7 +50,7 @@ struct NodeReachesClient {
     What what = What::Bytes;
     std::string bytes;
     std::uint64_t cause = 0;  ///< seq of the record that caused the event
-    bool counted = false;     ///< Simulation::clientTraffic() includes the event
+    bool counted = false;     ///< ClientNetwork::traffic() includes the event
 };
 struct ClientTimerDue {
     std::string client;

@@ -1,0 +1,85 @@
+// Executes one command on a FaultTarget: resolves the node selections, validates the command, applies it and returns
+// the response. A rejected command changes nothing and does not appear in the trace.
+#pragma once
+
+#include <functional>
+
+#include "engine/base/result.h"
+#include "engine/simulation/executor/fault_target.h"
+
+namespace qs::executor {
+
+/// Handles the commands that both the simulator and the local cluster support. The simulator derives from this class to
+/// add overloads of run() for the remaining commands.
+class Executor {
+public:
+    using Response = Result<Text>;
+
+    Executor(FaultTarget& target, const command::Command& command, trace::CommandSource source)
+        : m_target(target), m_command(command), m_source(source) {}
+
+    Response execute();
+
+protected:
+    using Predicate = std::function<bool(NodeId)>;
+
+    Response run(const command::Kill& c);
+    Response run(const command::Restart& c);
+    Response run(const command::Freeze& c);
+    Response run(const command::Thaw& c);
+    Response run(const command::DiskFault& c);
+    Response run(const command::Cut& c) { return setCuts(links(c), true); }
+    Response run(const command::Heal& c) { return setCuts(links(c), false); }
+    Response run(const command::HealAll&);
+    Response run(const command::Delay& c);
+    Response run(const command::Reset& c);
+    Response run(const command::ClientStart& c);
+    Response run(const command::ClientRequest& c);
+    Response run(const command::RunRecipe& c);
+    Response run(const command::ClientAct& c);
+    Response run(const command::ResetClient& c);
+    Response run(const command::CutClient& c) { return setClientCuts(c.client, c.nodes, true); }
+    Response run(const command::HealClient& c) { return setClientCuts(c.client, c.nodes, false); }
+    Response run(const command::DelayClient& c);
+    Response run(const command::NameClient& c);
+    Response run(const command::ExpireSession& c);
+
+    static Error reject(Text reason) { return {{}, std::move(reason)}; }
+    /// Writes the command to the trace as the cause of the following records. Call this after validation.
+    void accept();
+    /// Whether the command comes from a fuzzer. A fuzzer may remove a fault that is not active, because rejecting the
+    /// command would change the runs of recorded seeds.
+    bool isFuzzing() const { return m_source == trace::CommandSource::Campaign; }
+    Result<std::vector<NodeId>> select(const command::Selection& selection) const {
+        return command::select(m_target.standing(), selection);
+    }
+    template <class HasLink>
+    Result<std::vector<Link>> links(const HasLink& c) const {
+        return command::links(m_target.standing(), c.from, c.to, c.bothWays);
+    }
+    std::string nameOf(NodeId node) const { return m_target.standing().paxos.nameOf(node); }
+    Predicate alive() const {
+        return [this](NodeId n) { return m_target.node(n).alive; };
+    }
+    static bool anyNode(NodeId) { return true; }
+    /// Accepts the command and calls `action` for each node that command::choose() returns for `fits` and `misfit`.
+    /// Responds with the phrase `done` and the names of these nodes.
+    Response forEach(const command::Selection& selection, const Predicate& fits, Phrase misfit, Phrase done,
+                     const std::function<void(NodeId)>& action);
+
+private:
+    using NodeProblem = std::function<Text(NodeId)>;
+
+    Response forEachDead(const command::Selection& selection, const NodeProblem& diskProblem, Phrase rejection,
+                         Phrase groupMisfit, Phrase done, const NodeProblem& action);
+    Response setCuts(const Result<std::vector<Link>>& selected, bool cut);
+    Response setClientCuts(const std::string& name, const command::Selection& selection, bool cut);
+    Text inactiveReason(const std::string& name, const ClientInfo& client) const;
+
+    FaultTarget& m_target;
+    const command::Command& m_command;
+    const trace::CommandSource m_source;
+    std::uint64_t m_cause = 0;  ///< The result of FaultTarget::record().
+};
+
+}  // namespace qs::executor

@@ -1,0 +1,97 @@
+// The interface between the command executor and a cluster. The simulator and the local cluster implement it.
+#pragma once
+
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/client/recipes/crew.h"
+#include "engine/trace/command/client_fault.h"
+#include "engine/trace/command/select.h"
+#include "engine/trace/record/record.h"
+
+namespace qs::executor {
+
+/// One direction between two nodes: the sender, then the receiver.
+using Link = std::pair<NodeId, NodeId>;
+
+struct NodeInfo {
+    bool alive = false;
+    bool frozen = false;
+    bool diskFaulty = false;
+};
+
+/// The state of a named client. A built-in client is run by Quorumscope; an external client is another program.
+struct ClientInfo {
+    const command::ClientStart* builtIn = nullptr;  ///< The command that started a built-in client, otherwise null.
+    recipe::Crew::Process process;                  ///< Valid only for a built-in client.
+    bool closing = false;                           ///< A built-in client has a pending request to close its session.
+    bool external = false;
+    bool connected = false;
+    SessionId session;
+    command::ClientFault fault;  ///< A fault can outlive its client.
+
+    bool exists() const { return builtIn || external; }
+};
+
+/// The executor validates a command before it calls any action, so the actions do not check their arguments.
+class FaultTarget {
+public:
+    virtual ~FaultTarget() = default;
+
+    /// Writes a command to the trace and returns a value for setCause().
+    virtual std::uint64_t record(const std::string& command, trace::CommandSource source) = 0;
+    /// Sets the cause of the following trace records.
+    virtual void setCause(std::uint64_t cause) = 0;
+
+    virtual command::Standing standing() const = 0;
+    virtual NodeInfo node(NodeId id) const = 0;
+    /// Returns an error message, or an empty text on success.
+    virtual Text start(NodeId id) = 0;
+    virtual void kill(NodeId id) = 0;
+    virtual void freeze(NodeId id) = 0;
+    virtual void thaw(NodeId id) = 0;
+
+    virtual void changeDisk(NodeId id, trace::DiskChanged change) = 0;
+    /// Damages the files of a dead node. Returns an error message, or an empty text on success.
+    virtual Text damageDisk(NodeId id, const command::DiskFault& damage) = 0;
+    /// Whether the target implements startProblem() and damageProblem().
+    virtual bool inspectsDisks() const { return false; }
+    /// Returns why the node cannot start from its files, or an empty text if it can.
+    virtual Text startProblem(NodeId) const { return {}; }
+    /// Returns why the node's files cannot be damaged in this way, or an empty text if they can.
+    virtual Text damageProblem(NodeId, const command::DiskFault&) const { return {}; }
+
+    virtual const std::set<Link>& cuts() const = 0;
+    virtual bool isDelayed(Link link) const = 0;
+    /// Returns false if the two nodes are known to have no quorum connection.
+    virtual bool mayBeConnected(Link) const { return true; }
+    virtual void setCut(Link link, bool cut) = 0;
+    /// A delay of zero removes the delay.
+    virtual void setDelay(Link link, VirtualTime delay, command::Spread spread) = 0;
+    /// Breaks the quorum connections of the link after `afterMessages` more messages.
+    virtual void resetLink(Link link, std::uint32_t afterMessages) = 0;
+    /// Removes all network faults except the cuts between nodes. Returns false if there were none.
+    virtual bool healOtherFaults() = 0;
+
+    virtual ClientInfo client(const std::string& name) const = 0;
+    virtual const recipe::Crew& recipes() const = 0;
+    /// Whether the cluster knows the session. Requires a leader.
+    virtual bool hasSession(SessionId session) = 0;
+    /// Whether the connection is open and belongs to an external client.
+    virtual bool isOpen(ConnectionId connection) const = 0;
+    /// Whether a command from `source` must not give this name to an external client.
+    virtual bool isNameTaken(const std::string& name, trace::CommandSource source) const = 0;
+    virtual void startClient(const command::ClientStart& start, std::vector<NodeId> servers) = 0;
+    virtual void submit(const command::ClientRequest& request) = 0;
+    /// Returns the result of recipe::Crew::run().
+    virtual Text runRecipe(const command::RunRecipe& recipe) = 0;
+    virtual void actOnClient(const std::string& name, command::ClientAct::What action) = 0;
+    virtual void resetClient(const command::ResetClient& reset) = 0;
+    virtual void setClientFault(const std::string& name, const command::ClientFault& fault) = 0;
+    virtual void nameClient(ConnectionId connection, const std::string& name) = 0;
+    virtual void expire(SessionId session) = 0;
+};
+
+}  // namespace qs::executor

@@ -1,0 +1,402 @@
+#include "engine/simulation/simulator/client_network.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/simulation/simulator/nodes.h"
+#include "engine/simulation/simulator/sim_clients.h"
+
+namespace qs::sim {
+
+namespace {
+
+/// Returns the client connection that carries the event, if any.
+ConnectionId connectionOf(const Planned& event) {
+    if (const auto* request = std::get_if<ClientReachesNode>(&event)) return request->connection;
+    const auto* response = std::get_if<NodeReachesClient>(&event);
+    return response ? response->connection : ConnectionId{};
+}
+
+/// Whether the bytes start with a request or a response. The xid follows the frame length. It is negative for pings and
+/// other special packets, and a connect request has zero in that position.
+bool isRequest(const std::string& bytes) {
+    constexpr std::size_t LengthBytes = 4;
+    constexpr std::size_t XidBytes = 4;
+    if (bytes.size() < LengthBytes + XidBytes) return false;
+    const std::string_view xid = std::string_view(bytes).substr(LengthBytes, XidBytes);
+    return static_cast<signed char>(xid.front()) >= 0 && xid != std::string_view("\0\0\0\0", XidBytes);
+}
+
+/// Returns true if a response of `size` bytes must break its connection, because the simulated network already holds
+/// too much data. Small responses always pass, because the limit on pending requests bounds them.
+bool exceedsTransitLimit(const std::map<ConnectionId, ClientLink>& links, std::size_t size) {
+    constexpr std::size_t SmallResponseBytes = 4096;
+    constexpr std::size_t MaxBytesInTransit = std::size_t{320} << 20U;
+    if (size <= SmallResponseBytes) return false;
+    for (const auto& [connection, link] : links)
+        size += link.bytesInTransit;
+    return size > MaxBytesInTransit;
+}
+
+/// Returns the prefix of `bytes` that fits into the link's byte budget. The link breaks when the budget is exhausted.
+std::string spendBudget(ClientLink& link, const std::string& bytes) {
+    if (!link.bytesLeft) return bytes;
+    const auto passing = std::min<std::size_t>(*link.bytesLeft, bytes.size());
+    *link.bytesLeft -= static_cast<std::uint32_t>(passing);
+    link.broken = *link.bytesLeft == 0;
+    return bytes.substr(0, passing);
+}
+
+/// Returns the session that the bytes resume if they start with a connect request.
+SessionId resumedSession(const std::string& bytes) {
+    codec::FrameReader frames;
+    frames.feed(bytes);
+    const auto frame = frames.next();
+    const auto request = frame ? codec::decodeConnectRequest(*frame) : Result<codec::ConnectRequest>(Error{});
+    return request ? request->session : SessionId{};
+}
+
+}  // namespace
+
+void ClientNetwork::attach(Journal& journal, Scheduler& scheduler, Nodes& nodes, SimClients& clients) {
+    std::tie(m_journal, m_scheduler, m_nodes, m_clients) = std::tuple(&journal, &scheduler, &nodes, &clients);
+}
+
+const ClientLink* ClientNetwork::find(ConnectionId connection) const {
+    const auto it = m_links.find(connection);
+    return it == m_links.end() ? nullptr : &it->second;
+}
+
+// --- Sending -------------------------------------------------------------------------------------------------------
+
+/// Also removes ended connections. Those that ended at this instant remain, because their clients may have sent more
+/// bytes before noticing.
+void ClientNetwork::open(ConnectionId connection, NodeId node) {
+    std::erase_if(m_links, [this](const auto& l) { return l.second.endedAt < m_journal->now() && !l.second.nodeOpen; });
+    m_links[connection] = ClientLink{node};
+    toNode(connection, ToNode::Opened);
+}
+
+ConnectionId ClientNetwork::dial(const std::string& client, NodeId node, VirtualTime responseLatency, bool rude) {
+    // Built-in clients get even numbers, because the application's gateway gives odd numbers to external clients. A
+    // `conn` command may use any number.
+    do
+        m_lastConnection += 2;
+    while (m_links.contains(ConnectionId{m_lastConnection}));
+    const ConnectionId connection{m_lastConnection};
+    m_links[connection] = ClientLink{node, false, client, responseLatency, rude};
+    toNode(connection, ToNode::Opened);
+    return connection;
+}
+
+/// Returns when data that is sent now would arrive on an idle connection.
+VirtualTime ClientNetwork::earliestArrival(const ClientLink& link, bool atNode) const {
+    const VirtualTime latency = atNode && !link.external ? ClientLatency : link.responseLatency;
+    return m_journal->now() + latency + faultOf(link.client).delay;
+}
+
+/// Returns when data that is sent now arrives. It never overtakes earlier data, even after a delay was removed.
+VirtualTime ClientNetwork::nextArrival(ClientLink& link, bool atNode) const {
+    VirtualTime& last = atNode ? link.lastToNode : link.lastToClient;
+    return last = std::max(last, earliestArrival(link, atNode));
+}
+
+void ClientNetwork::toNode(ConnectionId connection, ToNode what, const std::string& bytes) {
+    ClientLink& link = m_links.at(connection);
+    const bool isBytes = what == ToNode::Bytes;
+    if (link.external) {
+        if (what == ToNode::Closed) link.left = true;
+        // A resumed session passes its name on, so that the client's fault also applies to the new connection.
+        if (isBytes && !link.session)
+            if (std::string name = nameOf(resumedSession(bytes)); !name.empty()) link.client = std::move(name);
+        Planned arrival = ClientReachesNode{connection, what, bytes, m_journal->cause()};
+        const VirtualTime due = nextArrival(link, true);
+        return due == m_journal->now() ? m_scheduler->deliver(arrival) : m_scheduler->at(due, std::move(arrival));
+    }
+    ClientReachesNode arrival{connection, what, isBytes ? spendBudget(link, bytes) : bytes, m_journal->cause()};
+    arrival.counted = isRequest(arrival.bytes);
+    if (arrival.counted) ++m_traffic;
+    if (!isBytes || !arrival.bytes.empty()) m_scheduler->at(nextArrival(link, true), std::move(arrival));
+    if (isBytes && link.broken) breakLink(connection);
+}
+
+void ClientNetwork::toClient(ConnectionId connection, ToClient what, const std::string& bytes) {
+    ClientLink& link = m_links.at(connection);
+    if (link.external) {
+        if (what == ToClient::Opened) return;
+        Planned arrival = NodeReachesClient{connection, what, bytes, m_journal->cause()};
+        const VirtualTime due = nextArrival(link, false);
+        if (due > m_journal->now()) return m_scheduler->at(due, std::move(arrival));
+        if (!intercept(arrival)) m_scheduler->dispatch(arrival);
+        return;
+    }
+    const bool isBytes = what == ToClient::Bytes;
+    if (exceedsTransitLimit(m_links, bytes.size())) link.bytesLeft = 0;
+    NodeReachesClient arrival{connection, what, isBytes ? spendBudget(link, bytes) : bytes, m_journal->cause()};
+    link.bytesInTransit += arrival.bytes.size();
+    arrival.counted = isRequest(arrival.bytes);
+    if (arrival.counted) ++m_traffic;
+    const VirtualTime due = nextArrival(link, false);
+    if (!isBytes || !arrival.bytes.empty()) m_scheduler->at(due, std::move(arrival));
+    if (link.broken) breakLink(connection);
+}
+
+// --- Receiving -----------------------------------------------------------------------------------------------------
+
+bool ClientNetwork::intercept(const Planned& event) {
+    const auto* request = std::get_if<ClientReachesNode>(&event);
+    const auto* response = std::get_if<NodeReachesClient>(&event);
+    if (!request && !response) return false;
+    if (request ? request->counted : response->counted) --m_traffic;
+    if (!isCutOff(connectionOf(event))) return false;
+    Planned& parked = m_links.at(connectionOf(event)).parked.emplace_back(event);
+    (request ? std::get<ClientReachesNode>(parked).counted : std::get<NodeReachesClient>(parked).counted) = false;
+    return true;
+}
+
+void ClientNetwork::handle(const ClientReachesNode& event) {
+    const auto it = m_links.find(event.connection);
+    if (it == m_links.end()) return;
+    ClientLink& link = it->second;
+    m_journal->setCause(event.cause);
+    const Computer& node = (*m_nodes)[link.node];
+    const bool isOpen = link.nodeOpen && node.process && node.incarnation == link.incarnation;
+    if (event.what == ToNode::Opened) {
+        link.incarnation = node.incarnation;
+        link.nodeOpen = node.process.has_value();
+        if (node.poweredOff) return;
+        toClient(event.connection, link.nodeOpen ? ToClient::Opened : ToClient::Refused);
+        if (link.nodeOpen) m_nodes->feed(link.node, machine::ClientOpened{event.connection, link.external});
+    } else if (isOpen && event.what == ToNode::Bytes) {
+        m_nodes->feed(link.node, machine::ClientReceived{event.connection, event.bytes});
+    } else if (isOpen) {
+        link.nodeOpen = false;
+        m_nodes->feed(link.node, machine::ClientClosed{event.connection});
+    } else if (link.silent && !node.poweredOff) {
+        link.silent = false;
+        toClient(event.connection, ToClient::Closed);
+    }
+    if (event.what == ToNode::Closed) forgetClosed(event.connection);
+}
+
+void ClientNetwork::handle(const NodeReachesClient& event) {
+    const auto it = m_links.find(event.connection);
+    if (it == m_links.end()) return;
+    if (!it->second.external) return m_clients->receive(it->second.client, event);
+    const bool isClosed = event.what != ToClient::Bytes;
+    m_output.push_back({event.connection, event.bytes, isClosed});
+    if (isClosed) it->second.endedAt = m_journal->now();
+}
+
+void ClientNetwork::markRead(const NodeReachesClient& event, bool done) {
+    ClientLink& link = m_links.at(event.connection);
+    link.bytesInTransit -= event.bytes.size();
+    if (done && !link.nodeOpen) m_links.erase(event.connection);
+}
+
+// --- Closing -------------------------------------------------------------------------------------------------------
+
+void ClientNetwork::closeAtNode(ConnectionId connection) {
+    toClient(connection, ToClient::Closed);
+    m_links.at(connection).nodeOpen = false;
+}
+
+void ClientNetwork::reset(ConnectionId connection, std::uint32_t afterBytes) {
+    ClientLink& link = m_links.at(connection);
+    link.bytesLeft = afterBytes;
+    link.broken = link.external || afterBytes == 0;
+    if (link.broken) breakLink(connection);
+}
+
+/// Discards the parked events and closes both ends. The close arrives after the data in flight, except that an external
+/// client is notified immediately.
+void ClientNetwork::breakLink(ConnectionId connection) {
+    ClientLink& link = m_links.at(connection);
+    link.parked.clear();
+    if (link.external) {
+        m_output.push_back({connection, {}, true});
+        return toNode(connection, ToNode::Closed);
+    }
+    if (!link.rude) toNode(connection, ToNode::Closed);
+    m_scheduler->at(nextArrival(link, false), NodeReachesClient{connection, ToClient::Closed, {}, m_journal->cause()});
+}
+
+/// Erases a connection whose client end has closed, unless a built-in client still has to be notified of the close.
+void ClientNetwork::forgetClosed(ConnectionId connection) {
+    const ClientLink* link = find(connection);
+    if (link && (link->external || m_clients->find(link->client)->connection != connection)) m_links.erase(connection);
+}
+
+void ClientNetwork::onNodeDown(NodeId id, bool powerFailure, const std::list<Planned>& backlog) {
+    for (auto& [connection, link] : m_links) {
+        if (link.node != id || link.incarnation != (*m_nodes)[id].incarnation) continue;
+        if (link.nodeOpen && !powerFailure) toClient(connection, ToClient::Closed);
+        link.silent = link.nodeOpen && powerFailure;
+        link.nodeOpen = false;
+    }
+    for (const Planned& event : backlog) {
+        const auto* unread = std::get_if<ClientReachesNode>(&event);
+        if (!unread || !find(unread->connection)) continue;
+        if (unread->what == ToNode::Closed) forgetClosed(unread->connection);
+        if (unread->what != ToNode::Opened) continue;
+        // The operating system had accepted this connection on behalf of the process.
+        m_links.at(unread->connection).silent = powerFailure;
+        if (!powerFailure) toClient(unread->connection, ToClient::Refused);
+    }
+}
+
+// --- Names of external clients -------------------------------------------------------------------------------------
+
+void ClientNetwork::setName(ConnectionId connection, const std::string& name) {
+    ClientLink& link = m_links.at(connection);
+    const std::string before = std::exchange(link.client, name);
+    if (before.empty()) {
+        if (link.session) m_names[link.session] = name;
+        return;
+    }
+    for (auto& [id, other] : m_links)
+        if (other.external && other.client == before) other.client = name;
+    for (auto* bySession : {&m_names, &m_formerNames})
+        for (auto& [session, each] : *bySession)
+            if (each == before) each = name;
+    const command::ClientFault fault = faultOf(before);
+    if (!fault.any() || name == before) return;
+    setFault(name, fault);
+    setFault(before, {});
+}
+
+/// A client that reconnects keeps the name of its session. A new session takes the name of its connection, even if an
+/// older session has that name.
+void ClientNetwork::trackSessions(const trace::Emitted& emitted) {
+    if (std::holds_alternative<trace::Committed>(emitted.event) &&
+        std::holds_alternative<tree::CloseSessionTxn>(emitted.txn->body))
+        return retire(emitted.txn->session);
+    const auto* opened = std::get_if<trace::SessionOpened>(&emitted.event);
+    const auto it = opened ? m_links.find(opened->connection) : m_links.end();
+    if (it == m_links.end() || !it->second.external) return;
+    ClientLink& link = it->second;
+    link.session = opened->session;
+    if (const auto known = m_names.find(link.session); known != m_names.end()) {
+        link.client = known->second;
+    } else if (!link.client.empty() && link.isOpenExternally()) {
+        retire(sessionOf(link.client));
+        m_formerNames.erase(link.session);
+        m_names.emplace(link.session, link.client);
+    }
+}
+
+/// Removes the session's name. An active fault of the client continues to apply to the session.
+void ClientNetwork::retire(SessionId session) {
+    auto named = m_names.extract(session);
+    if (!named) return;
+    const std::string client = named.mapped();
+    m_formerNames.insert(std::move(named));
+    if (!m_faults.contains(client)) forgetFormerSessions(client);
+}
+
+void ClientNetwork::forgetFormerSessions(const std::string& client) {
+    for (auto& [connection, link] : m_links)
+        if (link.external && link.client == client && m_formerNames.contains(link.session)) link.client.clear();
+    std::erase_if(m_formerNames, [&](const auto& former) { return former.second == client; });
+}
+
+/// Looks the session up in the trees, because not every session end is reported and the AP store has no sessions.
+bool ClientNetwork::isExternal(const std::string& name) const {
+    if (name.empty() || m_clients->find(name)) return false;
+    const auto hasName = [&](const auto& l) { return l.second.client == name && l.second.isOpenExternally(); };
+    const auto hasSession = [session = sessionOf(name)](const auto& each) {
+        const tree::Tree* tree = each.second.process ? each.second.process->tree() : nullptr;
+        return session && tree && tree->sessions().find(session);
+    };
+    return std::ranges::any_of(m_links, hasName) || std::ranges::any_of(m_nodes->all(), hasSession);
+}
+
+ConnectionId ClientNetwork::externalConnection(const std::string& name) const {
+    const auto it = std::find_if(m_links.rbegin(), m_links.rend(), [&](const auto& l) {
+        return l.second.isOpenExternally() && l.second.nodeOpen && l.second.client == name;
+    });
+    return it == m_links.rend() ? ConnectionId{} : it->first;
+}
+
+SessionId ClientNetwork::sessionOf(const std::string& name) const {
+    if (const SimClient* builtIn = m_clients->find(name)) return builtIn->machine.session();
+    const auto it = std::ranges::find_if(m_names, [&](const auto& named) { return named.second == name; });
+    return it == m_names.end() ? SessionId{} : it->first;
+}
+
+std::string ClientNetwork::nameOf(SessionId session) const {
+    for (const auto* bySession : {&m_names, &m_formerNames})
+        if (const auto known = bySession->find(session); known != bySession->end()) return known->second;
+    return {};
+}
+
+// --- Faults --------------------------------------------------------------------------------------------------------
+
+const command::ClientFault& ClientNetwork::faultOf(const std::string& client) const {
+    static const command::ClientFault none;
+    const auto it = m_faults.find(client);
+    return it == m_faults.end() ? none : it->second;
+}
+
+bool ClientNetwork::isCutOff(ConnectionId connection) const {
+    const ClientLink* link = m_faults.empty() ? nullptr : find(connection);
+    return link && isCutOff(*link);
+}
+
+void ClientNetwork::setFault(const std::string& client, const command::ClientFault& fault) {
+    const bool isShorter = fault.delay < faultOf(client).delay;
+    m_faults.insert_or_assign(client, fault);
+    if (!fault.any()) m_faults.erase(client);
+    const trace::ClientLinkChanged changed{m_journal->text(client), fault.cutFrom.bits(), fault.delay};
+    m_journal->write({}, trace::Event{changed});
+    if (isShorter) shortenDelay(client);
+    if (!fault.any()) forgetFormerSessions(client);
+    releaseParked();
+}
+
+void ClientNetwork::healAll() {
+    const std::uint64_t cause = m_journal->cause();
+    for (const auto& [client, fault] : std::map(m_faults)) {
+        m_journal->setCause(cause);
+        setFault(client, {});
+    }
+}
+
+/// Reschedules the client's events in flight so that none arrives later than data that is sent now. Events that are due
+/// immediately are parked, and the caller must release them.
+void ClientNetwork::shortenDelay(const std::string& client) {
+    for (auto& [connection, link] : m_links) {
+        if (link.client != client) continue;
+        link.lastToNode = std::min(link.lastToNode, earliestArrival(link, true));
+        link.lastToClient = std::min(link.lastToClient, earliestArrival(link, false));
+    }
+    const auto isOfClient = [&](const Planned& event) {
+        const ClientLink* link = find(connectionOf(event));
+        return link && link->client == client;
+    };
+    for (auto& [at, event] : m_scheduler->cancel(isOfClient)) {
+        ClientLink& link = m_links.at(connectionOf(event));
+        const VirtualTime bound = earliestArrival(link, std::holds_alternative<ClientReachesNode>(event));
+        if (bound == m_journal->now()) {
+            link.parked.push_back(std::move(event));
+        } else {
+            m_scheduler->at(std::min(at, bound), std::move(event));
+        }
+    }
+}
+
+/// Delivers the parked events of connections that are not cut. Responses come first, because a node may respond to an
+/// external client immediately, and that response must not overtake older ones.
+void ClientNetwork::releaseParked() {
+    std::vector<Planned> released;
+    for (auto& [connection, link] : m_links) {
+        if (link.parked.empty() || isCutOff(link)) continue;
+        std::ranges::move(std::exchange(link.parked, {}), std::back_inserter(released));
+    }
+    std::stable_partition(released.begin(), released.end(),
+                          [](const Planned& e) { return std::holds_alternative<NodeReachesClient>(e); });
+    for (const Planned& event : released)
+        m_scheduler->deliver(event);
+}
+
+}  // namespace qs::sim

@@ -1,0 +1,122 @@
+// The connections between clients and nodes, and the faults on them. Built-in clients are part of the simulation
+// (sim_clients.h). External clients exchange bytes with the caller of the Lab and are named after their sessions.
+#pragma once
+
+#include <list>
+#include <map>
+#include <optional>
+
+#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/scheduler.h"
+
+namespace qs::sim {
+
+using ToNode = ClientReachesNode::What;
+using ToClient = NodeReachesClient::What;
+
+/// The one-way latency between a built-in client and any node. External clients have no latency.
+inline constexpr VirtualTime ClientLatency = VirtualTime::ofMs(1);
+
+struct ClientLink {
+    NodeId node;
+    bool external = true;
+    std::string client = {};           ///< The client's name. An external client may have none.
+    VirtualTime responseLatency = {};  ///< The time until the client reads what the node has sent.
+    bool rude = false;                 ///< The node is not notified when the client disconnects.
+    std::uint32_t incarnation = 0;
+    bool nodeOpen = false;                        ///< The node has accepted the connection and has not closed it.
+    bool silent = false;                          ///< The node lost power without closing the connection.
+    std::optional<std::uint32_t> bytesLeft = {};  ///< If set, the connection breaks after this many bytes.
+    bool broken = false;
+    SessionId session = {};            ///< The session of an external client, once the handshake is complete.
+    std::vector<Planned> parked = {};  ///< Events that arrived at either end while the client was cut off, in order.
+    VirtualTime lastToNode = {};       ///< The latest scheduled arrival at the node.
+    VirtualTime lastToClient = {};     ///< The latest scheduled arrival at the client.
+    std::size_t bytesInTransit = 0;    ///< Response bytes that a built-in client has not read yet.
+    VirtualTime endedAt = VirtualTime::never();  ///< When an external client was notified of the close.
+    bool left = false;                           ///< An external client has closed its end.
+
+    /// Whether this is a connection that an external client still considers open.
+    bool isOpenExternally() const { return external && !left && endedAt.isNever(); }
+};
+
+class ClientNetwork {
+public:
+    void attach(Journal& journal, Scheduler& scheduler, Nodes& nodes, SimClients& clients);
+
+    /// Returns null if the connection does not exist.
+    const ClientLink* find(ConnectionId connection) const;
+    /// Opens a connection for an external client.
+    void open(ConnectionId connection, NodeId node);
+    /// Opens a connection for a built-in client.
+    ConnectionId dial(const std::string& client, NodeId node, VirtualTime responseLatency, bool rude);
+    void toNode(ConnectionId connection, ToNode what, const std::string& bytes = {});
+    void toClient(ConnectionId connection, ToClient what, const std::string& bytes = {});
+    void closeAtNode(ConnectionId connection);
+    /// Closes both ends after `afterBytes` more bytes. An external connection always closes immediately.
+    void reset(ConnectionId connection, std::uint32_t afterBytes);
+    /// Records that a built-in client has read the event. If `done` is set, the client no longer needs the connection.
+    void markRead(const NodeReachesClient& event, bool done);
+    /// Closes the connections of a process that has died. `backlog` holds the events that the process never handled.
+    void onNodeDown(NodeId id, bool powerFailure, const std::list<Planned>& backlog);
+
+    /// Must be called for every due event. Returns true if the event was parked because its client is cut off.
+    bool intercept(const Planned& event);
+    void handle(const ClientReachesNode& event);
+    void handle(const NodeReachesClient& event);
+    /// The number of requests and responses in flight for built-in clients. Pings and handshakes are excluded, because
+    /// a client without a server repeats them forever.
+    int traffic() const { return m_traffic; }
+    std::vector<ClientOutput> takeOutput() { return std::exchange(m_output, {}); }
+
+    /// Names or renames the external client of a connection.
+    void setName(ConnectionId connection, const std::string& name);
+    /// Must be called for every event that a process emits, so that names follow sessions.
+    void trackSessions(const trace::Emitted& emitted);
+    /// Whether an external client with this name has a session or a connection.
+    bool isExternal(const std::string& name) const;
+    /// Returns the newest open connection of the external client, if any.
+    ConnectionId externalConnection(const std::string& name) const;
+    /// Returns the session of a built-in or external client, if any.
+    SessionId sessionOf(const std::string& name) const;
+    /// Returns the name of the external client that has or had the session, or an empty string.
+    std::string nameOf(SessionId session) const;
+    /// The names of external clients by open session. The names are unique.
+    const std::map<SessionId, std::string>& names() const { return m_names; }
+
+    const command::ClientFault& faultOf(const std::string& client) const;
+    /// Replaces the client's fault. Parked events arrive immediately if their cut is healed, and events in flight take
+    /// no longer than the new delay.
+    void setFault(const std::string& client, const command::ClientFault& fault);
+    void healAll();
+    bool isCutOff(ConnectionId connection) const;
+
+private:
+    bool isCutOff(const ClientLink& link) const {
+        return !link.broken && faultOf(link.client).cutFrom.contains(link.node);
+    }
+    VirtualTime earliestArrival(const ClientLink& link, bool atNode) const;
+    VirtualTime nextArrival(ClientLink& link, bool atNode) const;
+    void breakLink(ConnectionId connection);
+    void forgetClosed(ConnectionId connection);
+    void shortenDelay(const std::string& client);
+    void releaseParked();
+    void retire(SessionId session);
+    void forgetFormerSessions(const std::string& client);
+
+    Journal* m_journal = nullptr;
+    Scheduler* m_scheduler = nullptr;
+    Nodes* m_nodes = nullptr;
+    SimClients* m_clients = nullptr;
+    std::map<ConnectionId, ClientLink> m_links;
+    std::uint32_t m_lastConnection = 0;
+    int m_traffic = 0;
+    std::vector<ClientOutput> m_output;
+    std::map<SessionId, std::string> m_names;
+    /// Sessions that ended or lost their name while their client had a fault. The client may try to resume them. Every
+    /// name is also in m_faults.
+    std::map<SessionId, std::string> m_formerNames;
+    std::map<std::string, command::ClientFault> m_faults;  ///< Active faults by client name.
+};
+
+}  // namespace qs::sim

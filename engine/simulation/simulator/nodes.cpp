@@ -1,0 +1,313 @@
+#include "engine/simulation/simulator/nodes.h"
+
+#include <stdexcept>
+
+#include "engine/base/mutant.h"
+#include "engine/base/overload.h"
+#include "engine/base/phrases.h"
+#include "engine/simulation/simulator/client_network.h"
+#include "engine/simulation/simulator/peer_connections.h"
+
+namespace qs::sim {
+
+Nodes::Nodes(const LabConfig& config)
+    : m_config(config),
+      m_membership(config.membership()),
+      m_agreement(config),
+      m_rng(config.seed ^ 0x5eedULL),
+      m_diskRng(config.seed ^ 0xd15cULL) {
+    m_computers.reserve(static_cast<std::size_t>(m_membership.all().size()));
+    for (const NodeId id : m_membership.all().nodes())
+        m_computers.emplace_back(id, Computer(config.protocol));
+}
+
+void Nodes::attach(Journal& journal, Scheduler& scheduler, Network& network, PeerConnections& peers,
+                   ClientNetwork& clientNetwork) {
+    std::tie(m_journal, m_scheduler, m_network, m_peers, m_clientNetwork) =
+        std::tuple(&journal, &scheduler, &network, &peers, &clientNetwork);
+}
+
+const Computer& Nodes::operator[](NodeId id) const {
+    for (const auto& [each, node] : m_computers)
+        if (each == id) return node;
+    throw std::out_of_range("no such node");
+}
+
+NodeId Nodes::leader() const {
+    NodeId best;
+    Epoch epoch;
+    for (const auto& [id, node] : m_computers) {
+        const Status status = node.process ? node.process->status() : Status{};
+        // A deposed leader may still be serving, but its epoch is lower.
+        if (!status.serving || status.role != trace::Role::Leading || (best && status.epoch <= epoch)) continue;
+        best = id;
+        epoch = status.epoch;
+    }
+    return best;
+}
+
+command::Standing Nodes::standing() const {
+    command::Standing out{m_membership, leader(), {}, {}};
+    if (m_config.protocol == Protocol::Paxos) out.paxos = m_config.paxos.rules;
+    for (const auto& [id, node] : m_computers)
+        if (node.process && node.process->status().role == trace::Role::Following) out.following.insert(id);
+    if (m_config.protocol != Protocol::Eventual || out.following.empty()) return out;
+    // This protocol has no leader, so "leader" selects the live node with the highest id.
+    out.leader = out.following.nodes().back();
+    out.following.erase(out.leader);
+    return out;
+}
+
+// --- Processes -----------------------------------------------------------------------------------------------------
+
+void Nodes::start(NodeId id) {
+    Computer& node = computer(id);
+    QS_CHECK(!node.process);
+    ++node.incarnation;
+    node.poweredOff = false;
+    node.busyUntil = {};
+    m_journal->setCause(m_journal->write(id, trace::Event{trace::NodeStarted{node.incarnation}}));
+    const std::size_t before = m_journal->fresh().size();
+    const auto durable = node.disk.start(id, tree::Tree(m_config.firstSequence), *m_journal);
+    m_agreement.observe(before, *m_journal);
+    if (!durable) return onDiskFailure(id);
+    node.process.emplace(m_config, id, node.wallAhead, *durable, node.clock(m_journal->now()));
+    Effects effects;
+    node.process->start(effects);
+    apply(id, node, effects);
+}
+
+void Nodes::kill(NodeId id, bool powerFailure) {
+    Computer& node = computer(id);
+    m_journal->setCause(m_journal->write(id, trace::Event{trace::NodeKilled{node.incarnation, powerFailure}}));
+    node.process.reset();
+    node.frozen = false;
+    node.poweredOff = powerFailure;
+    node.timers.clear();
+    node.outbox = {};
+    node.syncWaits = false;
+    node.disk.crash();
+    m_peers->onNodeDown(id, powerFailure);
+    m_clientNetwork->onNodeDown(id, powerFailure, std::exchange(node.backlog, {}));
+    if (powerFailure) node.disk.losePower(m_diskRng);
+}
+
+void Nodes::freeze(NodeId id) {
+    computer(id).frozen = true;
+    m_journal->setCause(m_journal->write(id, trace::Event{trace::NodeFrozen{}}));
+}
+
+void Nodes::thaw(NodeId id) {
+    Computer& node = computer(id);
+    node.frozen = false;
+    const std::uint64_t thawed = m_journal->write(id, trace::Event{trace::NodeThawed{}});
+    if (node.cost.us > 0) return scheduleReady(id);
+    while (!node.backlog.empty() && node.isRunning()) {
+        const Planned event = std::move(node.backlog.front());
+        node.backlog.pop_front();
+        m_journal->setCause(thawed);
+        m_scheduler->dispatch(event);
+    }
+}
+
+void Nodes::slow(NodeId id, VirtualTime cost) {
+    Computer& node = computer(id);
+    node.cost = cost;
+    node.busyUntil = std::min(node.busyUntil, m_journal->now() + cost);
+    m_journal->write(id, trace::Event{trace::NodeSlowed{cost}});
+    if (!node.frozen && !node.backlog.empty()) scheduleReady(id);
+}
+
+void Nodes::receive(NodeId id, const Planned& event) {
+    Computer& node = computer(id);
+    if (node.mustQueue(m_journal->now())) {
+        if (const auto* flight = std::get_if<FlightArrives>(&event)) m_network->waitAtReceiver(*flight);
+        node.backlog.push_back(event);
+        if (!node.frozen) scheduleReady(id);
+        return;
+    }
+    m_scheduler->dispatch(event);
+    if (node.cost.us > 0) chargeEvent(id);
+}
+
+/// Keeps the node busy for the cost of one event, and schedules the next event in its backlog.
+void Nodes::chargeEvent(NodeId id) {
+    Computer& node = computer(id);
+    node.busyUntil = m_journal->now() + node.cost;
+    if (!node.backlog.empty()) scheduleReady(id);
+}
+
+void Nodes::scheduleReady(NodeId id) {
+    Computer& node = computer(id);
+    if (std::exchange(node.readyPlanned, true)) return;
+    m_scheduler->at(std::max(m_journal->now(), node.busyUntil), NodeReady{id});
+}
+
+void Nodes::handle(const NodeReady& ready) {
+    Computer& node = computer(ready.node);
+    node.readyPlanned = false;
+    if (node.frozen || node.backlog.empty()) return;
+    const Planned event = std::move(node.backlog.front());
+    node.backlog.pop_front();
+    m_scheduler->dispatch(event);
+    chargeEvent(ready.node);
+}
+
+void Nodes::apply(NodeId id, Computer& node, Effects& effects) {
+    effects.forEach(overload{
+        [&](Send& e) { node.outbox.send(std::move(e), [&](Send& send) { m_peers->send(id, send); }); },
+        [&]<class Op>(machine::Persist<Op>& e) { node.disk.order(id, e, *m_journal); },
+        [&](machine::SetTimer& e) { armTimer(id, e); },
+        [&](machine::CancelTimer& e) { node.timers.erase(e.timer); },
+        [&](machine::Dial& e) { m_peers->dial(id, e.peer); },
+        [&](machine::CloseConnection& e) { m_peers->close(id, e); },
+        [&](machine::Emit& e) {
+            m_clientNetwork->trackSessions(e.what);
+            m_journal->write(id, e.what, node.disk.ordered());
+        },
+        [&](machine::ClientSend& e) { m_clientNetwork->toClient(e.connection, ToClient::Bytes, e.bytes); },
+        [&](machine::ClientClose& e) { m_clientNetwork->closeAtNode(e.connection); },
+        [&](AskSurroundings& e) {
+            const std::string text = node.process->describe(e, node.disk.bytes());
+            if (!text.empty()) m_clientNetwork->toClient(e.connection, ToClient::Bytes, text);
+        },
+    });
+    advanceDisk(id, node);
+}
+
+// --- Clocks and timers ---------------------------------------------------------------------------------------------
+
+void Nodes::setClock(NodeId id, VirtualTime wallAhead, std::int64_t perMille) {
+    Computer& node = computer(id);
+    node.clockBase = node.clock(m_journal->now());
+    node.clockSince = m_journal->now();
+    node.clockPerMille = perMille;
+    node.wallAhead = wallAhead;
+    if (node.process) node.process->setClock(m_config, wallAhead);
+    m_journal->write(id, trace::Event{trace::ClockChanged{wallAhead, static_cast<std::uint32_t>(perMille)}});
+}
+
+void Nodes::armTimer(NodeId id, const machine::SetTimer& timer) {
+    Computer& node = computer(id);
+    // Round up, so that the timer does not expire early according to the node's clock.
+    const VirtualTime due =
+        m_journal->now() + VirtualTime{(timer.delay.us * 1000 + node.clockPerMille - 1) / node.clockPerMille};
+    const auto [it, isNew] = node.timers.try_emplace(timer.timer);
+    it->second.generation = ++m_timerGeneration;
+    it->second.overdue = false;
+    if (isNew) it->second.setBy = m_journal->write(id, trace::Event{trace::TimerSet{timer.timer, due}});
+    m_scheduler->at(due, TimerDue{id, timer.timer, it->second.generation});
+}
+
+void Nodes::handle(const TimerDue& due) {
+    Computer& node = computer(due.node);
+    const auto it = node.timers.find(due.timer);
+    if (!node.process || it == node.timers.end() || it->second.generation != due.generation) return;
+    it->second.overdue = node.timersHeld;
+    if (node.timersHeld) return;
+    m_journal->setCause(it->second.setBy);
+    m_network->setRepeating(onlyRepeats(due.timer));
+    fireTimer(due.node, due.timer);
+    m_network->setRepeating(false);
+}
+
+void Nodes::fireTimer(NodeId id, trace::TimerKind timer) {
+    QS_CHECK(computer(id).timers.erase(timer) == 1);
+    m_journal->setCause(m_journal->write(id, trace::Event{trace::TimerFired{timer}}));
+    feed(id, machine::TimerFired{timer});
+}
+
+void Nodes::holdTimers(NodeId id, bool on) {
+    Computer& node = computer(id);
+    node.timersHeld = on;
+    m_journal->write(id, trace::Event{trace::TimersHeld{on}});
+    if (on) return;
+    for (const auto& [kind, timer] : node.timers)
+        if (timer.overdue) m_scheduler->at(m_journal->now(), TimerDue{id, kind, timer.generation});
+}
+
+// --- Disks ---------------------------------------------------------------------------------------------------------
+
+void Nodes::advanceDisk(NodeId id, Computer& node) {
+    if (!node.process) return;
+    const Disk::Work work = node.disk.advance(*m_journal);
+    if (work == Disk::Work::None) return;
+    if (work == Disk::Work::Failed) return onDiskFailure(id);
+    node.syncWaits = node.disk.held();
+    if (node.syncWaits) return;
+    const std::int64_t percent = m_rng.between(80, 120) * node.disk.slow();
+    // This is fsync * percent / 100, but the product could overflow.
+    const std::int64_t duration = m_config.fsync.us / 100 * percent + m_config.fsync.us % 100 * percent / 100;
+    m_scheduler->at(m_journal->now() + VirtualTime{duration}, DiskDone{id, node.incarnation});
+}
+
+void Nodes::handle(const DiskDone& done) {
+    Computer& node = computer(done.node);
+    if (!node.process || node.incarnation != done.incarnation) return;
+    m_journal->setCause(node.disk.workCause());
+    std::uint64_t durable = 0;
+    const std::size_t before = m_journal->fresh().size();
+    if (!node.disk.finish(done.node, *m_journal, durable)) return onDiskFailure(done.node);
+    m_agreement.observe(before, *m_journal);
+    if (durable != 0) onPersisted(done.node, durable);
+    if (node.process) node.disk.tidy(done.node, *node.process, m_config.snapCount, *m_journal);
+    advanceDisk(done.node, node);
+}
+
+/// Sends the messages that were waiting for the writes up to `persist`, and then notifies the process.
+void Nodes::onPersisted(NodeId id, std::uint64_t persist) {
+    computer(id).outbox.onPersisted(persist, [&](Send& send) { m_peers->send(id, send); });
+    feed(id, machine::Persisted{persist});
+}
+
+/// Kills the process, because a replica must not continue after a disk failure. Two mutants continue anyway:
+/// LivesOnWithoutLog stops logging, and RejoinsFromMemory treats the lost writes as durable.
+void Nodes::onDiskFailure(NodeId id) {
+    Computer& node = computer(id);
+    const Disk::Failure failure = node.disk.failure();
+    const bool forgets = QS_MUTANT(RejoinsFromMemory);
+    if (node.process && failure.ofDisk && (forgets || QS_MUTANT(LivesOnWithoutLog))) {
+        const std::uint64_t lost = node.disk.giveUp(forgets);
+        if (forgets && lost > node.outbox.persisted()) onPersisted(id, lost);
+        return;
+    }
+    const trace::DiskFailed failed{m_journal->text(failure.text), failure.unreadable};
+    m_journal->setCause(m_journal->write(id, trace::Event{failed}));
+    kill(id, failure.power);
+}
+
+void Nodes::changeDisk(NodeId id, trace::DiskChanged what) {
+    computer(id).disk.change(what);
+    m_journal->write(id, trace::Event{what});
+    if (computer(id).syncWaits && !computer(id).disk.held()) finishSync(id);
+}
+
+void Nodes::finishSync(NodeId id) {
+    Computer& node = computer(id);
+    QS_CHECK(node.syncWaits);
+    node.syncWaits = false;
+    m_scheduler->at(m_journal->now(), DiskDone{id, node.incarnation});
+}
+
+void Nodes::dieAfter(NodeId id, std::uint32_t operations, bool powerFailure) {
+    const Text note =
+        powerFailure ? say<Phrase::WillLosePowerAfter>(operations) : say<Phrase::WillDieAfter>(operations);
+    m_journal->write(id, trace::Event{trace::Noted{m_journal->text(note)}});
+    computer(id).disk.dieAfter(operations, powerFailure);
+}
+
+void Nodes::damageDisk(NodeId id, const Disk::Damage& damage) {
+    recordDamage(id, computer(id).disk.harm(damage, m_diskRng));
+}
+
+void Nodes::swapDisks(NodeId a, NodeId b) {
+    computer(a).disk.swapWith(computer(b).disk);
+    recordDamage(a, say<Phrase::DiskOfNode>(b));
+    recordDamage(b, say<Phrase::DiskOfNode>(a));
+}
+
+void Nodes::recordDamage(NodeId id, const Text& what) {
+    m_journal->write(id, trace::Event{trace::DiskDamaged{m_journal->text(what), computer(id).disk.problem().empty()}});
+}
+
+}  // namespace qs::sim

@@ -1,0 +1,143 @@
+// The simulated machines of an ensemble. Starts and stops their processes, passes inputs to the processes, and applies
+// the resulting effects to timers, disks and networks.
+#pragma once
+
+#include <list>
+#include <map>
+#include <optional>
+
+#include "engine/protocols/common/outbox.h"
+#include "engine/simulation/simulator/disk.h"
+#include "engine/simulation/simulator/process.h"
+#include "engine/simulation/simulator/scheduler.h"
+
+namespace qs::sim {
+
+/// One simulated machine: a process with its timers, a disk, and clocks.
+struct Computer {
+    explicit Computer(Protocol protocol) : disk(protocol) {}
+
+    std::optional<Process> process;  ///< Empty while the process is dead.
+    std::uint32_t incarnation = 0;   ///< The number of the current or last process, starting at 1.
+    bool frozen = false;
+    Disk disk;
+    bool syncWaits = false;  ///< A sync on a held disk is waiting for Nodes::finishSync().
+    struct Timer {
+        std::uint64_t generation = 0;
+        std::uint64_t setBy = 0;  ///< The seq of the TimerSet record.
+        bool overdue = false;     ///< The timer expired while timers were held.
+    };
+    std::map<trace::TimerKind, Timer> timers;
+    bool timersHeld = false;  ///< Expired timers wait for Nodes::fireTimer() or for the end of the hold.
+    machine::Outbox<Message> outbox;
+    std::list<Planned> backlog;  ///< Events that arrived while the process was frozen or busy.
+    bool poweredOff = false;     ///< No operating system responds on behalf of the dead process.
+
+    VirtualTime cost;       ///< The virtual time that each event takes.
+    VirtualTime busyUntil;  ///< The time when the node finishes its latest event.
+    bool readyPlanned = false;
+    bool isRunning() const { return process && !frozen; }
+    bool mustQueue(VirtualTime now) const { return frozen || !backlog.empty() || now < busyUntil; }
+
+    VirtualTime wallAhead;
+    /// The monotonic clock read clockBase at virtual time clockSince, and runs at clockPerMille / 1000 of true speed.
+    std::int64_t clockPerMille = 1000;
+    VirtualTime clockBase;
+    VirtualTime clockSince;
+    VirtualTime clock(VirtualTime now) const {
+        return clockBase + VirtualTime{(now - clockSince).us * clockPerMille / 1000};
+    }
+};
+
+class Nodes {
+public:
+    explicit Nodes(const LabConfig& config);
+    void attach(Journal& journal, Scheduler& scheduler, Network& network, PeerConnections& peers,
+                ClientNetwork& clientNetwork);
+
+    const LabConfig& config() const { return m_config; }
+    const Membership& membership() const { return m_membership; }
+    /// All nodes, sorted by id.
+    const std::vector<std::pair<NodeId, Computer>>& all() const { return m_computers; }
+    /// Throws std::out_of_range if the node does not exist.
+    const Computer& operator[](NodeId id) const;
+    /// See Lab::leader().
+    NodeId leader() const;
+    /// The current roles, which commands use to select nodes.
+    command::Standing standing() const;
+
+    /// The node must be dead.
+    void start(NodeId id);
+    /// After a `powerFailure`, peers and clients are not notified and unsynced writes may be lost.
+    void kill(NodeId id, bool powerFailure = false);
+    void freeze(NodeId id);
+    void thaw(NodeId id);
+    void slow(NodeId id, VirtualTime cost);
+    /// Sets the wall clock offset and the speed of both clocks. Armed timers keep their due time.
+    void setClock(NodeId id, VirtualTime wallAhead, std::int64_t perMille);
+    /// The timer must be armed.
+    void fireTimer(NodeId id, trace::TimerKind timer);
+    void holdTimers(NodeId id, bool on);
+
+    /// See Disk::change().
+    void changeDisk(NodeId id, trace::DiskChanged what);
+    /// See Disk::dieAfter().
+    void dieAfter(NodeId id, std::uint32_t operations, bool powerFailure);
+    /// The node must be dead, and Disk::refusal() must be empty.
+    void damageDisk(NodeId id, const Disk::Damage& damage);
+    /// Both nodes must be dead.
+    void swapDisks(NodeId a, NodeId b);
+    /// Requires Computer::syncWaits.
+    void finishSync(NodeId id);
+
+    /// Dispatches an event for this node, or adds it to the backlog if the node is frozen or busy.
+    void receive(NodeId id, const Planned& event);
+    void handle(const TimerDue& due);
+    void handle(const DiskDone& done);
+    void handle(const NodeReady& ready);
+    /// Passes an input to the process, if it is alive, and applies the effects.
+    template <class Input>
+    void feed(NodeId id, Input&& input) {
+        Computer& node = computer(id);
+        if (!node.process) return;
+        Effects nestedEffects;  // Applying an effect can cause another step.
+        const bool isNested = std::exchange(m_isStepping, true);
+        Effects& effects = isNested ? nestedEffects : m_effects;
+        node.process->step(std::forward<Input>(input), node.clock(m_journal->now()), effects);
+        apply(id, node, effects);
+        effects.clear();
+        m_isStepping = isNested;
+    }
+    /// Discards the node's unsent messages for a closed connection.
+    void discardOutbox(NodeId id, NodeId peer, std::uint32_t connection) {
+        computer(id).outbox.onClosed(peer, connection);
+    }
+
+private:
+    Computer& computer(NodeId id) { return const_cast<Computer&>((*this)[id]); }
+    void apply(NodeId id, Computer& node, Effects& effects);
+    void onPersisted(NodeId id, std::uint64_t persist);
+    void armTimer(NodeId id, const machine::SetTimer& timer);
+    void advanceDisk(NodeId id, Computer& node);
+    void onDiskFailure(NodeId id);
+    void recordDamage(NodeId id, const Text& what);
+    void chargeEvent(NodeId id);
+    void scheduleReady(NodeId id);
+
+    Journal* m_journal = nullptr;
+    Scheduler* m_scheduler = nullptr;
+    Network* m_network = nullptr;
+    PeerConnections* m_peers = nullptr;
+    ClientNetwork* m_clientNetwork = nullptr;
+    LabConfig m_config;
+    Membership m_membership;
+    std::vector<std::pair<NodeId, Computer>> m_computers;
+    Agreement m_agreement;
+    Effects m_effects;          ///< A buffer that feed() reuses. It is empty between calls.
+    bool m_isStepping = false;  ///< feed() is using m_effects.
+    Rng m_rng;
+    Rng m_diskRng;
+    std::uint64_t m_timerGeneration = 0;
+};
+
+}  // namespace qs::sim

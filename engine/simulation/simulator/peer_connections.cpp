@@ -1,0 +1,206 @@
+#include "engine/simulation/simulator/peer_connections.h"
+
+#include "engine/base/overload.h"
+#include "engine/simulation/simulator/nodes.h"
+
+namespace qs::sim {
+
+using trace::Channel;
+
+void PeerConnections::attach(Journal& journal, Scheduler& scheduler, Network& network, Nodes& nodes) {
+    std::tie(m_journal, m_scheduler, m_network, m_nodes) = std::tuple(&journal, &scheduler, &network, &nodes);
+}
+
+PeerConnections::Connection* PeerConnections::find(std::uint32_t connection) {
+    const auto it = m_connections.find(connection);
+    return it == m_connections.end() ? nullptr : &it->second;
+}
+
+bool PeerConnections::isOpen(std::uint32_t connection, NodeId end) {
+    Connection* c = find(connection);
+    return c && c->open(end);
+}
+
+std::vector<std::uint32_t> PeerConnections::openAt(NodeId id) {
+    std::vector<std::uint32_t> out;
+    for (auto& [connection, c] : m_connections)
+        if ((c.dialer == id || c.acceptor == id) && c.open(id)) out.push_back(connection);
+    return out;
+}
+
+bool PeerConnections::connected(NodeId a, NodeId b) const {
+    return std::ranges::any_of(m_connections, [&](const auto& c) { return c.second.joins(a, b); });
+}
+
+// --- Opening -------------------------------------------------------------------------------------------------------
+
+void PeerConnections::dial(NodeId from, NodeId to) {
+    m_dials.emplace(++m_lastDial, Dial{from, to, (*m_nodes)[from].incarnation, m_journal->cause()});
+    m_scheduler->at(m_journal->now() + m_network->drawLatency(), DialArrives{m_lastDial});
+}
+
+bool PeerConnections::isBlocked(const Dial& dial) const {
+    return m_network->isCut(dial.from, dial.to) || m_network->isCut(dial.to, dial.from);
+}
+
+void PeerConnections::resumeDials(NodeId a, NodeId b) {
+    for (auto& [id, dial] : m_dials) {
+        if (!dial.parked || std::minmax(dial.from, dial.to) != std::minmax(a, b) || isBlocked(dial)) continue;
+        dial.parked = false;
+        m_scheduler->at(m_journal->now() + m_network->drawLatency(), DialArrives{id});
+    }
+}
+
+NodeId PeerConnections::receiver(const DialArrives& due) const {
+    const auto it = m_dials.find(due.dial);
+    return it == m_dials.end() ? NodeId{} : it->second.to;
+}
+
+void PeerConnections::handle(const DialArrives& due) {
+    const auto it = m_dials.find(due.dial);
+    if (it == m_dials.end()) return;
+    if (isBlocked(it->second)) {
+        it->second.parked = true;
+        return;
+    }
+    const Dial dial = it->second;
+    m_dials.erase(it);
+    const Computer& target = (*m_nodes)[dial.to];
+    if ((*m_nodes)[dial.from].incarnation != dial.incarnation || target.poweredOff) return;
+    m_journal->setCause(dial.cause);
+    if (!target.process || !target.process->listens()) return sendControl(dial.to, dial.from, 0, dial.cause, Refused{});
+    const std::uint32_t connection = ++m_lastConnection;
+    m_connections.emplace(connection, Connection{dial.from, dial.to});
+    const trace::ConnectionOpened opened{dial.from, Channel::Quorum, connection};
+    m_journal->setCause(m_journal->write(dial.to, trace::Event{opened}));
+    sendControl(dial.to, dial.from, connection, m_journal->cause(), Accepted{});
+    m_nodes->feed(dial.to, machine::ConnectionUp{dial.from, connection});
+}
+
+// --- Messages ------------------------------------------------------------------------------------------------------
+
+void PeerConnections::send(NodeId from, Send& send) {
+    if (send.connection != 0 && !isOpen(send.connection, from)) return;
+    const std::uint32_t incarnation = (*m_nodes)[send.to].incarnation;
+    m_network->send(from, std::move(send), incarnation);
+}
+
+void PeerConnections::sendControl(NodeId from, NodeId to, std::uint32_t connection, std::uint64_t cause,
+                                  Payload&& payload) {
+    Flight flight;
+    flight.from = from;
+    flight.to = to;
+    flight.connection = connection;
+    flight.receiverIncarnation = (*m_nodes)[to].incarnation;
+    flight.cause = cause;
+    flight.payload = std::move(payload);
+    m_network->sendControl(std::move(flight));
+}
+
+void PeerConnections::handle(const FlightArrives& due) {
+    const Network::Arrived arrived = m_network->arrive(due);
+    if (!arrived) return;
+    Flight& flight = arrived.mapped();
+    std::visit(overload{
+                   [&](Message& message) { receive(flight, message); },
+                   [&](const Accepted&) {
+                       if (!isOpen(flight.connection, flight.to)) return;
+                       const trace::ConnectionOpened opened{flight.from, Channel::Quorum, flight.connection};
+                       m_journal->setCause(flight.cause);
+                       m_journal->setCause(m_journal->write(flight.to, trace::Event{opened}));
+                       m_nodes->feed(flight.to, machine::ConnectionUp{flight.from, flight.connection});
+                   },
+                   [&](const Refused&) {
+                       if ((*m_nodes)[flight.to].incarnation != flight.receiverIncarnation) return;
+                       m_journal->setCause(flight.cause);
+                       m_nodes->feed(flight.to, machine::ConnectionDown{flight.from, 0});
+                   },
+                   [&](const Fin&) {
+                       if (!isOpen(flight.connection, flight.to)) return;
+                       m_journal->setCause(flight.cause);
+                       m_journal->setCause(closeEnd(flight.to, flight.connection));
+                       m_nodes->feed(flight.to, machine::ConnectionDown{flight.from, flight.connection});
+                   },
+               },
+               flight.payload);
+}
+
+void PeerConnections::receive(Flight& flight, Message& message) {
+    m_journal->setCause(flight.sent);
+    const Computer& node = (*m_nodes)[flight.to];
+    // A datagram is addressed to the node, not to one of its processes.
+    const bool isDown =
+        !node.process || (flight.channel != Channel::Datagram && node.incarnation != flight.receiverIncarnation);
+    if (isDown || (flight.channel == Channel::Quorum && !isOpen(flight.connection, flight.to))) {
+        const auto reason = isDown ? trace::DropReason::ReceiverDown : trace::DropReason::ConnectionBroken;
+        m_journal->write(flight.to, trace::Event{trace::MessageDropped{flight.sent, reason, flight.channel}});
+        // A machine that has restarted after a power failure resets the connections that it no longer knows.
+        Connection* c = find(flight.connection);
+        if (c && !node.poweredOff && std::exchange(c->silent, false))
+            sendControl(flight.to, flight.from, flight.connection, m_journal->cause(), Fin{});
+        return;
+    }
+    const trace::MessageReceived received{flight.sent, flight.from, flight.kind, flight.channel};
+    m_journal->setCause(m_journal->write(flight.to, trace::Event{received}));
+    if (!flight.routine) ++m_delivered;
+    m_nodes->feed(flight.to, machine::Received<Message>{flight.from, flight.connection, std::move(message)});
+    Connection* c = find(flight.connection);
+    if (!c) return;
+    const auto left = c->messagesLeft.find(flight.from);
+    if (left == c->messagesLeft.end() || --left->second > 0) return;
+    c->messagesLeft.clear();
+    reset(flight.from, flight.to);
+}
+
+// --- Closing -------------------------------------------------------------------------------------------------------
+
+void PeerConnections::close(NodeId id, const machine::CloseConnection& effect) {
+    if (effect.connection != 0) {
+        closeEnd(id, effect.connection);
+    } else {
+        std::erase_if(m_dials, [&](const auto& d) { return d.second.from == id && d.second.to == effect.peer; });
+    }
+}
+
+void PeerConnections::onNodeDown(NodeId id, bool powerFailure) {
+    std::erase_if(m_dials, [&](const auto& d) { return d.second.from == id; });
+    for (const std::uint32_t connection : openAt(id))
+        closeEnd(id, connection, powerFailure);
+}
+
+void PeerConnections::reset(NodeId from, NodeId to, std::uint32_t afterMessages) {
+    if (afterMessages > 0) {
+        for (auto& [connection, c] : m_connections)
+            if (c.joins(from, to)) c.messagesLeft[from] = afterMessages;
+        return;
+    }
+    for (const std::uint32_t connection : openAt(from)) {
+        if (const Connection* c = find(connection); !c || c->other(from) != to) continue;
+        for (const NodeId end : {from, to}) {
+            if (!isOpen(connection, end)) continue;
+            closeEnd(end, connection, true);
+            m_nodes->feed(end, machine::ConnectionDown{end == from ? to : from, connection});
+        }
+    }
+}
+
+/// Closes the end at node `id`. Unless `silently` is set, the other end is notified after it has received all earlier
+/// messages. Returns the seq of the ConnectionClosed record, or 0 if this end was already closed.
+std::uint64_t PeerConnections::closeEnd(NodeId id, std::uint32_t connection, bool silently) {
+    Connection* c = find(connection);
+    if (!c || !std::exchange(c->open(id), false)) return 0;
+    const NodeId other = c->other(id);
+    m_nodes->discardOutbox(id, other, connection);
+    const std::uint64_t closed =
+        m_journal->write(id, trace::Event{trace::ConnectionClosed{other, Channel::Quorum, connection}});
+    if (c->open(other)) {
+        c->silent = silently;
+        if (!silently) sendControl(id, other, connection, closed, Fin{});
+    } else {
+        m_connections.erase(connection);
+        m_network->forget(connection);
+    }
+    return closed;
+}
+
+}  // namespace qs::sim

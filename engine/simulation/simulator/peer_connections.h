@@ -1,0 +1,73 @@
+// The transport layer between nodes, on top of Network. Opens and closes quorum connections as TCP does, and delivers
+// arriving messages to the processes. A connection cannot be opened while either direction of the link is cut.
+#pragma once
+
+#include "engine/simulation/simulator/network.h"
+
+namespace qs::sim {
+
+class PeerConnections {
+public:
+    void attach(Journal& journal, Scheduler& scheduler, Network& network, Nodes& nodes);
+
+    /// Sends the message, unless the sender has closed its connection.
+    void send(NodeId from, Send& send);
+    void dial(NodeId from, NodeId to);
+    void close(NodeId id, const machine::CloseConnection& effect);
+    /// Closes the node's connections. After a `powerFailure`, its peers are not notified.
+    void onNodeDown(NodeId id, bool powerFailure);
+    /// Retries the dials between the two nodes if neither direction is cut any longer.
+    void resumeDials(NodeId a, NodeId b);
+    /// Breaks the connections between the two nodes after `afterMessages` more messages from `from` have arrived.
+    void reset(NodeId from, NodeId to, std::uint32_t afterMessages = 0);
+    bool connected(NodeId a, NodeId b) const;
+
+    /// Returns the node that is being dialed, or no node if the dial was abandoned.
+    NodeId receiver(const DialArrives& due) const;
+    void handle(const DialArrives& due);
+    void handle(const FlightArrives& due);
+    /// The number of messages that nodes have received, excluding routine messages.
+    std::uint64_t delivered() const { return m_delivered; }
+
+private:
+    struct Dial {
+        NodeId from;
+        NodeId to;
+        std::uint32_t incarnation = 0;  ///< The incarnation of the dialing process.
+        std::uint64_t cause = 0;        ///< The seq of the record that caused the dial.
+        bool parked = false;            ///< The dial is waiting for a cut to heal.
+    };
+    /// Each end stays open until it closes the connection or learns that the other end has closed it.
+    struct Connection {
+        NodeId dialer;
+        NodeId acceptor;
+        bool dialerOpen = true;
+        bool acceptorOpen = true;
+        bool silent = false;  ///< One end closed without notifying the other end.
+        /// The number of messages from each sender that may arrive before the connection breaks.
+        std::map<NodeId, std::uint32_t> messagesLeft = {};
+        bool& open(NodeId end) { return end == dialer ? dialerOpen : acceptorOpen; }
+        NodeId other(NodeId end) const { return end == dialer ? acceptor : dialer; }
+        bool joins(NodeId a, NodeId b) const { return (dialer == a || acceptor == a) && other(a) == b; }
+    };
+
+    Connection* find(std::uint32_t connection);
+    bool isOpen(std::uint32_t connection, NodeId end);
+    std::vector<std::uint32_t> openAt(NodeId id);
+    bool isBlocked(const Dial& dial) const;
+    void receive(Flight& flight, Message& message);
+    void sendControl(NodeId from, NodeId to, std::uint32_t connection, std::uint64_t cause, Payload&& payload);
+    std::uint64_t closeEnd(NodeId id, std::uint32_t connection, bool silently = false);
+
+    Journal* m_journal = nullptr;
+    Scheduler* m_scheduler = nullptr;
+    Network* m_network = nullptr;
+    Nodes* m_nodes = nullptr;
+    std::map<std::uint64_t, Dial> m_dials;
+    std::uint64_t m_lastDial = 0;
+    std::map<std::uint32_t, Connection> m_connections;  ///< Connections with at least one open end.
+    std::uint32_t m_lastConnection = 0;
+    std::uint64_t m_delivered = 0;
+};
+
+}  // namespace qs::sim

@@ -1,0 +1,83 @@
+#include "engine/simulation/simulator/scheduler.h"
+
+#include "engine/base/overload.h"
+#include "engine/simulation/simulator/client_network.h"
+#include "engine/simulation/simulator/nodes.h"
+#include "engine/simulation/simulator/peer_connections.h"
+#include "engine/simulation/simulator/sim_clients.h"
+
+namespace qs::sim {
+
+void Scheduler::attach(Journal& journal, const Network& network, PeerConnections& peers, Nodes& nodes,
+                       ClientNetwork& clientNetwork, SimClients& clients) {
+    std::tie(m_journal, m_network, m_peers, m_nodes, m_clientNetwork, m_clients) =
+        std::tuple(&journal, &network, &peers, &nodes, &clientNetwork, &clients);
+}
+
+bool Scheduler::step() {
+    if (m_queue.empty()) return false;
+    m_journal->setTime(std::max(m_journal->now(), m_queue.nextAt()));
+    ++m_handled;
+    deliver(m_queue.pop());
+    return true;
+}
+
+bool Scheduler::settle() {
+    constexpr int MaxEvents = 10'000;  // Events could cause each other forever.
+    int done = 0;
+    for (; done < MaxEvents; ++done) {
+        const auto next = m_queue.popFirst([this](const Planned& event) { return needsNoTime(event); });
+        if (!next) break;
+        deliver(*next);
+    }
+    return done > 0;
+}
+
+void Scheduler::deliver(const Planned& event) {
+    m_journal->setCause(0);
+    if (m_clientNetwork->intercept(event)) return;
+    if (const NodeId receiver = receiverOf(event)) return m_nodes->receive(receiver, event);
+    dispatch(event);
+}
+
+void Scheduler::dispatch(const Planned& event) {
+    std::visit(overload{
+                   [&](const FlightArrives& e) { m_peers->handle(e); },
+                   [&](const DialArrives& e) { m_peers->handle(e); },
+                   [&](const TimerDue& e) { m_nodes->handle(e); },
+                   [&](const DiskDone& e) { m_nodes->handle(e); },
+                   [&](const NodeReady& e) { m_nodes->handle(e); },
+                   [&](const ClientReachesNode& e) { m_clientNetwork->handle(e); },
+                   [&](const NodeReachesClient& e) { m_clientNetwork->handle(e); },
+                   [&](const ClientTimerDue& e) { m_clients->handle(e); },
+                   [&](const WorkDue& e) { m_clients->handle(e); },
+               },
+               event);
+}
+
+/// Returns the node whose process handles the event, if any. NodeReady has no receiver because it must not be queued.
+NodeId Scheduler::receiverOf(const Planned& event) const {
+    return std::visit(overload{
+                          [&](const FlightArrives& e) { return m_network->receiver(e); },
+                          [&](const DialArrives& e) { return m_peers->receiver(e); },
+                          [](const TimerDue& e) { return e.node; },
+                          [](const DiskDone& e) { return e.node; },
+                          [&](const ClientReachesNode& e) {
+                              const ClientLink* link = m_clientNetwork->find(e.connection);
+                              return link ? link->node : NodeId{};
+                          },
+                          [](const NodeReachesClient&) { return NodeId{}; },
+                          [](const ClientTimerDue&) { return NodeId{}; },
+                          [](const WorkDue&) { return NodeId{}; },
+                          [](const NodeReady&) { return NodeId{}; },
+                      },
+                      event);
+}
+
+bool Scheduler::needsNoTime(const Planned& event) const {
+    if (const auto* flight = std::get_if<FlightArrives>(&event)) return m_network->isRoutine(*flight, m_journal->now());
+    return !std::holds_alternative<TimerDue>(event) && !std::holds_alternative<ClientTimerDue>(event) &&
+           !std::holds_alternative<WorkDue>(event);
+}
+
+}  // namespace qs::sim

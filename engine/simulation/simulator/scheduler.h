@@ -1,0 +1,59 @@
+// The event loop of a simulation. Advances virtual time and passes each event to the part that handles it.
+#pragma once
+
+#include <tuple>
+
+#include "engine/simulation/simulator/schedule.h"
+#include "engine/trace/record/journal.h"
+
+namespace qs::sim {
+
+using trace::Journal;
+class ClientNetwork;
+class Network;
+class Nodes;
+class PeerConnections;
+class SimClients;
+
+class Scheduler {
+public:
+    void attach(Journal& journal, const Network& network, PeerConnections& peers, Nodes& nodes,
+                ClientNetwork& clientNetwork, SimClients& clients);
+
+    void at(VirtualTime when, Planned&& event) { m_queue.at(when, std::move(event)); }
+    /// Removes and returns the events that match, in order.
+    template <class Predicate>
+    std::vector<Schedule::Due> cancel(const Predicate& matches) {
+        return m_queue.popAll(matches);
+    }
+    std::optional<VirtualTime> nextAt() const {
+        return m_queue.empty() ? std::nullopt : std::optional(m_queue.nextAt());
+    }
+    /// The number of events that step() has handled.
+    std::uint64_t handled() const { return m_handled; }
+
+    /// Advances the clock to the next event and delivers it. Returns false if no event is scheduled.
+    bool step();
+    /// Delivers all events except timers and non-routine peer messages (Flight::routine), without advancing the clock.
+    /// Returns false if there were none.
+    bool settle();
+    /// Dispatches the event, unless a partitioned client or a frozen or busy node has to queue it.
+    void deliver(const Planned& event);
+    /// Calls the handler of the event.
+    void dispatch(const Planned& event);
+
+private:
+    NodeId receiverOf(const Planned& event) const;
+    bool needsNoTime(const Planned& event) const;
+
+    Journal* m_journal = nullptr;
+    const Network* m_network = nullptr;
+    PeerConnections* m_peers = nullptr;
+    Nodes* m_nodes = nullptr;
+    ClientNetwork* m_clientNetwork = nullptr;
+    SimClients* m_clients = nullptr;
+    Schedule m_queue;
+    std::uint64_t m_handled = 0;
+};
+
+}  // namespace qs::sim

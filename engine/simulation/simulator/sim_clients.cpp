@@ -1,0 +1,225 @@
+#include "engine/simulation/simulator/sim_clients.h"
+
+#include <utility>
+
+#include "engine/base/overload.h"
+#include "engine/simulation/simulator/client_network.h"
+#include "engine/simulation/simulator/network.h"
+#include "engine/simulation/simulator/nodes.h"
+#include "engine/trace/record/fields.h"
+
+namespace qs::sim {
+
+namespace {
+
+/// On every third connection, a rude client reads responses only after this delay.
+constexpr VirtualTime RudeReadDelay = VirtualTime::ofMs(60);
+/// The time that a rude client waits before it dials again.
+constexpr VirtualTime RudeBackoff = VirtualTime::ofMs(10);
+
+}  // namespace
+
+void SimClients::attach(Journal& journal, Scheduler& scheduler, const Network& network, const Nodes& nodes,
+                        ClientNetwork& clientNetwork) {
+    std::tie(m_journal, m_scheduler, m_network, m_nodes, m_clientNetwork) =
+        std::tuple(&journal, &scheduler, &network, &nodes, &clientNetwork);
+}
+
+const SimClient* SimClients::find(const std::string& name) const {
+    const auto it = m_clients.find(name);
+    return it == m_clients.end() ? nullptr : &it->second;
+}
+
+// --- Commands ------------------------------------------------------------------------------------------------------
+
+void SimClients::start(const command::ClientStart& start, std::vector<NodeId> servers) {
+    auto config = client::configOf(start, servers, static_cast<std::int32_t>(m_nodes->config().tick.ms() * 8));
+    if (start.rude) config.backoff = RudeBackoff;
+    const auto [it, isNew] =
+        m_clients.emplace(start.name, SimClient{client::Client(config), start, std::move(servers)});
+    QS_CHECK(isNew);
+    client::Effects effects;
+    it->second.machine.start(m_journal->now(), effects);
+    apply(start.name, effects);
+}
+
+void SimClients::submit(const command::ClientRequest& request) {
+    SimClient& c = m_clients.at(request.client);
+    ++c.requests;
+    if (request.verb == command::ClientVerb::Close && c.closing == 0) c.closing = c.requests;
+    step(request.client, client::Submit{client::requestOf(request)});
+}
+
+Text SimClients::runRecipe(const command::RunRecipe& recipe) {
+    recipe::Crew::Effects effects;
+    const auto isTaken = [this](const std::string& name) { return find(name) || m_clientNetwork->isExternal(name); };
+    Text response = m_recipes.run(recipe, isTaken, effects);
+    apply(effects);
+    return response;
+}
+
+void SimClients::act(const std::string& name, command::ClientAct::What action) {
+    SimClient& c = m_clients.at(name);
+    const auto setState = [&](trace::ClientState state) {
+        c.state = state;
+        m_journal->setCause(m_journal->write({}, trace::Event{trace::ClientChanged{m_journal->text(name), state}}));
+    };
+    recipe::Crew::Effects effects;
+    switch (action) {
+        case command::ClientAct::What::Release:
+            m_recipes.release(name, effects);
+            return apply(effects);
+        case command::ClientAct::What::Kill:
+            setState(trace::ClientState::Dead);
+            m_recipes.end(name, effects);
+            apply(effects);
+            c.backlog.clear();
+            ++c.timerGeneration;
+            if (c.connection) apply(name, {client::Close{}});
+            return;
+        case command::ClientAct::What::Freeze:
+            setState(trace::ClientState::Frozen);
+            return m_recipes.freeze(name);
+        case command::ClientAct::What::Thaw:
+            setState(trace::ClientState::Running);
+            m_recipes.thaw(name, c.machine.established(), effects);
+            apply(std::exchange(effects, {}));
+            for (const Planned& event : std::exchange(c.backlog, {}))
+                m_scheduler->dispatch(event);
+            m_recipes.tellSettings(name, effects);
+            return apply(effects);
+    }
+}
+
+// --- Events --------------------------------------------------------------------------------------------------------
+
+void SimClients::receive(std::string name, const NodeReachesClient& event) {
+    SimClient& c = m_clients.at(name);
+    if (c.state == trace::ClientState::Frozen) return c.backlog.push_back(event);
+    if (c.connection != event.connection) return m_clientNetwork->markRead(event, c.start.rude);
+    const bool isClosed = event.what == ToClient::Refused || event.what == ToClient::Closed;
+    m_clientNetwork->markRead(event, isClosed);
+    m_journal->setCause(event.cause);
+    if (event.what == ToClient::Opened) return step(name, client::Connected{});
+    if (event.what == ToClient::Bytes) return step(name, client::BytesReceived{event.bytes});
+    c.connection = {};
+    step(name, client::Disconnected{});
+}
+
+void SimClients::handle(const ClientTimerDue& due) {
+    SimClient& c = m_clients.at(due.client);
+    if (c.timerGeneration != due.generation) return;
+    if (c.state == trace::ClientState::Frozen) return c.backlog.push_back(due);
+    m_journal->setCause(due.cause);
+    step(due.client, client::TimerFired{});
+}
+
+void SimClients::handle(const WorkDue& due) {
+    m_journal->setCause(due.cause);
+    recipe::Crew::Effects effects;
+    m_recipes.work(due.client, due.token, m_clients.at(due.client).machine.established(), effects);
+    apply(effects);
+}
+
+// --- Effects -------------------------------------------------------------------------------------------------------
+
+void SimClients::step(const std::string& name, const client::Input& input) {
+    client::Effects effects;
+    m_clients.at(name).machine.step(input, m_journal->now(), effects);
+    apply(name, effects);
+}
+
+void SimClients::apply(const std::string& name, const client::Effects& effects) {
+    SimClient& c = m_clients.at(name);
+    recipe::Crew::Effects recipeEffects;
+    for (const client::Effect& effect : effects) {
+        std::visit(overload{
+                       [&](const client::Dial& e) { dial(c, e.server); },
+                       [&](const client::SendBytes& e) { send(c, e.bytes); },
+                       [&](const client::Close&) {
+                           if (!c.start.rude) m_clientNetwork->toNode(c.connection, ToNode::Closed);
+                           c.connection = {};
+                       },
+                       [&](const client::SetTimer& e) {
+                           m_scheduler->at(e.due, ClientTimerDue{name, ++c.timerGeneration, m_journal->cause()});
+                       },
+                       [&](const client::Answer& e) { onAnswer(c, e); },
+                       [](const client::WatchEvent&) {},
+                       [](const client::SessionEstablished&) {},
+                       [](const client::SessionExpired&) {},
+                   },
+                   effect);
+        m_recipes.step(name, effect, recipeEffects);
+    }
+    apply(recipeEffects);
+    if (!c.machine.closed()) return;
+    recipeEffects.clear();
+    m_recipes.end(name, recipeEffects);
+    apply(recipeEffects);
+}
+
+void SimClients::apply(const recipe::Crew::Effects& effects) {
+    const std::uint64_t cause = m_journal->cause();
+    for (const recipe::Crew::Effect& effect : effects) {
+        std::visit(overload{
+                       [&](const recipe::Crew::Start& e) {
+                           start({e.client, {{command::NodeSelector::all()}}}, m_nodes->membership().all().nodes());
+                       },
+                       [&](const recipe::Crew::Submit& e) { step(e.client, client::Submit{e.request}); },
+                       [&](const recipe::Crew::Rest& e) {
+                           m_scheduler->at(m_journal->now() + recipe::Lock::Pause, WorkDue{e.client, e.token, cause});
+                       },
+                       [&](const recipe::Crew::End& e) {
+                           act(e.client, command::ClientAct::What::Kill);
+                           m_journal->setCause(cause);
+                       },
+                       [&](const recipe::Crew::Note& e) {
+                           m_journal->write(
+                               {}, trace::withTexts(e.event, m_journal->text(e.text), m_journal->text(e.more)));
+                       },
+                   },
+                   effect);
+    }
+}
+
+/// A rude client sometimes resumes its session on two connections at once, to the same server or to different servers.
+void SimClients::dial(SimClient& c, NodeId server) {
+    const auto open = [&](NodeId node) {
+        const bool readsLate = c.start.rude && ++c.dials % 3 == 0;
+        return m_clientNetwork->dial(c.start.name, node, readsLate ? RudeReadDelay : ClientLatency, c.start.rude);
+    };
+    c.twin = {};
+    if (c.start.rude && c.machine.session() && c.dials % 4 >= 2)
+        c.twin = open(c.dials % 4 == 2 ? server : c.servers[c.dials % c.servers.size()]);
+    c.connection = open(server);
+}
+
+/// If the client has a twin connection, the bytes are a connect request. The twin receives that request first, followed
+/// by a write, and is then abandoned.
+void SimClients::send(SimClient& c, const std::string& bytes) {
+    if (const ConnectionId twin = std::exchange(c.twin, {})) {
+        const tree::CreateRequest write{"/" + c.start.name + "-twin", tree::Data("x"), *tree::openAcl()};
+        m_scheduler->at(
+            m_journal->now() + ClientLatency,
+            ClientReachesNode{twin, ToNode::Bytes, bytes + codec::encodeRequest(1, write), m_journal->cause()});
+    }
+    m_clientNetwork->toNode(c.connection, ToNode::Bytes, bytes);
+}
+
+void SimClients::onAnswer(SimClient& c, const client::Answer& answer) {
+    if (answer.withdrawn && answer.request == c.closing) c.closing = 0;
+    if (answer.zxid != Zxid{})
+        m_journal->write({}, trace::Event{trace::AnswerArrived{c.machine.session(), answer.error, answer.zxid}});
+    if (m_recipes.has(c.start.name)) return;  // No command is waiting for this response.
+    const client::NamedAnswer& named = m_answers.emplace_back(client::named(c.start.name, answer));
+    if (!answer.connectionLoss && !answer.withdrawn) return;
+    // A server of the AP store needs no quorum, so an unsent request means that the client found no server.
+    NodeSet running;
+    for (const auto& [id, node] : m_nodes->all())
+        if (node.isRunning() && m_nodes->config().protocol != Protocol::Eventual) running.insert(id);
+    const trace::GivenUp outcome = client::outcomeOf(named, m_nodes->membership(), running, m_network->cuts());
+    m_journal->write(named.server,
+                     trace::Event{trace::RequestGivenUp{m_journal->text(named.client), named.request, outcome}});
+}
+
+}  // namespace qs::sim

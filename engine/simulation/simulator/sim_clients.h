@@ -1,0 +1,69 @@
+// The built-in clients of a simulation. Each is a session state machine in a simulated process that can be frozen or
+// killed. A client sends the requests that commands give it, or runs a recipe.
+#pragma once
+
+#include <deque>
+#include <map>
+
+#include "engine/client/recipes/crew.h"
+#include "engine/client/session/client.h"
+#include "engine/client/session/commanded.h"
+#include "engine/simulation/simulator/scheduler.h"
+
+namespace qs::sim {
+
+struct SimClient {
+    client::Client machine;
+    command::ClientStart start;    ///< The command that started the client.
+    std::vector<NodeId> servers;   ///< The servers that the client dials.
+    ConnectionId connection = {};  ///< The connection that is open or being opened, if any.
+    std::uint64_t timerGeneration = 0;
+    std::uint32_t dials = 0;  ///< The number of connections that a rude client has opened.
+    ConnectionId twin = {};   ///< A second connection on which a rude client is about to resume its session.
+    trace::ClientState state = trace::ClientState::Running;
+    std::uint64_t requests = 0;        ///< The number of requests that commands have submitted.
+    std::uint64_t closing = 0;         ///< The number of the close request, or 0 if there is none or it was withdrawn.
+    std::deque<Planned> backlog = {};  ///< Events that arrived while the process was frozen.
+};
+
+class SimClients {
+public:
+    void attach(Journal& journal, Scheduler& scheduler, const Network& network, const Nodes& nodes,
+                ClientNetwork& clientNetwork);
+
+    const std::map<std::string, SimClient>& all() const { return m_clients; }
+    /// Returns null if no built-in client has this name.
+    const SimClient* find(const std::string& name) const;
+    const recipe::Crew& recipes() const { return m_recipes; }
+    std::vector<client::NamedAnswer> takeAnswers() { return std::exchange(m_answers, {}); }
+
+    /// The next four functions require a command that the executor has validated.
+    void start(const command::ClientStart& start, std::vector<NodeId> servers);
+    void submit(const command::ClientRequest& request);
+    Text runRecipe(const command::RunRecipe& recipe);
+    void act(const std::string& name, command::ClientAct::What action);
+
+    /// Takes `name` by value because the connection that stores it may be erased.
+    void receive(std::string name, const NodeReachesClient& event);
+    void handle(const ClientTimerDue& due);
+    void handle(const WorkDue& due);
+
+private:
+    void step(const std::string& name, const client::Input& input);
+    void apply(const std::string& name, const client::Effects& effects);
+    void apply(const recipe::Crew::Effects& effects);
+    void dial(SimClient& c, NodeId server);
+    void send(SimClient& c, const std::string& bytes);
+    void onAnswer(SimClient& c, const client::Answer& answer);
+
+    Journal* m_journal = nullptr;
+    Scheduler* m_scheduler = nullptr;
+    const Network* m_network = nullptr;
+    const Nodes* m_nodes = nullptr;
+    ClientNetwork* m_clientNetwork = nullptr;
+    std::map<std::string, SimClient> m_clients;
+    recipe::Crew m_recipes;
+    std::vector<client::NamedAnswer> m_answers;
+};
+
+}  // namespace qs::sim
