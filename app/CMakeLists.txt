@@ -26,7 +26,8 @@ qs_module(backend/net USES engine/base engine/trace/* engine/client/session LINK
 qs_module(backend/simulator USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
           engine/simulation/simulator engine/simulation/scenario common backend/api backend/net)
 qs_module(backend/local USES engine/base engine/base/io engine/zookeeper/config engine/trace/* engine/invariants
-          engine/client/session engine/client/recipes engine/server/control common backend/api backend/net)
+          engine/client/session engine/client/recipes engine/server/control engine/simulation/executor common
+          backend/api backend/net)
 qs_module(backend/daemon USES engine/base engine/base/io engine/trace/stream common backend/api backend/local)
 qs_module(backend/remote USES engine/base engine/base/io engine/client/session backend/net)
 qs_module(backend USES engine/base backend/simulator backend/local backend/daemon)

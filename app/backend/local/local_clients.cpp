@@ -7,7 +7,6 @@
 
 #include "app/backend/net/client_socket.h"
 #include "engine/base/overload.h"
-#include "engine/base/phrases.h"
 
 namespace qs::app {
 
@@ -22,51 +21,19 @@ LocalClients::LocalClients(PortOf portOf, const QHostAddress& host, std::int32_t
       m_crew('-' + QString::number(QRandomGenerator::global()->generate(), 36).toStdString()) {}
 LocalClients::~LocalClients() = default;
 
-std::optional<Error> LocalClients::idleError(const std::string& client) const {
-    const ClientSocket& known = *m_clients.at(client).socket;
-    if (known.machine().closed()) return Error{{}, say<Phrase::ClientHasClosed>(client)};
-    Text why = recipe::refusal(known.state(), client);
-    return why.empty() ? std::nullopt : std::optional(Error{{}, std::move(why)});
+executor::ClientInfo LocalClients::info(const std::string& client) const {
+    executor::ClientInfo out;
+    const auto it = m_clients.find(client);
+    if (it == m_clients.end()) return out;
+    const ClientSocket& socket = *it->second.socket;
+    out.builtIn = &it->second.startedBy;
+    out.process = {socket.state(), socket.machine().closed()};
+    out.connected = socket.connected();
+    out.session = socket.machine().session();
+    return out;
 }
 
-std::optional<Error> LocalClients::refusal(const command::ClientStart& command) const {
-    const auto it = m_clients.find(command.name);
-    if (it == m_clients.end()) return std::nullopt;
-    if (it->second.startedBy != command) return Error{{}, say<Phrase::AnotherClient>(command.name)};
-    return idleError(command.name);
-}
-
-std::optional<Error> LocalClients::refusal(const command::ClientRequest& command) const {
-    const auto it = m_clients.find(command.client);
-    if (it == m_clients.end()) return Error{{}, say<Phrase::NoSuchClient>(command.client)};
-    if (m_crew.has(command.client)) return Error{{}, say<Phrase::ClientRunsRecipe>(command.client)};
-    if (command.hashed) return Error{{}, say<Phrase::PasswordIsHashed>(command.data.substr(0, command.data.find(':')))};
-    return idleError(command.client);
-}
-
-std::optional<Error> LocalClients::refusal(const command::ResetClient& command) const {
-    const auto it = m_clients.find(command.client);
-    if (it == m_clients.end()) return Error{{}, say<Phrase::NoSuchClient>(command.client)};
-    if (!it->second.socket->connected()) return Error{{}, say<Phrase::ClientNotConnected>(command.client)};
-    return std::nullopt;
-}
-
-std::optional<Error> LocalClients::refusal(const command::RunRecipe& command) const {
-    Text why = m_crew.refusal(command);
-    return why.empty() ? std::nullopt : std::optional(Error{{}, std::move(why)});
-}
-
-std::optional<Error> LocalClients::refusal(const command::ClientAct& command) const {
-    const std::string name = m_crew.clientOf(command);
-    const auto it = m_clients.find(name);
-    std::optional<recipe::Crew::Process> process;
-    if (it != m_clients.end()) process = {it->second.socket->state(), it->second.socket->machine().closed()};
-    Text why = m_crew.refusal(command, name, process);
-    return why.empty() ? std::nullopt : std::optional(Error{{}, std::move(why)});
-}
-
-bool LocalClients::start(const command::ClientStart& command, std::vector<NodeId> servers) {
-    if (m_clients.contains(command.name)) return false;
+void LocalClients::start(const command::ClientStart& command, std::vector<NodeId> servers) {
     const auto placeOf = [this](NodeId server) { return ServerPlace{m_host.toString(), m_portOf(server)}; };
     const client::ClientConfig config = client::configOf(command, std::move(servers), m_timeoutMs);
     // The server's trace identifies the client by its address and local port.
@@ -77,7 +44,6 @@ bool LocalClients::start(const command::ClientStart& command, std::vector<NodeId
     connect(socket, &ClientSocket::stepped, this,
             [this, name = command.name](const client::Effects& effects) { follow(name, effects); });
     socket->start();
-    return true;
 }
 
 void LocalClients::ask(const command::ClientRequest& command) {
@@ -125,13 +91,11 @@ Text LocalClients::run(const command::RunRecipe& command, const std::function<bo
     return answer;
 }
 
-Text LocalClients::act(const command::ClientAct& command) {
+void LocalClients::act(const std::string& name, command::ClientAct::What action) {
     using enum command::ClientAct::What;
-    const std::string name = m_crew.clientOf(command);
-    Text answer = m_crew.answer(command, name);
     ClientSocket& client = *m_clients.at(name).socket;
     recipe::Crew::Effects effects;
-    switch (command.what) {
+    switch (action) {
         case Release:
             m_crew.release(name, effects);
             break;
@@ -155,7 +119,6 @@ Text LocalClients::act(const command::ClientAct& command) {
             break;
     }
     carryOut(effects);
-    return answer;
 }
 
 void LocalClients::change(const std::string& client, trace::ClientState state) {
@@ -181,18 +144,11 @@ void LocalClients::carryOut(const recipe::Crew::Effects& effects) {
                                carryOut(next);
                            });
                        },
-                       [&](const recipe::Crew::End& e) {
-                           act({command::ClientAct::What::Kill, e.client});
-                       },
+                       [&](const recipe::Crew::End& e) { act(e.client, command::ClientAct::What::Kill); },
                        [&](const recipe::Crew::Note& e) { emit noted(e); },
                    },
                    effect);
     }
-}
-
-SessionId LocalClients::sessionOf(const std::string& client) const {
-    const auto it = m_clients.find(client);
-    return it == m_clients.end() ? SessionId{} : it->second.socket->machine().session();
 }
 
 }  // namespace qs::app

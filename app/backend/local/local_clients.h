@@ -8,12 +8,11 @@
 #include <functional>
 #include <map>
 #include <memory>
-#include <optional>
 #include <vector>
 
-#include "engine/base/result.h"
 #include "engine/client/recipes/crew.h"
 #include "engine/client/session/commanded.h"
+#include "engine/simulation/executor/fault_target.h"
 
 namespace qs::app {
 
@@ -29,29 +28,18 @@ public:
                  QObject* parent = nullptr);
     ~LocalClients() override;
 
-    /// The reason for which the command cannot be executed: another client has the name, there is no such client, or it
-    /// is closed or not connected. None: the command can be executed.
-    std::optional<Error> refusal(const command::ClientStart& command) const;
-    std::optional<Error> refusal(const command::ClientRequest& command) const;
-    std::optional<Error> refusal(const command::ResetClient& command) const;
-    std::optional<Error> refusal(const command::RunRecipe& command) const;
-    std::optional<Error> refusal(const command::ClientAct& command) const;
-    /// Executes the command. Requires: refusal() returns none for it. `servers`: the client tries them in turn. A
-    /// client that this very command has started before goes on, and the result is false.
-    bool start(const command::ClientStart& command, std::vector<NodeId> servers);
+    executor::ClientInfo info(const std::string& client) const;
+    const recipe::Crew& recipes() const { return m_crew; }
+    /// The next five functions require a command that the executor has validated.
+    void start(const command::ClientStart& command, std::vector<NodeId> servers);
     void ask(const command::ClientRequest& command);
     void reset(const command::ResetClient& command);
-    /// The next two return the answer to the command. `isTaken`: whether a client of any kind has a name.
+    /// Returns the result of recipe::Crew::run().
     Text run(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken);
-    Text act(const command::ClientAct& command);
+    void act(const std::string& name, command::ClientAct::What action);
     /// Ends the sessions of all clients that run, so that no ephemeral znode of theirs outlives this program. Waits for
     /// that until the time `enough` at most. To be called once, at the end.
     void closeAll(const QDeadlineTimer& enough);
-    bool has(const std::string& client) const { return m_clients.contains(client); }
-    /// Whether the client runs a recipe, so that no command has asked for what it does.
-    bool runsRecipe(const std::string& client) const { return m_crew.has(client); }
-    /// No session: there is no such client, or it has none.
-    SessionId sessionOf(const std::string& client) const;
 
 signals:
     /// `client` is about to connect to `server` from the local port `fromPort`.
@@ -69,8 +57,6 @@ private:
         std::unique_ptr<ClientSocket> socket;
     };
 
-    /// Reason for which the client takes no command: it is closed, frozen or dead. Requires: there is such a client.
-    std::optional<Error> idleError(const std::string& client) const;
     void change(const std::string& client, trace::ClientState state);
     void follow(const std::string& client, const client::Effects& effects);
     void carryOut(const recipe::Crew::Effects& effects);

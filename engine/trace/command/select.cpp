@@ -163,11 +163,4 @@ Result<std::vector<std::pair<NodeId, NodeId>>> links(const Standing& standing, c
     return out;
 }
 
-std::string list(const std::vector<NodeId>& nodes) {
-    std::string out;
-    for (const NodeId n : nodes)
-        out += (out.empty() ? "" : ",") + toString(n);
-    return out;
-}
-
 }  // namespace qs::command

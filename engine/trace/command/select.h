@@ -33,7 +33,5 @@ Result<std::vector<NodeId>> choose(const Standing& standing, const Selection& se
 /// different nodes.
 Result<std::vector<std::pair<NodeId, NodeId>>> links(const Standing& standing, const Selection& from,
                                                      const Selection& to, bool bothWays);
-/// Comma-separated node numbers: "1,3".
-std::string list(const std::vector<NodeId>& nodes);
 
 }  // namespace qs::command

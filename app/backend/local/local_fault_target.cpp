@@ -1,0 +1,183 @@
+#include "app/backend/local/local_fault_target.h"
+
+#include "app/backend/local/local_limits.h"
+#include "app/backend/net/peer_program.h"
+#include "engine/base/phrases.h"
+#include "engine/simulation/executor/executor.h"
+
+namespace qs::app {
+
+Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::CommandSource source) {
+    if (const Text reason = localRefusal(command); !reason.empty()) return Error{{}, reason};
+    const auto* disk = std::get_if<command::DiskFault>(&command);
+    if (disk && disk->what == command::DiskFault::What::Wipe && !m_servers.files())
+        return Error{{}, say<Phrase::DataOfOthers>()};
+    const auto* request = std::get_if<command::ClientRequest>(&command);
+    if (request && request->hashed && client(request->client).builtIn && !recipes().has(request->client))
+        return Error{{}, say<Phrase::PasswordIsHashed>(request->data.substr(0, request->data.find(':')))};
+    Result<Text> response = executor::Executor(*this, command, source).execute();
+    m_trace.setCause(0);
+    return response;
+}
+
+// --- Servers and disks ---------------------------------------------------------------------------------------------
+
+command::Standing LocalFaultTarget::standing() const {
+    command::Standing out{m_servers.membership(), m_servers.leader(), {}, {}};
+    for (const NodeId id : out.membership.all().nodes())
+        if (m_servers.process(id).status().role == trace::Role::Following) out.following.insert(id);
+    return out;
+}
+
+executor::NodeInfo LocalFaultTarget::node(NodeId id) const {
+    const ServerProcess& process = m_servers.process(id);
+    return {process.alive(), process.frozen(), m_disks.contains(id) && m_disks.at(id).any()};
+}
+
+Text LocalFaultTarget::start(NodeId id) {
+    std::vector<control::Order> faults;
+    for (const auto& [from, to] : m_cuts) {
+        if (from == id) faults.emplace_back(control::CutLink{to, false, true});
+        if (to == id) faults.emplace_back(control::CutLink{from, true, true});
+    }
+    for (const auto& [link, delay] : m_delays)
+        if (link.second == id) faults.emplace_back(control::DelayLink{link.first, delay});
+    for (const trace::DiskChanged& change : m_disks[id].changes())
+        faults.emplace_back(control::ChangeDisk{change});
+    for (const auto& [name, fault] : m_clientFaults)
+        for (const SessionId session : fault.sessions)
+            faults.emplace_back(control::ChangeClient{session, fault.cutFrom.contains(id), fault.delay});
+    return m_servers.start(id, faults);
+}
+
+void LocalFaultTarget::changeDisk(NodeId id, trace::DiskChanged change) {
+    m_disks[id].change(change);
+    m_servers.send(id, control::ChangeDisk{change});
+    m_trace.write(id, {change});
+}
+
+/// Wipes the disk, which is the only damage that localRefusal() allows.
+Text LocalFaultTarget::damageDisk(NodeId id, const command::DiskFault&) {
+    Text error = m_servers.files()->wipe(id).toStdString();
+    if (error.empty()) m_trace.write(id, {trace::DiskDamaged{{}, true}, nullptr, say<Phrase::DiskNew>()});
+    return error;
+}
+
+// --- Links ---------------------------------------------------------------------------------------------------------
+
+/// While a direction is cut, neither end connects to the other, and the receiver does not read from the sender.
+void LocalFaultTarget::setCut(Link link, bool cut) {
+    m_cuts.insert(link);
+    if (!cut) m_cuts.erase(link);
+    const auto [from, to] = link;
+    m_trace.write({}, {trace::LinkChanged{from, to, cut ? trace::LinkState::Cut : trace::LinkState::Up}});
+    m_servers.send(to, control::CutLink{from, true, cut});
+    m_servers.send(from, control::CutLink{to, false, cut});
+}
+
+void LocalFaultTarget::setDelay(Link link, VirtualTime delay, command::Spread) {
+    m_delays[link] = delay;
+    if (delay.us == 0) m_delays.erase(link);
+    m_trace.write({}, {trace::LinkDelayed{link.first, link.second, delay, trace::Spread::None}});
+    m_servers.send(link.second, control::DelayLink{link.first, delay});
+}
+
+bool LocalFaultTarget::healOtherFaults() {
+    const bool any = !m_delays.empty() || !m_clientFaults.empty();
+    for (const auto& [link, delay] : std::map(m_delays))
+        setDelay(link, {}, {});
+    for (const auto& [name, fault] : std::map(m_clientFaults))
+        setClientFault(name, {});
+    return any;
+}
+
+// --- Clients -------------------------------------------------------------------------------------------------------
+
+executor::ClientInfo LocalFaultTarget::client(const std::string& name) const {
+    executor::ClientInfo info = m_clients.info(name);
+    info.external = m_external.has(name);
+    if (info.external) info.connected = static_cast<bool>(m_external.nodeOf(name));
+    if (!info.builtIn) info.session = m_external.sessionOf(name);
+    if (const auto it = m_clientFaults.find(name); it != m_clientFaults.end()) info.fault = it->second;
+    return info;
+}
+
+/// A client may learn of its session before the session's record is published, so this reads the newest records first.
+bool LocalFaultTarget::hasSession(SessionId session) {
+    if (!m_external.isOpen(session)) m_trace.publish(monotonicNow());
+    return m_external.isOpen(session);
+}
+
+void LocalFaultTarget::submit(const command::ClientRequest& request) {
+    m_trace.collector().ownRequest(request.client, m_trace.cause());
+    m_clients.ask(request);
+}
+
+void LocalFaultTarget::recordGivenUp(const client::NamedAnswer& answer) {
+    NodeSet running;
+    for (const NodeId id : m_servers.membership().all().nodes())
+        if (node(id).alive && !node(id).frozen) running.insert(id);
+    const trace::GivenUp outcome = client::outcomeOf(answer, m_servers.membership(), running, m_cuts);
+    m_trace.write(answer.server, {trace::RequestGivenUp{{}, answer.request, outcome}, nullptr, answer.client});
+}
+
+void LocalFaultTarget::resetClient(const command::ResetClient& reset) {
+    if (!m_external.has(reset.client)) return m_clients.reset(reset);
+    m_servers.send(m_external.nodeOf(reset.client), control::DropClient{m_external.sessionOf(reset.client)});
+}
+
+void LocalFaultTarget::expire(SessionId session) {
+    m_trace.collector().endingSession(session, m_trace.cause());
+    m_servers.send(m_servers.leader(), control::ExpireSession{session});
+}
+
+void LocalFaultTarget::trackClients(const trace::Batch& batch) {
+    for (const ConnectionId unnamed : m_external.follow(batch, m_trace.collector().tables())) {
+        const auto from = m_trace.collector().clientAt(unnamed);
+        PeerProgram program;
+        if (from && m_external.size() <= MostLookedUp)
+            program = programBetween(from->second, m_servers.clientPort(from->first));
+        const std::string name = m_external.nameFor(unnamed, program, [this](const std::string& candidate) {
+            const executor::ClientInfo info = client(candidate);
+            return command::NameUse{info.builtIn != nullptr, info.external, info.fault};
+        });
+        record(command::format(command::NameClient{unnamed, name}), trace::CommandSource::OutsideClient);
+    }
+    for (auto& [name, fault] : m_clientFaults) {
+        const SessionId session = client(name).session;
+        if (session && fault.sessions.insert(session).second) sendFault(session, fault);
+    }
+}
+
+void LocalFaultTarget::nameClient(ConnectionId connection, const std::string& name) {
+    const std::string before = m_external.rename(connection, name);
+    const auto fault = m_clientFaults.extract(before);
+    if (!fault) return;
+    // The views detect a rename by this order of records, which the simulator also uses.
+    recordFault(name, fault.mapped());
+    recordFault(before, {});
+    for (const SessionId stale : m_clientFaults[name].sessions)  // These belong to a former client with this name.
+        sendFault(stale, {});
+    m_clientFaults[name] = fault.mapped();
+}
+
+void LocalFaultTarget::setClientFault(const std::string& name, const command::ClientFault& fault) {
+    recordFault(name, fault);
+    ClientFault& active = m_clientFaults[name];
+    active = {fault, active.sessions};
+    if (const SessionId session = client(name).session) active.sessions.insert(session);
+    for (const SessionId session : active.sessions)
+        sendFault(session, fault);
+    if (!fault.any()) m_clientFaults.erase(name);
+}
+
+void LocalFaultTarget::recordFault(const std::string& name, const command::ClientFault& fault) {
+    m_trace.write({}, {trace::ClientLinkChanged{{}, fault.cutFrom.bits(), fault.delay}, nullptr, name});
+}
+
+void LocalFaultTarget::sendFault(SessionId session, const command::ClientFault& fault) {
+    for (const NodeId id : m_servers.membership().all().nodes())
+        m_servers.send(id, control::ChangeClient{session, fault.cutFrom.contains(id), fault.delay});
+}
+
+}  // namespace qs::app

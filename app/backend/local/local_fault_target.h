@@ -1,0 +1,82 @@
+// Applies commands to a local cluster. Stores the active faults, so that a restarted server and a new session of a
+// client receive them again.
+#pragma once
+
+#include "app/backend/local/local_clients.h"
+#include "app/backend/local/outside_names.h"
+#include "app/backend/local/server_supervisor.h"
+#include "engine/simulation/executor/fault_target.h"
+#include "engine/trace/record/disk_faults.h"
+
+namespace qs::app {
+
+class LocalFaultTarget final : executor::FaultTarget {
+public:
+    LocalFaultTarget(ServerSupervisor& servers, TraceSource& traceSource, LocalClients& clients)
+        : m_servers(servers), m_trace(traceSource), m_clients(clients) {}
+
+    Result<Text> execute(const command::Command& command, trace::CommandSource source);
+    /// Names each external client that has opened a session, and applies the faults of clients to their new sessions.
+    void trackClients(const trace::Batch& batch);
+    /// Records why a request of a built-in client ended without a response.
+    void recordGivenUp(const client::NamedAnswer& answer);
+
+private:
+    using Link = executor::Link;
+    struct ClientFault : command::ClientFault {
+        /// All sessions of the client since the fault began. The client may try to resume a session that has ended.
+        std::set<SessionId> sessions = {};
+    };
+
+    std::uint64_t record(const std::string& command, trace::CommandSource source) override {
+        return m_trace.write({}, {trace::CommandIssued{source, {}}, nullptr, command});
+    }
+    void setCause(std::uint64_t cause) override { m_trace.setCause(cause); }
+    command::Standing standing() const override;
+    executor::NodeInfo node(NodeId id) const override;
+    Text start(NodeId id) override;
+    void kill(NodeId id) override { m_servers.kill(id); }
+    void freeze(NodeId id) override { m_servers.freeze(id); }
+    void thaw(NodeId id) override { m_servers.thaw(id); }
+    void changeDisk(NodeId id, trace::DiskChanged change) override;
+    Text damageDisk(NodeId id, const command::DiskFault&) override;
+    const std::set<Link>& cuts() const override { return m_cuts; }
+    bool isDelayed(Link link) const override { return m_delays.contains(link); }
+    void setCut(Link link, bool cut) override;
+    void setDelay(Link link, VirtualTime delay, command::Spread) override;
+    void resetLink(Link link, std::uint32_t) override { m_servers.send(link.first, control::ResetLink{link.second}); }
+    bool healOtherFaults() override;
+    executor::ClientInfo client(const std::string& name) const override;
+    const recipe::Crew& recipes() const override { return m_clients.recipes(); }
+    bool hasSession(SessionId session) override;
+    bool isOpen(ConnectionId connection) const override { return m_external.isConnected(connection); }
+    bool isNameTaken(const std::string& name, trace::CommandSource) const override {
+        return client(name).builtIn || m_external.keeps(name);
+    }
+    void startClient(const command::ClientStart& start, std::vector<NodeId> servers) override {
+        m_clients.start(start, std::move(servers));
+    }
+    void submit(const command::ClientRequest& request) override;
+    Text runRecipe(const command::RunRecipe& recipe) override {
+        return m_clients.run(recipe, [this](const std::string& name) { return client(name).exists(); });
+    }
+    void actOnClient(const std::string& name, command::ClientAct::What act) override { m_clients.act(name, act); }
+    void resetClient(const command::ResetClient& reset) override;
+    void setClientFault(const std::string& name, const command::ClientFault& fault) override;
+    void nameClient(ConnectionId connection, const std::string& name) override;
+    void expire(SessionId session) override;
+
+    void recordFault(const std::string& name, const command::ClientFault& fault);
+    void sendFault(SessionId session, const command::ClientFault& fault);
+
+    ServerSupervisor& m_servers;
+    TraceSource& m_trace;
+    LocalClients& m_clients;
+    OutsideNames m_external;
+    std::set<Link> m_cuts;
+    std::map<Link, VirtualTime> m_delays;
+    std::map<NodeId, trace::DiskFaults> m_disks;
+    std::map<std::string, ClientFault> m_clientFaults;
+};
+
+}  // namespace qs::app

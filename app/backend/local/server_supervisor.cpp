@@ -1,0 +1,163 @@
+#include "app/backend/local/server_supervisor.h"
+
+#include <utility>
+
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+ServerSupervisor::ServerSupervisor(Membership membership, TraceSource& traceSource, AnswersInTurn& responses,
+                                   QObject* parent)
+    : QObject(parent), m_membership(std::move(membership)), m_trace(traceSource), m_responses(responses) {
+    connect(&m_usageTimer, &QTimer::timeout, this, &ServerSupervisor::measureUsage);
+}
+
+void ServerSupervisor::create(const QString& program, ServerEntries entries, std::optional<ServerFiles> files) {
+    m_entries = std::move(entries);
+    m_files = std::move(files);
+    for (const NodeId server : m_membership.all().nodes()) {
+        const ServerEntry& entry = m_entries.at(server);
+        auto* child = new ServerProcess(program, entry.config, entry.log, trace::Level::Protocol);
+        m_servers[server].process.reset(child);
+        connect(child, &ServerProcess::told, this,
+                [this, server](const std::string& sections) { m_trace.feed(server, sections); });
+        connect(child, &ServerProcess::statusChanged, this, [this, server] { onStatus(server); });
+        connect(child, &ServerProcess::obeyed, this,
+                [this, server](std::uint64_t orders) { m_responses.obeyed(server, orders); });
+        const auto onExit = [this, server, log = entry.log.toStdString()](const Text& reason) {
+            emit exited(say<Phrase::ServerHasEnded>(server, reason, log));
+        };
+        // Queued, because the receiver may destroy the ServerProcess that emits the signal.
+        connect(child, &ServerProcess::endedByItself, this, onExit, Qt::QueuedConnection);
+        connect(&m_logTimer, &QTimer::timeout, child, &ServerProcess::capLog);
+    }
+    m_logTimer.start(std::chrono::seconds(5));
+    m_usageTimer.start(std::chrono::seconds(1));
+}
+
+void ServerSupervisor::shutDown() {
+    constexpr int GracePeriodMs = 3'000;
+    m_logTimer.stop();
+    m_usageTimer.stop();
+    for (const auto& [server, s] : m_servers)
+        s.process->askToEnd();
+    const QDeadlineTimer deadline(GracePeriodMs);
+    for (const auto& [server, s] : m_servers) {
+        s.process->waitForEnd(deadline);
+        s.process->kill();
+    }
+    m_trace.publish(VirtualTime::never());
+    m_servers.clear();
+    measureUsage();  // Reports that no process is running.
+    m_files.reset();
+}
+
+NodeId ServerSupervisor::leader() const {
+    NodeId out;
+    Epoch newest;
+    for (const auto& [server, s] : m_servers) {
+        const control::Status& now = s.process->status();
+        if (now.role != trace::Role::Leading || !now.serving || (out && now.epoch < newest)) continue;
+        out = server;
+        newest = now.epoch;
+    }
+    return out;
+}
+
+bool ServerSupervisor::hasFailedToStart() const {
+    NodeSet voters;
+    for (const auto& [server, s] : m_servers)
+        if (s.process->alive() && m_membership.voters.contains(server)) voters.insert(server);
+    return !m_hasServed && !m_membership.isQuorum(voters);
+}
+
+std::string ServerSupervisor::status() const {
+    std::string out;
+    for (const auto& [server, s] : m_servers) {
+        const control::Status& now = s.process->status();
+        out += (out.empty() ? "" : "; ") + trace::standingWords(server, now.role, now.epoch, m_trace.lastZxid(server),
+                                                                now.serving, s.process->frozen());
+    }
+    return out;
+}
+
+Text ServerSupervisor::start(NodeId server, const std::vector<control::Order>& faults) {
+    Server& s = m_servers.at(server);
+    s.ports.release();
+    m_trace.onServerStarting(server);
+    const QString problem = s.process->start(faults);
+    if (problem.isEmpty()) return {};
+    onEnded(server);
+    return say<Phrase::ServerDoesNotStart>(server, problem.toStdString());
+}
+
+/// The trace gets the time of the signal, because other servers notice the death before ServerProcess reports it.
+void ServerSupervisor::kill(NodeId server) {
+    m_killedAt = monotonicNow();
+    m_servers.at(server).process->kill();
+    m_killedAt.reset();
+}
+
+void ServerSupervisor::freeze(NodeId server) {
+    m_servers.at(server).process->freeze();
+    m_responses.awaitNothingOf(server);
+    m_trace.write(server, {trace::NodeFrozen{}});
+}
+
+void ServerSupervisor::thaw(NodeId server) {
+    m_servers.at(server).process->thaw();
+    m_trace.write(server, {trace::NodeThawed{}});
+}
+
+void ServerSupervisor::send(NodeId server, const control::Order& order) {
+    ServerProcess& child = *m_servers.at(server).process;
+    if (!child.alive()) return;
+    const std::uint64_t number = child.order(order);
+    if (!child.frozen()) m_responses.ordered(server, number);
+}
+
+void ServerSupervisor::applyBackpressure() {
+    for (const auto& [server, s] : m_servers)
+        s.process->setListening(!m_trace.isBacklogged(server));
+}
+
+void ServerSupervisor::onStatus(NodeId server) {
+    Server& s = m_servers.at(server);
+    const bool alive = s.process->status().role != trace::Role::Down;
+    if (!alive) {
+        onEnded(server);
+        m_responses.awaitNothingOf(server);
+    }
+    if (const NodeId current = leader(); std::exchange(m_leader, current) != current) {
+        m_hasServed = m_hasServed || current;
+        emit leaderChanged(current);
+    }
+    if (std::exchange(s.announcedAlive, alive) != alive) announceEndpoints();
+}
+
+/// Reserves the server's ports, so that another cluster cannot take them before the server restarts.
+void ServerSupervisor::onEnded(NodeId server) {
+    m_trace.onServerEnded(server, m_killedAt.value_or(monotonicNow()));
+    const ServerPorts& ports = m_entries.at(server).ports;
+    m_servers.at(server).ports.hold({ports.client, ports.quorum, ports.election});
+}
+
+void ServerSupervisor::announceEndpoints() {
+    QList<Endpoint> out;
+    for (const auto& [server, s] : m_servers)
+        out.append({server, s.process->alive() ? clientPort(server) : quint16{0}});
+    emit endpointsChanged(out);
+}
+
+void ServerSupervisor::measureUsage() {
+    QList<ReplicaUsage> out;
+    for (auto& [server, s] : m_servers) {
+        if (!s.process->alive()) continue;
+        if (const auto usage = s.meter.look(s.process->pid())) out.append({server, *usage});
+    }
+    emit usageMeasured(out);
+}
+
+}  // namespace qs::app
+
+#include "moc_server_supervisor.cpp"

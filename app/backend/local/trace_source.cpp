@@ -1,0 +1,71 @@
+#include "app/backend/local/trace_source.h"
+
+#include <algorithm>
+#include <chrono>
+
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+VirtualTime monotonicNow() {
+    const auto since = std::chrono::steady_clock::now().time_since_epoch();
+    return VirtualTime{std::chrono::duration_cast<std::chrono::microseconds>(since).count()};
+}
+
+TraceSource::TraceSource(const trace::Setting& setting, Sink sink, QObject* parent)
+    : QObject(parent), m_sink(std::move(sink)), m_collector(monotonicNow()), m_suite(setting) {}
+
+std::uint64_t TraceSource::write(NodeId server, const trace::Emitted& event) {
+    return m_collector.note(monotonicNow(), server, event, m_cause);
+}
+
+void TraceSource::onServerStarting(NodeId server) {
+    m_servers[server].unreadable = false;
+    m_collector.starting(monotonicNow(), server, m_cause);
+}
+
+void TraceSource::feed(NodeId server, const std::string& sections) {
+    if (m_servers[server].unreadable) return;
+    const auto error = m_collector.feed(server, sections);
+    if (!error) return;
+    m_servers[server].unreadable = true;
+    emit logged(say<Phrase::ServerUnreadable>(server, error->message()));
+}
+
+bool TraceSource::isBacklogged(NodeId server) const {
+    constexpr std::size_t MaxWaitingRecords = 100'000;
+    return m_collector.waiting(server) >= MaxWaitingRecords;
+}
+
+void TraceSource::publish(VirtualTime upTo) {
+    trace::Batch batch = m_collector.take(upTo);
+    measureRate(batch.records.size());
+    for (const trace::Record& record : batch.records)
+        trackZxid(record);
+    const bool wasPartial = m_suite.isPartial();
+    m_suite.observe(batch, m_collector.tables());
+    if (!wasPartial && m_suite.isPartial()) emit logged(say<Phrase::NotJudged>());
+    m_sink(std::make_shared<const trace::Batch>(std::move(batch)));
+}
+
+void TraceSource::trackZxid(const trace::Record& record) {
+    Zxid& last = m_servers[record.node].lastZxid;
+    if (const auto* txn = trace::as<trace::TxnLogged>(record)) last = txn->zxid;
+    if (const auto* durable = trace::as<trace::Persisted>(record))
+        last = durable->what == trace::DurableKind::Truncation ? durable->zxid : std::max(last, durable->zxid);
+    if (trace::as<trace::DiskLost>(record)) last = {};
+}
+
+void TraceSource::measureRate(std::size_t records) {
+    constexpr VirtualTime Interval = VirtualTime::ofMs(500);
+    m_rateRecords += records;
+    const VirtualTime elapsed = monotonicNow() - m_rateSince;
+    if (elapsed < Interval) return;
+    emit rateMeasured(static_cast<double>(m_rateRecords) * 1e6 / static_cast<double>(elapsed.us), 1.0);
+    m_rateSince = monotonicNow();
+    m_rateRecords = 0;
+}
+
+}  // namespace qs::app
+
+#include "moc_trace_source.cpp"

@@ -1,0 +1,65 @@
+// Produces the trace of a local cluster. Merges the servers' records with those of commands and built-in clients,
+// checks the invariants, and publishes the result in batches.
+#pragma once
+
+#include <QObject>
+#include <functional>
+#include <map>
+
+#include "engine/invariants/check.h"
+#include "engine/server/control/collector.h"
+
+namespace qs::app {
+
+/// Returns the current time of the monotonic clock, which the servers also use for their records.
+VirtualTime monotonicNow();
+
+class TraceSource : public QObject {
+    Q_OBJECT
+public:
+    using Sink = std::function<void(trace::BatchPtr)>;
+    TraceSource(const trace::Setting& setting, Sink sink, QObject* parent);
+
+    /// The command that is being executed, as write() returned it, or 0 between commands.
+    std::uint64_t cause() const { return m_cause; }
+    void setCause(std::uint64_t cause) { m_cause = cause; }
+    /// Records an event that no server reports. Returns a value for setCause().
+    std::uint64_t write(NodeId server, const trace::Emitted& event);
+    /// For attributing the actions of clients to their names and commands.
+    control::Collector& collector() { return m_collector; }
+
+    void onServerStarting(NodeId server);
+    void onServerEnded(NodeId server, VirtualTime at) { m_collector.ended(at, server, m_cause); }
+    /// Adds trace data from the server's control channel.
+    void feed(NodeId server, const std::string& sections);
+    /// Whether so many records of the server are unpublished that its control channel should not be read.
+    bool isBacklogged(NodeId server) const;
+    /// The last zxid in the server's history, according to the published records.
+    Zxid lastZxid(NodeId server) { return m_servers[server].lastZxid; }
+
+    /// Passes the records up to `upTo` on the monotonic clock to the sink.
+    void publish(VirtualTime upTo);
+
+signals:
+    void rateMeasured(double recordsPerSecond, double realTime);
+    void logged(const qs::Text& line);
+
+private:
+    struct Server {
+        Zxid lastZxid;
+        bool unreadable = false;  ///< The server's trace is malformed, and is ignored until the server restarts.
+    };
+
+    void trackZxid(const trace::Record& record);
+    void measureRate(std::size_t records);
+
+    const Sink m_sink;
+    control::Collector m_collector;
+    check::Suite m_suite;
+    std::map<NodeId, Server> m_servers;
+    std::uint64_t m_cause = 0;
+    VirtualTime m_rateSince = monotonicNow();
+    std::size_t m_rateRecords = 0;
+};
+
+}  // namespace qs::app
