@@ -66,7 +66,7 @@ private slots:
             scenario::Runner runner(future);
             runner.run();
             QVERIFY2(!runner.failure(), runner.failure() ? runner.failure()->message().c_str() : "");
-            QCOMPARE(runner.exitCode(), 0);
+            QCOMPARE(runner.report().exitCode(), 0);
             got += QByteArray::fromStdString(runner.transcript());
 
             bool established = false;  // a leader's epoch, a ballot of Paxos, or a server of the AP store

@@ -104,7 +104,7 @@ int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& 
     transcript += printableLines(runner.transcript());
     if (!writeTrace(options, runner)) return BadInput;
     std::cout << scenario::inWords(s, runner.report());
-    return runner.exitCode();
+    return runner.report().exitCode();
 }
 
 /// CLI11 would read a negative number, and one that is too large, as some huge one. Returns the problem with the text;

@@ -1,5 +1,6 @@
 #include "engine/simulation/scenario/runner.h"
 
+#include <algorithm>
 #include <iterator>
 
 #include "engine/base/overload.h"
@@ -19,7 +20,7 @@ Runner::Runner(Scenario scenario, Keeps keeps)
 }
 
 Report Runner::report() const {
-    return {m_next, m_failure, m_suite.statuses(), violations(), m_lab.now()};
+    return {m_next, m_failure, m_suite.statuses(), m_judge.violations(m_suite.statuses()), m_lab.now()};
 }
 
 trace::Batch Runner::takeBatch() {
@@ -46,7 +47,12 @@ void Runner::collect() {
     move(batch.texts, m_pending.texts);
     move(batch.txns, m_pending.txns);
     move(batch.findings, m_pending.findings);
-    enforceLimits();
+    if (finished()) return;
+    if (m_isCanceled && m_isCanceled()) {
+        m_failure = Error{m_scenario.file, "canceled"};
+    } else if (auto exceeded = exceededLimit()) {
+        fail(std::move(*exceeded));
+    }
 }
 
 void Runner::limitTrace(std::uint64_t records, std::string purpose) {
@@ -68,15 +74,6 @@ std::optional<std::string> Runner::exceededLimit() const {
     return std::nullopt;
 }
 
-void Runner::enforceLimits() {
-    if (finished()) return;
-    if (m_isCanceled && m_isCanceled()) {
-        m_failure = Error{m_scenario.file, "canceled"};
-    } else if (auto exceeded = exceededLimit()) {
-        fail(std::move(*exceeded));
-    }
-}
-
 void Runner::stepLab() {
     noteNodesBefore();
     m_lab.step();
@@ -84,18 +81,14 @@ void Runner::stepLab() {
 }
 
 void Runner::runUntil(VirtualTime until) {
-    runSteps(until);
+    for (takeSteps(); !finished() && !stands(); takeSteps())
+        if (!waitForEvent(deadlineOf(m_scenario.steps[m_next].action), until)) break;
     if (m_failure || stands() || until.isNever() || m_lab.now() >= until) return;
     while (m_lab.nextEventAt() && *m_lab.nextEventAt() <= until) {
         if (exceededLimit()) return;
         stepLab();
     }
     m_lab.runUntil(until);
-}
-
-void Runner::runSteps(VirtualTime until) {
-    for (takeSteps(); !finished() && !stands(); takeSteps())
-        if (!waitForEvent(deadlineOf(m_scenario.steps[m_next].action), until)) return;
 }
 
 void Runner::waitForReaders(bool on) {
@@ -109,7 +102,7 @@ const BilingualText* Runner::unread() const {
 
 bool Runner::stands() const {
     if (finished()) return false;
-    if (m_place.stage != LessonPlace::Stage::Playing) return true;
+    if (place().stage != LessonPlace::Stage::Playing) return true;
     if (!m_unread) return false;
     const Action& next = m_scenario.steps[m_next].action;
     return std::holds_alternative<Say>(next) || std::holds_alternative<Do>(next);
@@ -126,11 +119,16 @@ void Runner::takeSteps() {
         m_started = true;
         if (std::visit([this](const auto& s) { return attempt(s); }, action) == Progress::Waiting || m_failure) return;
         if (m_waitsForReaders && std::holds_alternative<Say>(action)) m_unread = m_next;
-        ++m_next;
-        m_started = false;
-        m_transcript.stepDone();
+        finishStep();
     }
-    if (hasPupil() && m_next >= m_scenario.steps.size()) m_place.stage = LessonPlace::Stage::Over;
+    if (remaining().empty()) m_lesson.waitAt(LessonPlace::Stage::Over);
+}
+
+void Runner::finishStep() {
+    m_lesson.resume();
+    ++m_next;
+    m_started = false;
+    m_transcript.stepDone();
 }
 
 bool Runner::step() {
@@ -184,16 +182,16 @@ VirtualTime Runner::deadlineOf(const Action& action) const {
                       action);
 }
 
-void Runner::fail(std::string text) {
+Runner::Progress Runner::fail(std::string text) {
     const Step& step = m_scenario.steps[m_next];
     const std::string place = m_scenario.file.empty() ? "step " + std::to_string(m_next + 1)
                                                       : m_scenario.file + ":" + std::to_string(step.line);
     m_failure = Error{place, std::move(text)};
-    if (m_firstPage != 0)
-        m_place = {m_place.page, explainsMore() ? LessonPlace::Stage::Failed : LessonPlace::Stage::Over, {}};
+    m_lesson.onFailure(remaining());
     m_transcript.stepDone();
     tell({m_failure->message()});
     m_transcript.line(m_lab.now(), "FAILED: " + m_failure->text.english);
+    return Progress::Done;
 }
 
 /// Shows the words to the audience.
@@ -203,15 +201,169 @@ void Runner::tell(const BilingualText& words) {
     m_commands.back().saying = words;
 }
 
+// --- Steps ---------------------------------------------------------------------------------------------------------
+
+Runner::Progress Runner::attempt(const Delay& s) {
+    const VirtualTime due = s.absolute ? s.time : m_stepStart + s.time;
+    if (due > sim::bounds::LongestRun) return fail("a run lasts at most " + formatDuration(sim::bounds::LongestRun));
+    if (s.absolute && m_stepStart > due) return fail("at " + formatDuration(due) + " is in the past");
+    // Events due at the end of the delay come first: a replay of the recorded commands must find the same order.
+    const auto next = m_lab.nextEventAt();
+    return m_lab.now() >= due && !(next && *next <= due) ? Progress::Done : Progress::Waiting;
+}
+
+Runner::Progress Runner::attempt(const Do& s) {
+    for (int i = 0; i < s.times && execute(s.text); ++i) {
+    }
+    return Progress::Done;
+}
+
+/// Executes a command as it is written in the scenario. Returns false if the run has failed.
+bool Runner::execute(const std::string& text) {
+    const auto command = command::parse(text, m_judge.names());
+    if (!command) fail(text + ": " + command.error().message());
+    if (!command) return false;
+    m_commands.push_back(placed(m_lab, *command, m_source));
+    noteNodesBefore();
+    const command::Command meant = withNumbers(*command, m_lab);
+    const auto answer = m_lab.execute(*command, m_source);
+    collect();
+    if (!answer) {
+        m_commands.pop_back();
+        fail(withoutPassword(text) + ": " + answer.error().message());
+        return false;
+    }
+    note(meant);
+    return !m_failure;
+}
+
+Runner::Progress Runner::attempt(const HandleEvents& s) {
+    if (s.events == 0) {
+        noteNodesBefore();
+        m_commands.push_back(placed(m_lab, command::HealAll{}, m_source));
+        m_commands.back().settles = true;
+        if (!m_lab.settle()) m_commands.pop_back();
+        collect();
+        return Progress::Done;
+    }
+    if (m_lab.eventsHandled() - m_stepStartEvents >= s.events) return Progress::Done;
+    return m_lab.nextEventAt() ? Progress::Waiting : fail("nothing is pending");
+}
+
+Runner::Progress Runner::attempt(const By& s) {
+    m_source = s.source;
+    return Progress::Done;
+}
+
+Runner::Progress Runner::attempt(const Say& s) {
+    tell(s.words);
+    m_transcript.line(m_lab.now(), "says: " + s.words.text);
+    return Progress::Done;
+}
+
+template <class S>
+Runner::Progress Runner::attempt(const S&) {
+    const auto done = m_judge.isDone(m_scenario.steps[m_next].action, LabWitness(m_lab), m_suite.statuses());
+    if (!done) return fail(done.error().text.english);
+    return *done ? Progress::Done : Progress::Waiting;
+}
+
+/// Must be called before each event and each command. Finds the first `on` step that the event or command can complete.
+void Runner::noteNodesBefore() {
+    const On* on = nullptr;
+    for (std::size_t i = m_next; i < m_scenario.steps.size() && !on; ++i) {
+        const Action& action = m_scenario.steps[i].action;
+        on = std::get_if<On>(&action);
+        if (i != m_next && !std::holds_alternative<By>(action) && !std::holds_alternative<Say>(action)) break;
+    }
+    m_judge.noteNodesBefore(on, LabWitness(m_lab));
+}
+
+/// Records what later steps need to know about an executed command.
+void Runner::note(const command::Command& done) {
+    if (const auto* request = std::get_if<command::ClientRequest>(&done)) m_judge.asked(request->client);
+    const auto* act = std::get_if<command::ClientAct>(&done);
+    if (act && act->what == command::ClientAct::What::Kill) m_judge.killed(act->client);
+    m_lesson.onCommand(done);
+}
+
+// --- Lessons -------------------------------------------------------------------------------------------------------
+
+Runner::Progress Runner::attempt(const Ask& s) {
+    m_lesson.beginPage();
+    // Resolve the task now. It often refers to the leader, which the student may crash before answering.
+    if (const auto* task = remaining().size() > 1 ? std::get_if<Task>(&remaining()[1].action) : nullptr)
+        m_lesson.resolveTask(*task, m_judge.names(), m_lab);
+    m_transcript.line(m_lab.now(), "asks: " + s.question.text);
+    m_transcript.line(m_lab.now(), "right: " + std::ranges::find_if(s.choices, &Choice::isRight)->words.text);
+    return m_lesson.waitAt(LessonPlace::Stage::Asked) ? Progress::Waiting : Progress::Done;
+}
+
+Runner::Progress Runner::attempt(const Task& s) {
+    m_transcript.line(m_lab.now(), "task: " + s.words.text);
+    if (const auto error = m_lesson.resolveTask(s, m_judge.names(), m_lab)) return fail(error->message());
+    if (m_lesson.hasStudent()) return m_lesson.waitForTask(m_lab) ? Progress::Waiting : Progress::Done;
+    const bool done = std::ranges::all_of(s.commands, [this](const std::string& text) { return execute(text); });
+    if (done && !m_lesson.missing(m_lab).empty()) return fail("nobody would notice that this task is done");
+    return Progress::Done;
+}
+
+Runner::Progress Runner::attempt(const Explain& s) {
+    m_transcript.line(m_lab.now(), "explains: " + s.words.text);
+    return m_lesson.waitAt(LessonPlace::Stage::Explained) ? Progress::Waiting : Progress::Done;
+}
+
+void Runner::teach(std::size_t page) {
+    m_lesson.setFirstPage(page);
+    skipToQuestion();
+}
+
+/// Runs to the next question or to the end. The trace is limited because the caller cannot take it in between.
+void Runner::skipToQuestion() {
+    constexpr std::uint64_t MaxRecords = 200'000;
+    TraceLimit outer = m_traceLimit;
+    limitTrace(MaxRecords, "for the steps before a question");
+    run();
+    m_traceLimit = std::move(outer);
+}
+
+void Runner::goOn() {
+    const LessonPlace::Stage before = place().stage;
+    if (before != LessonPlace::Stage::Asked && before != LessonPlace::Stage::Explained) return;
+    finishStep();
+    if (before == LessonPlace::Stage::Asked) return;
+    if (m_lesson.leavePage(remaining())) return skipToQuestion();
+    fail("the ensemble is not as the next page expects it, because of a fault after the explanation");
+}
+
+void Runner::doTask() {
+    if (place().stage != LessonPlace::Stage::Task) return;
+    const std::vector<std::string> commands = place().task;
+    if (std::ranges::all_of(commands, [this](const std::string& text) { return execute(text); })) finishStep();
+}
+
+void Runner::noteDeed(const command::Command& command) {
+    const std::size_t missingBefore = m_lesson.hasStudent() ? m_lesson.missing(m_lab).size() : 0;
+    note(command);
+    if (!m_lesson.hasStudent() || finished()) return;
+    const auto* request = std::get_if<command::ClientRequest>(&command);
+    if (request && m_lesson.missing(m_lab).size() == missingBefore) m_judge.setAside(request->client);
+    if (!m_lesson.allows(command, remaining())) {
+        fail(command::format(command) + ": this page asks for something else");
+    } else if (place().stage == LessonPlace::Stage::Task && !m_lesson.waitForTask(m_lab)) {
+        finishStep();
+    }
+}
+
 Outcome run(const Scenario& scenario) {
     Runner runner(scenario);
     runner.run();
     Outcome out;
-    out.exitCode = runner.exitCode();
+    out.exitCode = runner.report().exitCode();
     out.transcript = runner.transcript();
     trace::StreamWriter(out.trace, runner.lab().setting()).write(runner.takeBatch());
     out.failure = runner.failure();
-    out.checks = runner.checks();
+    out.checks = runner.report().checks;
     out.end = runner.lab().now();
     return out;
 }

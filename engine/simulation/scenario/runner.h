@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "engine/invariants/check.h"
-#include "engine/simulation/scenario/deeds.h"
 #include "engine/simulation/scenario/judge.h"
+#include "engine/simulation/scenario/lesson_progress.h"
 #include "engine/simulation/scenario/report.h"
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/simulation/scenario/transcript.h"
@@ -70,7 +70,7 @@ public:
     /// Gives the lesson a pupil: plays up to the question of this page, and waits from there on at each question, task
     /// and explanation. While it waits, time stands. Requires: the run has not begun, and 1 <= page <= number of pages.
     void teach(std::size_t page);
-    const LessonPlace& place() const { return m_place; }
+    const LessonPlace& place() const { return m_lesson.place(); }
     /// The pupil has made a guess, or has read the explanation. What stands before the next question is played at once.
     void goOn();
     /// Does what is missing of the task for the pupil. A command that is impossible ends the lesson.
@@ -84,9 +84,6 @@ public:
     /// Reason why a step failed; nullopt if none has. The place is "file:line" of the step, or "step N" if the scenario
     /// has no file.
     const std::optional<Error>& failure() const { return m_failure; }
-    /// Number of violations that the scenario did not expect.
-    std::uint64_t violations() const { return m_judge.violations(m_suite.statuses()); }
-    std::vector<trace::CheckStatus> checks() const { return m_suite.statuses(); }
     const sim::Lab& lab() const { return m_lab; }
     /// The ensemble, for commands outside the scenario between two calls of the runner.
     sim::Lab& lab() { return m_lab; }
@@ -104,10 +101,8 @@ public:
     trace::Batch takeBatch();
     /// The whole transcript since the start of the run.
     const std::string& transcript() const { return m_transcript.text(); }
-    /// How the run has ended. Requires: finished().
+    /// The result of the run so far.
     Report report() const;
-    /// Report::exitCode() so far.
-    int exitCode() const { return violations() > 0 ? 3 : m_failure ? 1 : 0; }
 
 private:
     enum class Progress { Done, Waiting };
@@ -117,26 +112,20 @@ private:
         std::string purpose = {};
     };
 
-    void enforceLimits();
+    LessonProgress::Remaining remaining() const {
+        return {m_scenario.steps.begin() + static_cast<std::ptrdiff_t>(m_next), m_scenario.steps.end()};
+    }
     void skipToQuestion();
-    void runSteps(VirtualTime until);
     bool waitForEvent(VirtualTime deadline, VirtualTime until);
     void takeSteps();
     void stepLab();
-    void fail(std::string text);
+    /// Ends the run with a failure of the current step. Always returns Progress::Done.
+    Progress fail(std::string text);
     void tell(const BilingualText& words);
-    Progress refused(std::string text);
     VirtualTime deadlineOf(const Action& action) const;
     bool execute(const std::string& text);
     void note(const command::Command& done);
-    bool hasPupil() const { return m_firstPage != 0 && m_place.page >= m_firstPage; }
-    Progress waitFor(LessonPlace::Stage stage);
-    void leaveStop();
-    Result<std::vector<command::Command>> commandsOf(const Task& task) const;
-    bool explainsMore() const;
-    bool knowsFaults() const;
-    Progress waitForTask();
-    const On* nextOn() const;
+    void finishStep();
     void noteNodesBefore();
 
     Progress attempt(const Delay& s);
@@ -147,12 +136,9 @@ private:
     Progress attempt(const Ask& s);
     Progress attempt(const Task& s);
     Progress attempt(const Explain& s);
-    Progress look(const Action& action);
-    /// The steps that wait are for m_judge.
+    /// Handles the steps that wait for a condition, which m_judge evaluates.
     template <class S>
-    Progress attempt(const S&) {
-        return look(m_scenario.steps[m_next].action);
-    }
+    Progress attempt(const S&);
 
     Scenario m_scenario;
     sim::Lab m_lab;
@@ -174,11 +160,7 @@ private:
     std::function<bool()> m_isCanceled;
     trace::Batch m_pending;
     std::optional<Error> m_failure;
-    std::size_t m_firstPage = 0;  ///< page from which on a pupil follows the lesson; 0: there is none
-    LessonPlace m_place;
-    std::vector<command::Command> m_task;  ///< commands of the page's task, with nodes by number, once they are known
-    bool m_strayed = false;                ///< the pupil gave a fault after the explanation
-    Deeds m_deeds;
+    LessonProgress m_lesson;
 };
 
 /// Result of a whole run of a scenario without branches.

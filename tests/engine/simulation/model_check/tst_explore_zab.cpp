@@ -158,7 +158,7 @@ private slots:
             QVERIFY2(!runner.failure(), runner.failure() ? (seedText + runner.failure()->message()).c_str() : "");
             QCOMPARE(QString::fromStdString(seedText + runner.lab().status()),
                      QString::fromStdString(seedText + model.status(end)));
-            QCOMPARE(runner.violations(), 0U);
+            QCOMPARE(runner.report().violations, 0U);
             served += model.status(end).find("serving") != std::string::npos ? 1 : 0;
         }
         QVERIFY(served > 5);

@@ -137,7 +137,7 @@ private slots:
                       "\nwait 1s\nclient a at all\nrepeat 9 client a: create -s /a\nwait 1000s\n"
                       "client a: create /b\nwait 100s\nkill 1\nwait 1000s\n"));
         r.run();
-        QVERIFY2(r.violations() == 0, r.transcript().substr(r.transcript().size() / 2).c_str());
+        QVERIFY2(r.report().violations == 0, r.transcript().substr(r.transcript().size() / 2).c_str());
     }
 
     /// A step that names what is not there would be met for ever.

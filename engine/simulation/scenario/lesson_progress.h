@@ -1,0 +1,51 @@
+// Tracks a student's way through a lesson: the current page, what the lesson is waiting for, and whether the page's
+// task is done. Without a student the lesson never waits, and the runner does the tasks itself.
+#pragma once
+
+#include <optional>
+#include <span>
+
+#include "engine/simulation/scenario/deeds.h"
+#include "engine/simulation/scenario/scenario.h"
+
+namespace qs::scenario {
+
+class LessonProgress {
+public:
+    using Stage = LessonPlace::Stage;
+    /// The current step and all later steps.
+    using Remaining = std::span<const Step>;
+
+    /// The student follows the lesson from this page on.
+    void setFirstPage(std::size_t page) { m_firstPage = page; }
+    bool hasStudent() const { return m_firstPage != 0 && m_place.page >= m_firstPage; }
+    const LessonPlace& place() const { return m_place; }
+
+    void beginPage();
+    /// Resolves the task's commands with withNumbers(), once per page. Fails if a name in them is not bound yet.
+    std::optional<Error> resolveTask(const Task& task, const command::Bindings& names, const sim::Lab& lab);
+    /// Returns the commands of the task that are not done yet.
+    std::vector<command::Command> missing(const sim::Lab& lab) const { return m_deeds.missing(m_task, lab); }
+    /// Enters the stage and returns true if there is a student.
+    bool waitAt(Stage stage);
+    /// Like waitAt(Stage::Task), but returns false if the task is done.
+    bool waitForTask(const sim::Lab& lab);
+    void resume() { m_place = {m_place.page}; }
+
+    /// Must be called for every executed command, as withNumbers() returned it before the execution.
+    void onCommand(const command::Command& command);
+    /// Returns false if the student's command is a fault that would invalidate the explanation of this page.
+    bool allows(const command::Command& command, Remaining steps);
+    /// Returns false, and moves to the next page, if a fault after the explanation has invalidated that page.
+    bool leavePage(Remaining steps);
+    void onFailure(Remaining steps);
+
+private:
+    std::size_t m_firstPage = 0;  ///< 0 if there is no student.
+    LessonPlace m_place;
+    std::vector<command::Command> m_task;  ///< Empty until resolveTask() has succeeded on this page.
+    bool m_strayed = false;                ///< The student injected a fault after an explanation.
+    Deeds m_deeds;
+};
+
+}  // namespace qs::scenario
