@@ -1,5 +1,7 @@
 #include "engine/server/replica/statistics.h"
 
+#include "engine/zookeeper/codec/client_protocol.h"
+
 namespace qs::node {
 
 std::string Summary::meanText() const {
@@ -10,6 +12,45 @@ std::string Summary::meanText() const {
     while (decimals.size() > 1 && decimals.back() == '0')
         decimals.pop_back();
     return std::to_string(scaled / 10000) + "." + decimals;
+}
+
+const char* operationName(std::int32_t opcode) {
+    using enum codec::Opcode;
+    // Frequent operations come first.
+    static constexpr std::pair<codec::Opcode, const char*> Names[] = {
+        {GetData, "GETD"},       {SetData, "SETD"},         {Ping, "PING"},         {Exists, "EXIS"},
+        {Create, "CREA"},        {Create2, "CREA"},         {Delete, "DELE"},       {GetChildren, "GETC"},
+        {GetChildren2, "GETC"},  {Multi, "MULT"},           {Sync, "SYNC"},         {CreateContainer, "CREA"},
+        {CreateTtl, "CREA"},     {DeleteContainer, "DELE"}, {GetAcl, "GETA"},       {SetAcl, "SETA"},
+        {Check, "CHEC"},         {MultiRead, "MLTR"},       {Reconfig, "RECO"},     {CheckWatches, "CHKW"},
+        {RemoveWatches, "REMW"}, {SetWatches, "SETW"},      {SetWatches2, "STW2"},  {AddWatch, "ADDW"},
+        {GetEphemerals, "GETE"}, {WhoAmI, "HOMI"},          {CloseSession, "CLOS"}, {GetAllChildrenNumber, "GETACN"}};
+    for (const auto& [each, name] : Names)
+        if (each == static_cast<codec::Opcode>(opcode)) return name;
+    return NoOperation;
+}
+
+void Statistics::countReceived(ConnectionStatistics& connection, std::size_t bytes) {
+    ++connection.received;
+    ++received;
+    bytesReceived += bytes;
+}
+
+void Statistics::countSent(ConnectionStatistics& connection) {
+    ++connection.sent;
+    ++sent;
+}
+
+void Statistics::countReply(ConnectionStatistics& connection, const char* operation, std::int32_t cxid, Zxid zxid,
+                            VirtualTime receivedAt, VirtualTime now, bool isUpdate) {
+    connection.lastOperation = operation;
+    if (cxid >= 0) connection.lastCxid = cxid;  // The client library's own requests, such as pings, have negative xids.
+    connection.lastZxid = zxid;
+    connection.lastResponseMs = now.ms();
+    const std::int64_t ms = (now - receivedAt).ms();
+    connection.latency.add(ms);
+    latency.add(ms);
+    (isUpdate ? updates : reads).add(ms);
 }
 
 }  // namespace qs::node

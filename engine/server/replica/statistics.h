@@ -9,6 +9,7 @@
 #include <string>
 
 #include "engine/base/ids.h"
+#include "engine/base/virtual_time.h"
 #include "engine/zookeeper/tree/watch_table.h"
 
 namespace qs::node {
@@ -45,10 +46,14 @@ struct LastMinMax {
     }
 };
 
+inline constexpr const char* NoOperation = "NA";
+/// Returns ZooKeeper's abbreviation for the opcode, such as GETD, or NoOperation if it has none.
+const char* operationName(std::int32_t opcode);
+
 struct ConnectionStatistics {
     std::uint64_t received = 0;
     std::uint64_t sent = 0;
-    const char* lastOperation = "NA";  ///< ZooKeeper's abbreviation, for example GETD
+    const char* lastOperation = NoOperation;
     std::int32_t lastCxid = -1;
     Zxid lastZxid{UINT64_MAX};
     std::int64_t lastResponseMs = 0;  ///< time of the last answer on the server's monotonic clock
@@ -60,8 +65,9 @@ struct Statistics {
     std::uint64_t sent = 0;
     Summary latency;  ///< in ms
     LastMinMax responseSizes;
-    Summary reads;    ///< latencies in ms of requests that create no transaction
-    Summary updates;  ///< latencies in ms of requests that create a transaction
+    LastMinMax proposalSizes;  ///< since this server began to lead
+    Summary reads;             ///< latencies in ms of requests that create no transaction
+    Summary updates;           ///< latencies in ms of requests that create a transaction
 
     // Counters of mntr.
     std::uint64_t bytesReceived = 0;
@@ -86,6 +92,12 @@ struct Statistics {
     /// Number of clients that heard of each change, by the kind of their event. A change that nobody heard of is left
     /// out.
     std::map<tree::WatchEventType, Summary> watchers;
+
+    // These functions update the counters of both the server and a connection.
+    void countReceived(ConnectionStatistics& connection, std::size_t bytes);
+    void countSent(ConnectionStatistics& connection);
+    void countReply(ConnectionStatistics& connection, const char* operation, std::int32_t cxid, Zxid zxid,
+                    VirtualTime receivedAt, VirtualTime now, bool isUpdate);
 };
 
 }  // namespace qs::node

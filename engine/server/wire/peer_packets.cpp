@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "engine/base/overload.h"
-#include "engine/server/replica/forwarded.h"
+#include "engine/server/replica/write_path.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 #include "engine/zookeeper/codec/txn_record.h"
 #include "engine/zookeeper/tree/stand_in.h"

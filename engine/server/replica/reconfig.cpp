@@ -1,11 +1,9 @@
-// Reconfiguration on the leader: turns a client's request into a transaction, or refuses it. Source: ZooKeeper 3.8.6
-// PrepRequestProcessor, with the order of its checks. Departs: a request that passes these checks is still refused if a
-// joining server has an id above NodeId::Max, or if the configuration text would be longer than LongestText.
+#include "engine/server/replica/reconfig.h"
+
 #include <algorithm>
 #include <variant>
 #include <vector>
 
-#include "engine/server/replica/replica.h"
 #include "engine/zookeeper/config/server_list.h"
 #include "engine/zookeeper/tree/acl.h"
 
@@ -105,9 +103,10 @@ Answer changed(const ServerList& now, const tree::ReconfigRequest& request) {
 
 }  // namespace
 
-tree::TxnBody Replica::prepareReconfig(const tree::Identities& who, const tree::ReconfigRequest& request) const {
+tree::TxnBody prepareReconfig(const tree::ReconfigRequest& request, const tree::Identities& who,
+                              const tree::Tree& speculative, const zab::Peer& peer, const ReplicaConfig& config) {
     const auto refuse = [](ErrorCode code) { return tree::ErrorTxn{code}; };
-    const zab::Core& core = m_peer.core();
+    const zab::Core& core = peer.core();
     if (!core.ensemble()) return refuse(ErrorCode::Unimplemented);  // a standalone server
     if (core.proposedEnsemble()) return refuse(ErrorCode::ReconfigInProgress);
     if (request.fromVersion != -1 && static_cast<std::uint64_t>(request.fromVersion) != core.ensemble()->version())
@@ -116,15 +115,15 @@ tree::TxnBody Replica::prepareReconfig(const tree::Identities& who, const tree::
     if (const auto* problem = std::get_if<ErrorCode>(&answer)) return refuse(*problem);
     auto& wanted = std::get<Wanted>(answer);
     const Membership membership = wanted.list.membership();
-    if (membership.voters.size() < m_config.leastVoters) return refuse(ErrorCode::BadArguments);
-    NodeSet synced = m_peer.asLeader()->syncedFollowers();
-    synced.insert(m_config.zab.self);
+    if (membership.voters.size() < config.leastVoters) return refuse(ErrorCode::BadArguments);
+    NodeSet synced = peer.asLeader()->syncedFollowers();
+    synced.insert(config.zab.self);
     if (!membership.isQuorum(synced)) return refuse(ErrorCode::NewConfigNoQuorum);
-    const tree::Znode* znode = m_speculative.find(tree::ConfigPath);
-    const bool may = m_config.rules.skipAcl || (znode && tree::permits(znode->acl, tree::Perm::Write, who));
+    const tree::Znode* znode = speculative.find(tree::ConfigPath);
+    const bool may = config.rules.skipAcl || (znode && tree::permits(znode->acl, tree::Perm::Write, who));
     if (!may) return refuse(ErrorCode::NoAuth);
     if (wanted.beyond) return refuse(ErrorCode::BadArguments);
-    wanted.list.version = m_peer.asLeader()->nextZxid().value;
+    wanted.list.version = peer.asLeader()->nextZxid().value;
     const std::string text = wanted.list.text();
     return text.size() <= LongestText && zab::readEnsemble(text) ? tree::TxnBody(tree::ReconfigTxn{tree::Data(text)})
                                                                  : tree::TxnBody(refuse(ErrorCode::BadArguments));

@@ -1,0 +1,45 @@
+#include "engine/server/replica/access_control.h"
+
+#include <algorithm>
+
+#include "engine/server/replica/client_connections.h"
+#include "engine/zookeeper/tree/content_hash.h"
+
+namespace qs::node {
+
+bool AccessControl::authenticate(ClientConnection& c, const codec::AuthRequest& request, StepContext& ctx) {
+    constexpr std::size_t MaxBytes = 64 * 1024;  // for all identities of a connection
+    constexpr std::size_t Overhead = 512;        // per identity
+    const bool hashed = ctx.config.takesHashes && request.scheme == tree::HashedScheme;
+    if (!hashed && request.scheme != "digest") return true;
+    const std::string_view proof = request.auth ? std::string_view(*request.auth) : std::string_view();
+    std::size_t capacity = MaxBytes;
+    if (hashed && !tree::resolveAcl({{0, "digest", std::string(proof)}}, {}, capacity)) return false;
+    const tree::Identity who{"digest",
+                             hashed ? std::string(proof) : tree::digestIdentity(proof, ctx.config.passwordHash)};
+    if (std::find(c.who.begin(), c.who.end(), who) != c.who.end()) return true;
+    std::size_t bytes = Overhead + who.id.size();
+    for (const tree::Identity& each : c.who)
+        bytes += Overhead + each.id.size();
+    if (bytes > MaxBytes) return false;
+    c.who.push_back(who);
+    m_cache.erase(c.id);
+    const bool super = who.id == ctx.config.superDigest;
+    if (super) c.who.push_back({std::string(tree::SuperScheme), {}});
+    const std::uint64_t identity = super ? tree::superuserHash() : tree::identityHash(who.scheme, who.id);
+    ctx.emitEvent(trace::Authenticated{c.id, c.session, identity});
+    return true;
+}
+
+bool AccessControl::permits(const ClientConnection& c, const tree::AclList& acl, tree::Perm perm, StepContext& ctx) {
+    constexpr std::size_t EntryCost = 16;
+    if (ctx.config.rules.skipAcl) return true;
+    if (!tree::Permissions::isLong(acl, c.who)) return tree::permits(acl, perm, c.who);
+    tree::Permissions& cached = m_cache[c.id];
+    const std::size_t before = cached.looked();
+    const bool permitted = cached.permits(acl, perm, c.who);
+    ctx.budget.charge((cached.looked() - before) * EntryCost);
+    return permitted;
+}
+
+}  // namespace qs::node

@@ -1,0 +1,25 @@
+// Authenticates connections and checks the ACLs of reads and watch events. The leader checks writes in tree::prepare().
+#pragma once
+
+#include <map>
+
+#include "engine/server/replica/step_context.h"
+#include "engine/zookeeper/tree/acl.h"
+
+namespace qs::node {
+
+class AccessControl {
+public:
+    void beginStep() {
+        if (!m_cache.empty()) m_cache.clear();
+    }
+    /// Adds a digest identity to the connection, and ignores other schemes. Returns false if a hashed identity is
+    /// malformed or the identities would be too large, because every write carries all of them to the leader.
+    bool authenticate(ClientConnection& c, const codec::AuthRequest& request, StepContext& ctx);
+    bool permits(const ClientConnection& c, const tree::AclList& acl, tree::Perm perm, StepContext& ctx);
+
+private:
+    std::map<ConnectionId, tree::Permissions> m_cache;  ///< results of the expensive checks in this step
+};
+
+}  // namespace qs::node

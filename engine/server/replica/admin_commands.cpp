@@ -1,0 +1,461 @@
+#include "engine/server/replica/admin_commands.h"
+
+#include <algorithm>
+#include <array>
+#include <limits>
+#include <utility>
+
+#include "engine/base/phrases.h"
+#include "engine/server/replica/client_connections.h"
+#include "engine/server/replica/leader_processor.h"
+#include "engine/server/replica/replication.h"
+#include "engine/server/replica/session_manager.h"
+#include "engine/server/replica/watch_manager.h"
+#include "engine/zookeeper/codec/jute.h"
+
+namespace qs::node {
+
+namespace {
+
+constexpr std::size_t WordSize = 4;
+/// Clients parse the leading numbers as the ZooKeeper version.
+constexpr const char* VersionText = "3.8.6-quorumscope-" QS_VERSION ", built on 2026-11-24 00:00 UTC";
+
+bool isOneOf(std::string_view word, std::initializer_list<std::string_view> words) {
+    return std::find(words.begin(), words.end(), word) != words.end();
+}
+
+/// Builds text with one key and value per line.
+class Lines {
+public:
+    Lines(std::string prefix, std::string separator) : m_prefix(std::move(prefix)), m_separator(std::move(separator)) {}
+
+    void put(const std::string& key, const std::string& value) { m_out += m_prefix + key + m_separator + value + "\n"; }
+    void put(const std::string& key, std::integral auto number) { put(key, std::to_string(number)); }
+    template <class T>
+    void put(const std::string& key, const std::optional<T>& value) {
+        if (value) put(key, *value);
+    }
+    void put(const std::string& name, const LastMinMax& sizes) {
+        put("last_" + name, sizes.last);
+        put("min_" + name, sizes.min);
+        put("max_" + name, sizes.max);
+    }
+    void put(const std::string& name, const Summary& summary) {
+        putRange(name, summary);
+        put("cnt_" + name, summary.count);
+        put("sum_" + name, summary.sum);
+    }
+    void putRange(const std::string& name, const Summary& summary) {
+        put("avg_" + name, summary.meanText());
+        put("min_" + name, summary.min);
+        put("max_" + name, summary.max);
+    }
+    std::string take() { return std::move(m_out); }
+
+private:
+    std::string m_prefix;
+    std::string m_separator;
+    std::string m_out;
+};
+
+// --- srvr, stat and cons -------------------------------------------------------------------------------------------
+
+const char* serverMode(const StepContext& ctx) {
+    if (ctx.replication.readOnly()) return "read-only";
+    const trace::Role role = ctx.replication.peer().role();
+    if (role == trace::Role::Leading) return ctx.config.standalone ? "standalone" : "leader";
+    if (role == trace::Role::Observing) return "observer";
+    return role == trace::Role::Following ? "follower" : "looking";
+}
+
+/// `clients` is the list of connections that stat adds.
+std::string srvr(const std::string& clients, const StepContext& ctx) {
+    const auto triple = [](const auto& a, const auto& b, const auto& c) { return a + "/" + b + "/" + c + "\n"; };
+    const auto text = [](auto number) { return std::to_string(number); };
+    const Statistics& s = ctx.statistics;
+    std::string out = "Zookeeper version: " + std::string(VersionText) + "\n";
+    if (ctx.replication.readOnly()) out += "READ-ONLY mode; serving only read-only clients\n";
+    out += clients + "Latency min/avg/max: " + triple(text(s.latency.min), s.latency.meanText(), text(s.latency.max));
+    out += "Received: " + text(s.received) + "\nSent: " + text(s.sent);
+    out += "\nConnections: " + text(ctx.connections.all().size());
+    out += "\nOutstanding: " + text(ctx.connections.outstanding()) + "\nZxid: " + toHex(ctx.replication.servedZxid());
+    out += std::string("\nMode: ") + serverMode(ctx);
+    // ZooKeeper counts the root twice, as "" and as "/".
+    out += "\nNode count: " + text(ctx.replication.tree().size() + 1) + "\n";
+    if (!ctx.replication.peer().leading() || ctx.config.standalone) return out;
+    const LastMinMax& sizes = s.proposalSizes;
+    return out + "Proposal sizes last/min/max: " + triple(text(sizes.last), text(sizes.min), text(sizes.max));
+}
+
+std::string remoteAddress(const ClientConnection& c) {
+    return "/" + config::withBrackets(c.address) + ":" + std::to_string(c.port != 0 ? c.port : c.id.value);
+}
+
+std::string connectionLines(const ClientConnections& connections, ConnectionId requester, bool brief) {
+    std::string out;
+    const auto field = [&out](const char* key, const auto& value) { out += std::string(",") + key + "=" + value; };
+    const auto number = [&field](const char* key, auto value) { field(key, std::to_string(value)); };
+    for (const auto& [id, c] : connections.all()) {
+        const ConnectionStatistics& s = c.statistics;
+        // The number in brackets shows whether the server still reads from the connection.
+        out += " " + remoteAddress(c) + (id == requester ? "[0]" : "[1]");
+        out += "(queued=" + std::to_string(c.queue.size());
+        number("recved", s.received);
+        number("sent", s.sent);
+        if (!brief && c.session) {
+            field("sid", toString(c.session));
+            field("lop", s.lastOperation);
+            number("est", c.openedMs);
+            number("to", c.timeoutMs);
+            if (s.lastCxid >= 0) field("lcxid", toHex(Zxid{static_cast<std::uint32_t>(s.lastCxid)}));
+            field("lzxid", toHex(s.lastZxid));
+            number("lresp", s.lastResponseMs);
+            number("llat", s.latency.last);
+            number("minlat", s.latency.min);
+            number("avglat", s.latency.count == 0 ? 0 : s.latency.sum / s.latency.count);
+            number("maxlat", s.latency.max);
+        }
+        out += ")\n";
+    }
+    return out;
+}
+
+// --- wchs, wchc and wchp -------------------------------------------------------------------------------------------
+
+std::string wchs(const tree::WatchTable& watches) {
+    const tree::WatchTable::Counts counts = watches.dataCounts();
+    return std::to_string(counts.connections) + " connections watching " + std::to_string(counts.paths) +
+           " paths\nTotal watches:" + std::to_string(counts.watches) + "\n";
+}
+
+std::string wchc(const tree::WatchTable& watches, const ClientConnections& connections) {
+    std::map<SessionId, std::string> pathsOf;
+    for (const auto& [path, id] : watches.dataWatches())
+        pathsOf[connections.all().at(id).session] += "\t" + path + "\n";
+    std::string out;
+    for (const auto& [session, paths] : pathsOf)
+        out += toString(session) + "\n" + paths;
+    return out + "\n";
+}
+
+std::string wchp(const tree::WatchTable& watches, const ClientConnections& connections) {
+    std::string out;
+    std::string last;
+    for (const auto& [path, id] : watches.dataWatches()) {
+        if (std::exchange(last, path) != path) out += path + "\n";
+        out += "\t" + toString(connections.all().at(id).session) + "\n";
+    }
+    return out + "\n";
+}
+
+// --- dump ----------------------------------------------------------------------------------------------------------
+
+std::string twoDigits(std::int64_t n) {
+    return (n < 10 ? "0" : "") + std::to_string(n);
+}
+
+/// Formats a non-negative time in ms since 1970 as Java does: "Mon Nov 23 03:02:00 UTC 2026".
+std::string dateText(std::int64_t ms) {
+    constexpr std::array<const char*, 7> Weekdays{"Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"};
+    constexpr std::array<const char*, 12> Months{"Jan", "Feb", "Mar", "Apr", "May", "Jun",
+                                                 "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
+    const std::int64_t seconds = ms / 1000 % 86400;
+    const std::int64_t days = ms / 86400000;
+    std::int64_t year = 1970;
+    std::int64_t day = days;
+    const auto leaps = [&year] { return year % 4 == 0 && (year % 100 != 0 || year % 400 == 0); };
+    for (; day >= (leaps() ? 366 : 365); ++year)
+        day -= leaps() ? 366 : 365;
+    std::size_t month = 0;
+    const auto length = [&]() -> std::int64_t {
+        if (month == 1) return leaps() ? 29 : 28;
+        return month == 3 || month == 5 || month == 8 || month == 10 ? 30 : 31;
+    };
+    for (; day >= length(); ++month)
+        day -= length();
+    return std::string(Weekdays.at(static_cast<std::size_t>(days % 7))) + " " + Months.at(month) + " " +
+           twoDigits(day + 1) + " " + twoDigits(seconds / 3600) + ":" + twoDigits(seconds / 60 % 60) + ":" +
+           twoDigits(seconds % 60) + " UTC " + std::to_string(year);
+}
+
+/// Names of sessions or connections, by the time at which they expire.
+using ExpirySets = std::map<VirtualTime, std::vector<std::string>>;
+
+std::string expiryLines(const ExpirySets& sets, std::int64_t clockOriginMs) {
+    std::size_t elements = 0;
+    std::string lines;
+    for (const auto& [at, each] : sets) {
+        elements += each.size();
+        lines += std::to_string(each.size()) + " expire at " + dateText(clockOriginMs + at.ms()) + ":\n";
+        for (const std::string& element : each)
+            lines += "\t" + element + "\n";
+    }
+    return "Sets (" + std::to_string(sets.size()) + ")/(" + std::to_string(elements) + "):\n" + lines;
+}
+
+std::string globalSessionLines(const tree::Tree& tree) {
+    std::string out = "Global Sessions(" + std::to_string(tree.sessions().size()) + "):\n";
+    tree.sessions().forEach([&](SessionId session, const tree::SessionInfo& info) {
+        out += toString(session) + "\t" + std::to_string(info.timeoutMs) + "ms\n";
+    });
+    return out;
+}
+
+std::string ephemeralLines(const tree::Tree& tree) {
+    std::size_t owners = 0;
+    std::string lines;
+    tree.sessions().forEach([&](SessionId session, const tree::SessionInfo&) {
+        const auto paths = tree.ephemeralsOf(session);
+        if (paths.empty()) return;
+        ++owners;
+        lines += toString(session) + ":\n";
+        for (const std::string& path : paths)
+            lines += "\t" + path + "\n";
+    });
+    return "Sessions with Ephemerals (" + std::to_string(owners) + "):\n" + lines;
+}
+
+std::string dump(const StepContext& ctx) {
+    const SessionTracker& tracker = ctx.sessions.tracker();
+    const bool readOnly = ctx.replication.readOnly();
+    const bool leading = ctx.replication.peer().leading();
+    ExpirySets sessions;
+    tracker.forEach([&](SessionId session, VirtualTime at) { sessions[at].push_back(toString(session)); });
+    ExpirySets connections;
+    for (const auto& [id, c] : ctx.connections.all()) {
+        const VirtualTime at = tracker.bucket(c.lastReceivedAt + c.idleTimeout());
+        connections[at].push_back("ip: " + remoteAddress(c) + " sessionId: " + toString(c.session));
+    }
+    std::string out = readOnly ? "SessionTracker dump:\nLocal " : "SessionTracker dump:\n";
+    if (readOnly || leading) out += "Session " + expiryLines(sessions, ctx.config.clockOriginMs);
+    if (readOnly || !leading) out += globalSessionLines(ctx.replication.tree());
+    out += "ephemeral nodes dump:\n" + ephemeralLines(ctx.replication.tree());
+    return out + "Connections dump:\nConnections " + expiryLines(connections, ctx.config.clockOriginMs);
+}
+
+// --- mntr and conf -------------------------------------------------------------------------------------------------
+
+std::string peerState(const zab::Peer& peer) {
+    std::string role(trace::toString(peer.role()));
+    for (char& c : role)
+        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+    return peer.phase() == trace::Phase::Election ? role : role + " - " + std::string(trace::toString(peer.phase()));
+}
+
+constexpr std::pair<tree::WatchEventType, const char*> WatcherNames[] = {
+    {tree::WatchEventType::NodeCreated, "node_created_watch_count"},
+    {tree::WatchEventType::NodeDeleted, "node_deleted_watch_count"},
+    {tree::WatchEventType::NodeDataChanged, "node_changed_watch_count"},
+    {tree::WatchEventType::NodeChildrenChanged, "node_children_watch_count"},
+};
+
+std::string mntr(VirtualTime uptime, const StepContext& ctx) {
+    const Statistics& s = ctx.statistics;
+    const zab::Peer& peer = ctx.replication.peer();
+    const tree::Tree& tree = ctx.replication.tree();
+    Lines out("zk_", "\t");
+    out.put("version", VersionText);
+    out.put("server_state", serverMode(ctx));
+    out.put("ephemerals_count", tree.ephemeralCount());
+    out.put("num_alive_connections", ctx.connections.all().size());
+    out.putRange("latency", s.latency);
+    out.put("outstanding_requests", ctx.connections.outstanding());
+    out.put("znode_count", tree.size() + 1);
+    out.put("global_sessions", tree.sessions().size());
+    out.put("local_sessions", ctx.replication.readOnly() ? ctx.sessions.tracker().size() : 0);
+    out.put("packets_received", s.received);
+    out.put("packets_sent", s.sent);
+    out.put("client_response_size", s.responseSizes);
+    out.put("watch_count", ctx.watches.table().size());
+    out.put("approximate_data_size", tree.approximateDataSize());
+    out.put("uptime", uptime.ms());
+    out.put("bytes_received_count", s.bytesReceived);
+    out.put("connection_request_count", s.connectionRequests);
+    out.put("connection_revalidate_count", s.connectionRevalidations);
+    out.put("revalidate_count", s.revalidations);
+    out.put("stale_sessions_expired", s.staleSessionsExpired);
+    out.put("auth_failed_count", s.authenticationsFailed);
+    out.put("readlatency", s.reads);
+    out.put("updatelatency", s.updates);
+    out.put("digest_mismatches_count", s.digestMismatches);
+    out.put("proposal_count", s.proposals);
+    out.put("commit_count", s.commits);
+    out.put("snap_count", s.snaps);
+    out.put("diff_count", s.diffs);
+    out.put("looking_count", s.lookings);
+    out.put("response_bytes", s.responseBytes);
+    out.put("watch_bytes", s.watchBytes);
+    out.put("propagation_latency", s.propagation);
+    for (const auto& [type, name] : WatcherNames) {
+        const auto watchers = s.watchers.find(type);
+        out.put(name, watchers == s.watchers.end() ? Summary{} : watchers->second);
+    }
+    if (ctx.config.standalone) return out.take();
+    out.put("election_time", s.elections);
+    out.put("unavailable_time", s.outages);
+    out.put("learner_proposal_received_count", s.proposalsHeard);
+    out.put("learner_commit_received_count", s.commitsHeard);
+    out.put("peer_state", peerState(peer));
+    out.put("quorum_size", peer.core().membership().voters.size());
+    const zab::Leader* leader = peer.asLeader();
+    if (!leader) return out.take();
+    const NodeSet synced = leader->synced();
+    const int followers = synced.intersect(peer.core().membership().voters).size();
+    const int observers = synced.intersect(peer.core().membership().observers).size();
+    out.put("learners", synced.size());
+    out.put("synced_followers", followers);
+    out.put("synced_observers", observers);
+    out.put("synced_non_voting_followers", synced.size() - followers - observers);
+    out.put("pending_syncs", ctx.leader.pendingSyncs());
+    out.put("leader_uptime", (ctx.now - ctx.leader.startedAt()).ms());
+    out.put("proposal_size", s.proposalSizes);
+    return out.take();
+}
+
+std::string conf(const Surroundings& around, const ReplicaConfig& config, const zab::Core& core) {
+    const zab::Config& zab = config.zab;
+    Lines out("", "=");
+    out.put("clientPort", around.clientPort);
+    out.put("secureClientPort", -1);
+    out.put("dataDir", around.dataDir);
+    out.put("dataDirSize", around.dataBytes);
+    out.put("dataLogDir", around.dataLogDir);
+    out.put("dataLogSize", around.logBytes);
+    out.put("tickTime", zab.tick.ms());
+    out.put("maxClientCnxns", around.maxClientConnections);
+    out.put("minSessionTimeout", config.sessionTimeoutMs(std::numeric_limits<std::int32_t>::min()));
+    out.put("maxSessionTimeout", config.sessionTimeoutMs(std::numeric_limits<std::int32_t>::max()));
+    out.put("clientPortListenBacklog", -1);  // the system default
+    out.put("serverId", static_cast<int>(zab.self.value));
+    if (config.standalone) return out.take();
+    out.put("initLimit", zab.initLimit);
+    out.put("syncLimit", zab.syncLimit);
+    out.put("electionAlg", 3);  // fast leader election
+    out.put("electionPort", around.electionPort);
+    out.put("quorumPort", around.quorumPort);
+    out.put("peerType", core.isObserver() ? 1 : 0);
+    std::string text = out.take() + "membership: \n";
+    if (core.ensemble()) return text + core.ensemble()->text;
+    // A simulated ensemble has no configuration text, so list only the ids and roles.
+    for (const NodeId n : core.membership().all().nodes())
+        text += "server." + toString(n) + (core.membership().observers.contains(n) ? "=observer\n" : "=participant\n");
+    return text + "version=0";
+}
+
+}  // namespace
+
+void AdminCommands::handle(ClientConnection& c, StepContext& ctx) {
+    const std::string word = c.frames.buffered().substr(0, WordSize);
+    const bool allowed = !ctx.config.words || ctx.config.words->contains(word);
+    if (allowed && word == "stmk" && c.frames.bufferedSize() < WordSize + sizeof(m_traceMask))
+        return;  // await the mask
+    ctx.statistics.countReceived(c.statistics, WordSize);
+    const bool available = ctx.replication.acceptsClients(ctx.config) || ctx.replication.readOnly() ||
+                           isOneOf(word, {"ruok", "isro", "envi", "gtmk", "stmk"});
+    std::string response;
+    if (!allowed) {
+        response = word + " is not executed because it is not in the whitelist.\n";
+    } else if (!available) {
+        response = "This ZooKeeper instance is not currently serving requests";
+        if (word != "hash") response += "\n";
+    } else {
+        response = execute(c, word, ctx);
+    }
+    ++ctx.statistics.sent;
+    if (!response.empty()) ctx.out.push_back(ClientSend{c.id, std::move(response)});
+    if (allowed && available && isOneOf(word, {"conf", "dirs", "envi", "mntr", "srst"}))
+        ctx.out.push_back(AskSurroundings{c.id, word});
+    ctx.connections.close(c.id, say<Phrase::FourLetterWord>(word), ctx);
+}
+
+/// Returns the part of the response that does not depend on the process.
+std::string AdminCommands::execute(const ClientConnection& c, std::string_view word, StepContext& ctx) {
+    if (word == "ruok") return "imok";
+    if (word == "isro")
+        return ctx.replication.readOnly() ? "ro" : ctx.replication.acceptsClients(ctx.config) ? "rw" : "null";
+    if (word == "stmk") m_traceMask = codec::Reader(c.frames.buffered().substr(WordSize)).i64();
+    if (isOneOf(word, {"gtmk", "stmk"})) return std::to_string(m_traceMask);
+    if (word == "srvr") return srvr({}, ctx);
+    if (word == "stat") return srvr("Clients:\n" + connectionLines(ctx.connections, c.id, true) + "\n", ctx);
+    if (word == "cons") return connectionLines(ctx.connections, c.id, false) + "\n";
+    if (word == "dump") return dump(ctx);
+    if (word == "mntr") return mntr(ctx.now - m_startedAt, ctx);
+    if (word == "wchs") return wchs(ctx.watches.table());
+    if (word == "wchc") return wchc(ctx.watches.table(), ctx.connections);
+    if (word == "wchp") return wchp(ctx.watches.table(), ctx.connections);
+    if (word == "crst") {
+        ctx.connections.resetStatistics();
+        return "Connection stats reset.\n";
+    }
+    if (word == "srst") {
+        ctx.statistics = {};
+        return "Server stats reset.\n";
+    }
+    if (word != "hash") return {};
+    std::string out;
+    for (const auto& [zxid, digest] : m_digests)
+        out += toHex(zxid).substr(2) + ": " + std::to_string(digest) + "\n";
+    return out;
+}
+
+std::string AdminCommands::describe(std::string_view word, const Surroundings& around, const ReplicaConfig& config,
+                                    const zab::Core& core) {
+    if (word == "conf") return conf(around, config, core);
+    if (word == "dirs") {
+        Lines out("", ": ");
+        out.put("datadir_size", around.dataBytes);
+        out.put("logdir_size", around.logBytes);
+        return out.take();
+    }
+    if (word == "envi") {
+        Lines out("", "=");
+        out.put("zookeeper.version", VersionText);
+        for (const auto& [key, value] : around.environment)
+            out.put(key, value);
+        return "Environment:\n" + out.take();
+    }
+    if (word == "srst") return {};  // The driver only resets its counters.
+    Lines out("zk_", "\t");
+    out.put("fsynctime", around.logSyncs);
+    out.put("snapshottime", around.snapshots);
+    out.put("connection_rejected", around.connectionsRefused);
+    out.put("connection_drop_count", around.connectionsDropped);
+    out.put("sessionless_connections_expired", around.sessionlessExpired);
+    out.put("open_file_descriptor_count", around.openDescriptors);
+    out.put("max_file_descriptor_count", around.mostDescriptors);
+    return out.take();
+}
+
+void AdminCommands::observe(const trace::Emitted& emitted, VirtualTime now, Statistics& statistics) {
+    constexpr std::uint64_t DigestInterval = 128;
+    constexpr std::size_t MaxDigests = 1024;
+    if (const auto* applied = std::get_if<trace::Applied>(&emitted.event)) {
+        const std::uint64_t expected = emitted.txn->treeDigest;
+        if (expected != 0 && expected != applied->digest) ++statistics.digestMismatches;
+        if (applied->zxid.value % DigestInterval == 0) m_digests.emplace_back(applied->zxid, applied->digest);
+        if (m_digests.size() > MaxDigests) m_digests.pop_front();
+    } else if (std::holds_alternative<trace::TreeReset>(emitted.event)) {
+        m_digests.clear();
+    } else if (std::holds_alternative<trace::Proposed>(emitted.event)) {
+        ++statistics.proposals;
+    } else if (std::holds_alternative<trace::Committed>(emitted.event)) {
+        ++statistics.commits;
+    } else if (const auto* chosen = std::get_if<trace::SyncChosen>(&emitted.event)) {
+        ++(chosen->mode == trace::SyncMode::Snap ? statistics.snaps : statistics.diffs);
+    } else if (const auto* changed = std::get_if<trace::RoleChanged>(&emitted.event)) {
+        if (changed->role == trace::Role::Looking) {
+            ++statistics.lookings;
+            m_lookingSince = m_lookingSince.value_or(now);
+            m_downSince = m_downSince.value_or(now);
+        } else if (m_lookingSince) {
+            statistics.elections.add((now - *std::exchange(m_lookingSince, std::nullopt)).ms());
+        }
+    }
+}
+
+void AdminCommands::onServiceUp(VirtualTime now, Statistics& statistics) {
+    if (m_downSince) statistics.outages.add((now - *std::exchange(m_downSince, std::nullopt)).ms());
+}
+
+}  // namespace qs::node

@@ -1,0 +1,40 @@
+// The four-letter words, and the state that only they report. Source: ZooKeeper 3.8.0 NIOServerCnxn, server.command,
+// ServerMetrics; zookeeper-protocol.md 8. The responses differ from ZooKeeper's as follows:
+// - Lines are sorted by id and path, not in hash table order.
+// - wchc omits sessions without data watches.
+// - mntr omits metrics without a counterpart here: pipeline stages, the JVM and percentiles.
+// - dump omits empty sets, and rounds the expiry of a connection up to a tick instead of a multiple of 10 s.
+#pragma once
+
+#include <list>
+
+#include "engine/server/replica/step_context.h"
+#include "engine/server/replica/surroundings.h"
+
+namespace qs::node {
+
+class AdminCommands {
+public:
+    explicit AdminCommands(VirtualTime now) : m_startedAt(now) {}
+
+    /// Responds on a connection that begins with a four-letter word, and closes it.
+    void handle(ClientConnection& c, StepContext& ctx);
+    /// See Replica::describe().
+    static std::string describe(std::string_view word, const Surroundings& around, const ReplicaConfig& config,
+                                const zab::Core& core);
+
+    /// Updates the metrics from a trace event of the peer.
+    void observe(const trace::Emitted& emitted, VirtualTime now, Statistics& statistics);
+    void onServiceUp(VirtualTime now, Statistics& statistics);
+
+private:
+    std::string execute(const ClientConnection& c, std::string_view word, StepContext& ctx);
+
+    VirtualTime m_startedAt;
+    std::optional<VirtualTime> m_lookingSince;            ///< start of the current election
+    std::optional<VirtualTime> m_downSince;               ///< start of the first election since the peer last served
+    std::list<std::pair<Zxid, std::uint64_t>> m_digests;  ///< recent tree digests, for the word hash
+    std::int64_t m_traceMask = 306;  ///< set by stmk and shown by gtmk, with ZooKeeper's default; has no effect
+};
+
+}  // namespace qs::node

@@ -1,0 +1,260 @@
+#include "engine/server/replica/client_connections.h"
+
+#include <utility>
+
+#include "engine/base/phrases.h"
+#include "engine/server/replica/access_control.h"
+#include "engine/server/replica/admin_commands.h"
+#include "engine/server/replica/read_path.h"
+#include "engine/server/replica/replication.h"
+#include "engine/server/replica/session_manager.h"
+#include "engine/server/replica/watch_manager.h"
+#include "engine/server/replica/write_path.h"
+#include "engine/zookeeper/tree/content_hash.h"
+
+namespace qs::node {
+
+using tree::ErrorCode;
+using Stage = ClientConnection::Stage;
+
+namespace {
+
+bool shouldTrace(trace::Level level, const codec::Request& request, bool forwarded) {
+    if (level == trace::Level::Protocol) return forwarded || codec::changesClient(request);
+    return level == trace::Level::Full && !std::holds_alternative<codec::PingRequest>(request);
+}
+
+/// A rejected write other than a multi has no name, because ZooKeeper 3.8 turns it into an error before it names it.
+const char* operationNameOf(const PendingRequest& r) {
+    const bool rejected = r.forwarded && r.error != ErrorCode::Ok;
+    return rejected && !std::holds_alternative<tree::MultiRequest>(r.frame.request) ? NoOperation
+                                                                                    : operationName(r.frame.opcode);
+}
+
+}  // namespace
+
+void PendingRequest::setReply(const codec::ReplyHeader& header, const codec::ReplyBody& body) {
+    error = header.error;
+    zxid = header.zxid;
+    reply = codec::encodeReply(header, frame.opcode, body);
+    contentHash = isTraced && error == ErrorCode::Ok ? codec::contentHash(frame.opcode, body) : 0;
+}
+
+const ClientConnection* ClientConnections::find(ConnectionId id) const {
+    const auto it = m_connections.find(id);
+    return it == m_connections.end() ? nullptr : &it->second;
+}
+
+ClientConnection* ClientConnections::find(ConnectionId id) {
+    return const_cast<ClientConnection*>(std::as_const(*this).find(id));
+}
+
+void ClientConnections::resetStatistics() {
+    for (auto& [id, c] : m_connections)
+        c.statistics = {};
+}
+
+void ClientConnections::open(const ClientOpened& opened, StepContext& ctx) {
+    ClientConnection& c = m_connections[opened.connection];
+    c.id = opened.connection;
+    c.address = opened.address;
+    c.port = opened.port;
+    c.frames = codec::FrameReader(ctx.config.maxFrame);
+    c.openedMs = ctx.wallMs();
+    c.lastReceivedAt = ctx.now;
+    c.who = {{"ip", opened.address}};
+    ctx.emitEvent(trace::ClientConnected{c.id, opened.outside});
+    if (ctx.config.rules.skipAcl) ctx.emitEvent(trace::Authenticated{c.id, {}, tree::superuserHash()});
+}
+
+void ClientConnections::close(ConnectionId id, Text reason, StepContext& ctx) {
+    if (!m_connections.contains(id)) return;
+    ctx.out.push_back(ClientClose{id});
+    remove(id, std::move(reason), ctx);
+}
+
+void ClientConnections::closeAll(const Text& reason, StepContext& ctx) {
+    while (!m_connections.empty())
+        close(m_connections.begin()->first, reason, ctx);
+}
+
+void ClientConnections::remove(ConnectionId id, Text reason, StepContext& ctx) {
+    const ClientConnection* c = find(id);
+    if (!c) return;
+    const SessionId session = c->session;
+    m_outstanding -= c->queue.size();
+    for (const PendingRequest& request : c->queue)
+        m_outstandingBytes -= request.bytes;
+    ctx.sessions.detach(*c);
+    ctx.reads.onDisconnected(*c);
+    ctx.watches.onDisconnected(id, ctx.budget);
+    const std::size_t orphanedBytes = ctx.writes.onDisconnected(*c, ctx);
+    m_connections.erase(id);
+    ctx.emitEvent(trace::ClientDisconnected{id, session, {}}, std::move(reason));
+    ctx.writes.trackOrphans(session, orphanedBytes, ctx);
+}
+
+// --- Time slices ---------------------------------------------------------------------------------------------------
+
+bool ClientConnections::mustYield(ClientConnection& c, const WorkBudget& budget) {
+    if (!c.hasYielded && budget.exhausted()) {
+        c.hasYielded = true;
+        m_yielded.push_back(c.id);
+    }
+    return c.hasYielded;
+}
+
+void ClientConnections::resume(ConnectionId id, StepContext& ctx) {
+    ClientConnection* c = find(id);
+    if (!c || c->isParked) return;
+    c->hasYielded = false;
+    pump(id, ctx);
+    readFrames(id, ctx);
+}
+
+void ClientConnections::park(ClientConnection& c) {
+    c.isParked = c.hasYielded = true;
+    m_yielded.push_back(c.id);
+}
+
+void ClientConnections::unpark(ClientConnection& c) {
+    c.isParked = false;
+    m_yielded.push_back(c.id);
+}
+
+// --- Requests ------------------------------------------------------------------------------------------------------
+
+void ClientConnections::receive(ConnectionId id, const std::string& bytes, StepContext& ctx) {
+    ClientConnection* c = find(id);
+    if (!c) return;
+    c->lastReceivedAt = ctx.now;
+    if (bytes.empty()) {
+        if (c->stage == Stage::Established) ctx.sessions.touch(*c, ctx);
+        return;
+    }
+    c->frames.feed(bytes);
+    if (c->stage == Stage::New && codec::isFourLetterWord(c->frames.buffered().substr(0, 4)))
+        return ctx.admin.handle(*c, ctx);
+    readFrames(id, ctx);
+}
+
+void ClientConnections::readFrames(ConnectionId id, StepContext& ctx) {
+    while (ClientConnection* c = find(id)) {
+        if (c->stage == Stage::Opening || c->stage == Stage::Revalidating || mustYield(*c, ctx.budget)) return;
+        std::optional<std::string> payload = c->frames.next();
+        if (c->frames.broken()) return close(id, say<Phrase::ImpossibleFrame>(), ctx);
+        if (!payload) return;
+        if (ctx.writes.mustDelay(*c, *payload, ctx.budget)) {
+            ctx.writes.delay(id, std::move(*payload));
+            return park(*c);
+        }
+        if (!onFrame(*c, *payload, ctx)) return;
+    }
+}
+
+bool ClientConnections::onFrame(ClientConnection& c, const std::string& payload, StepContext& ctx) {
+    constexpr std::size_t RequestCost = 512;
+    ctx.budget.charge(RequestCost + payload.size());
+    ctx.statistics.countReceived(c.statistics, codec::LengthSize + payload.size());
+    if (c.stage == Stage::New) {
+        ctx.sessions.onConnectRequest(c, payload, ctx);
+    } else if (auto frame = codec::decodeRequest(payload)) {
+        enqueue(c, std::move(frame).value(), payload.size(), ctx);
+    } else {
+        close(c.id, frame.error().message(), ctx);
+        return false;
+    }
+    return true;
+}
+
+void ClientConnections::enqueue(ClientConnection& c, codec::ClientFrame&& frame, std::size_t frameSize,
+                                StepContext& ctx) {
+    const ConnectionId id = c.id;
+    ctx.sessions.touch(c, ctx);
+    auto op = forwardedOp(frame);
+    const bool isTraced = shouldTrace(ctx.config.traced, frame.request, op.has_value());
+    if (isTraced) {
+        ctx.emitEvent(trace::ClientCall{id, c.session, frame.xid, frame.opcode, {}},
+                      std::string(codec::pathOf(frame.request)));
+    }
+    // An auth request takes effect on arrival, because the writes after it are forwarded before it is answered. A
+    // failed one is replaced by a request without a scheme, which ReadPath rejects.
+    const auto* auth = std::get_if<codec::AuthRequest>(&frame.request);
+    if (auth && !ctx.access.authenticate(c, *auth, ctx)) frame.request = codec::AuthRequest{};
+    c.queue.push_back({std::move(frame), ctx.now, op.has_value(), isTraced});
+    ++m_outstanding;
+    if (op && ctx.replication.readOnly()) return WritePath::rejectLast(c, ctx);
+    PendingRequest& request = c.queue.back();
+    const std::size_t cost = op ? forwardingCost(*op, c.who) : 0;
+    ctx.budget.charge(cost);
+    request.bytes = frameSize + cost;
+    m_outstandingBytes += request.bytes;
+    if (op) {
+        ctx.writes.forwardLast(c, std::move(*op), frameSize, ctx);
+    } else if (c.queue.size() > 1) {
+        request.work = ReadPath::estimateWork(request.frame.request, ctx);
+        c.readWork += request.work;
+    }
+    pump(id, ctx);
+}
+
+/// A read waits for earlier writes and syncs, and for its connection's next time slice. However, a read must not see a
+/// later write of its own connection, so it cannot yield while such a write is in flight. A write is therefore held
+/// back while expensive reads precede it. The connection is closed if the znodes have since grown so much that its
+/// reads would stall other clients.
+///
+/// Every reply also waits for the connection's pending watch events. WatchManager then calls pump() again before the
+/// next transaction is applied.
+void ClientConnections::pump(ConnectionId id, StepContext& ctx) {
+    std::size_t readWork = 0;
+    while (ClientConnection* c = find(id)) {
+        if (c->queue.empty()) return;
+        PendingRequest& head = c->queue.front();
+        if (head.isHeld) return ctx.writes.forwardHeld(*c, ctx);
+        if (head.awaitsLeader() || !ctx.watches.catchUp(id, Pace::Sliced, ctx)) return;
+        if (head.forwarded) {
+            ctx.writes.completeFirst(*c, ctx);
+        } else {
+            if (c->writesInFlight == 0 && mustYield(*c, ctx.budget)) return;
+            if (c->writesInFlight > 0 && ReadPath::wouldStall(head.frame.request, readWork, ctx))
+                return close(id, say<Phrase::TooMuchBeforeWrite>(), ctx);
+            const std::size_t before = ctx.budget.used();
+            if (!ctx.watches.restore(*c, head, ctx)) continue;
+            if (!ctx.reads.serveFirst(*c, ctx)) return;
+            readWork += ctx.budget.used() - before;
+        }
+        replyToFirst(*c, ctx);
+    }
+}
+
+void ClientConnections::replyToFirst(ClientConnection& c, StepContext& ctx) {
+    const ConnectionId id = c.id;
+    PendingRequest r = std::move(c.queue.front());
+    c.queue.pop_front();
+    c.readWork -= r.work;
+    --m_outstanding;
+    m_outstandingBytes -= r.bytes;
+    const std::size_t size = r.sentBytes + r.reply.size() - codec::LengthSize;
+    ctx.statistics.responseSizes.add(size);
+    send(c, std::move(r.reply), ctx);
+    if (r.isTraced)
+        ctx.emitEvent(trace::ClientReturn{id, c.session, r.frame.xid, r.frame.opcode, r.error, r.zxid, r.contentHash});
+    if (!std::holds_alternative<codec::AuthRequest>(r.frame.request)) {
+        ctx.statistics.responseBytes += size;
+        ctx.statistics.countReply(c.statistics, operationNameOf(r), r.frame.xid, r.zxid, r.receivedAt, ctx.now,
+                                  r.isWrite());
+    } else if (r.error != ErrorCode::Ok) {
+        ++ctx.statistics.authenticationsFailed;
+        close(id, say<Phrase::AuthenticationFailed>(), ctx);
+    }
+    if (r.error == ErrorCode::Unimplemented && !codec::isKnownOpcode(r.frame.opcode))
+        close(id, say<Phrase::UnknownOpcode>(), ctx);
+    if (ctx.watches.isOverLimit(id)) close(id, say<Phrase::TooManyWatches>(), ctx);
+}
+
+void ClientConnections::send(ClientConnection& c, std::string bytes, StepContext& ctx) {
+    ctx.statistics.countSent(c.statistics);
+    ctx.out.push_back(ClientSend{c.id, std::move(bytes), false});
+}
+
+}  // namespace qs::node

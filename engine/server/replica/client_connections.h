@@ -1,0 +1,124 @@
+// The client connections of a replica. Splits their byte streams into requests, queues the requests, and sends the
+// replies in request order. Source: ZooKeeper 3.8.6 NIOServerCnxn, CommitProcessor; zookeeper-protocol.md 2.
+#pragma once
+
+#include <deque>
+#include <list>
+#include <map>
+
+#include "engine/server/replica/step_context.h"
+
+namespace qs::node {
+
+/// A client request between its arrival and its reply.
+struct PendingRequest {
+    codec::ClientFrame frame;
+    VirtualTime receivedAt;
+    bool forwarded = false;  ///< the request is a write or sync, which needs the leader
+    bool isTraced = false;
+    std::size_t bytes = 0;  ///< contribution to ClientConnections::outstandingBytes()
+
+    std::string reply = {};  ///< the reply frame, or its last chunk
+    tree::ErrorCode error = tree::ErrorCode::Ok;
+    Zxid zxid = {};
+    std::uint64_t contentHash = 0;  ///< hash of the reply for the trace
+
+    // Used by WritePath.
+    bool done = false;    ///< the outcome is known; for a write, `reply` is set
+    bool isHeld = false;  ///< the request is in ClientConnection::held
+    bool isLargeWrite = false;
+    std::uint32_t probe = 0;  ///< the last probe sent for this write (see WritePath::probe()), or 0
+
+    // Used by ReadPath and WatchManager.
+    std::size_t work = 0;             ///< contribution to ClientConnection::readWork
+    std::size_t sentBytes = 0;        ///< size of the chunks sent before `reply`
+    std::size_t restoredWatches = 0;  ///< progress of a setWatches request
+
+    bool isWrite() const { return forwarded && !std::holds_alternative<codec::SyncRequest>(frame.request); }
+    bool awaitsLeader() const { return forwarded && !done; }
+    void setReply(const codec::ReplyHeader& header, const codec::ReplyBody& body);
+};
+
+struct ClientConnection {
+    enum class Stage : std::uint8_t { New, Opening, Revalidating, Established };
+
+    ConnectionId id;
+    std::string address;
+    std::uint16_t port = 0;
+    codec::FrameReader frames;
+    tree::Identities who;
+    std::int64_t openedMs = 0;  ///< wall clock in ms since 1970
+    VirtualTime lastReceivedAt;
+    ConnectionStatistics statistics;
+
+    // Set by the handshake.
+    Stage stage = Stage::New;
+    SessionId session;
+    std::int32_t timeoutMs = 0;
+    Zxid lastZxidSeen;
+    bool hasReadOnlyByte = true;
+    VirtualTime handshakeAt;
+
+    std::deque<PendingRequest> queue;
+    std::size_t readWork = 0;        ///< estimated work for the reads in `queue`
+    std::size_t longReadWork = 0;    ///< work that the last long read took
+    std::size_t writesInFlight = 0;  ///< number of writes in `queue` that are not held
+    std::list<zab::Request> held;    ///< writes and syncs that wait for earlier reads; see ClientConnections::pump()
+    bool hasWritten = false;
+    bool awaitsBarrier = false;  ///< writes of the session's earlier connections may be in flight; see WritePath
+    bool hasYielded = false;     ///< no request is decoded and no read is served until the next ClientTurn
+    bool isParked = false;       ///< the connection waits for deferred work. Invariant: implies `hasYielded`
+
+    VirtualTime idleTimeout() const { return session ? VirtualTime::ofMs(timeoutMs) : SessionlessTimeout; }
+};
+
+class ClientConnections {
+public:
+    void beginStep() { m_yielded.clear(); }
+    void open(const ClientOpened& opened, StepContext& ctx);
+    void receive(ConnectionId id, const std::string& bytes, StepContext& ctx);
+    /// Closes the connection if it exists. Its session stays alive.
+    void close(ConnectionId id, Text reason, StepContext& ctx);
+    void closeAll(const Text& reason, StepContext& ctx);
+    /// Like close(), for a connection that the client has already closed.
+    void remove(ConnectionId id, Text reason, StepContext& ctx);
+
+    /// Handles the buffered frames. Frames after a connect request wait until the session is established.
+    void readFrames(ConnectionId id, StepContext& ctx);
+    /// Returns false if the frame is a malformed request, which closes the connection.
+    bool onFrame(ClientConnection& c, const std::string& payload, StepContext& ctx);
+    /// Serves the queued reads and sends the replies that are ready, in request order.
+    void pump(ConnectionId id, StepContext& ctx);
+    /// Dequeues the first request and sends its reply, which must be set. May close the connection.
+    void replyToFirst(ClientConnection& c, StepContext& ctx);
+    static void send(ClientConnection& c, std::string bytes, StepContext& ctx);
+
+    /// Whether the connection must wait for a ClientTurn. It yields once any clients have exhausted the step's budget.
+    bool mustYield(ClientConnection& c, const WorkBudget& budget);
+    /// Handles a ClientTurn.
+    void resume(ConnectionId id, StepContext& ctx);
+    /// Makes the connection yield, and ignores its ClientTurns until unpark().
+    void park(ClientConnection& c);
+    void unpark(ClientConnection& c);
+    /// The connections that yielded, or were parked or unparked, in this step.
+    const std::vector<ConnectionId>& yielded() const { return m_yielded; }
+
+    /// Returns the connection, or null if it is closed.
+    const ClientConnection* find(ConnectionId id) const;
+    ClientConnection* find(ConnectionId id);
+    ClientConnection& at(ConnectionId id) { return m_connections.at(id); }
+    const std::map<ConnectionId, ClientConnection>& all() const { return m_connections; }
+    std::size_t outstanding() const { return m_outstanding; }
+    std::size_t outstandingBytes() const { return m_outstandingBytes; }
+    void resetStatistics();
+
+private:
+    void enqueue(ClientConnection& c, codec::ClientFrame&& frame, std::size_t frameSize, StepContext& ctx);
+
+    std::map<ConnectionId, ClientConnection> m_connections;
+    std::vector<ConnectionId> m_yielded;
+    std::size_t m_outstanding = 0;       ///< number of requests in all queues
+    std::size_t m_outstandingBytes = 0;  ///< Invariant: the sum of PendingRequest::bytes over all queues
+};
+
+}  // namespace qs::node

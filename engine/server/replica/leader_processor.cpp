@@ -1,0 +1,211 @@
+#include "engine/server/replica/leader_processor.h"
+
+#include "engine/base/mutant.h"
+#include "engine/base/overload.h"
+#include "engine/server/replica/reconfig.h"
+#include "engine/server/replica/replication.h"
+#include "engine/server/replica/session_manager.h"
+#include "engine/server/replica/write_path.h"
+#include "engine/zookeeper/codec/txn_record.h"
+
+namespace qs::node {
+
+void LeaderProcessor::start(StepContext& ctx) {
+    m_startedAt = ctx.now;
+    m_speculative = ctx.replication.tree();
+    m_sinceCompaction = 0;
+    ctx.statistics.proposalSizes = {};
+    ctx.out.push_back(zab::SetTimer{trace::TimerKind::ContainerTick, ctx.config.containerCheckInterval});
+}
+
+void LeaderProcessor::compactTree(const Replication& replication) {
+    constexpr std::size_t MinInterval = 64;  // in transactions
+    const zab::Core& core = replication.peer().core();
+    if (++m_sinceCompaction < MinInterval || m_sinceCompaction / 16 < core.unapplied()) return;
+    if (replication.hasUnappliedLongTxn()) return;  // treeOfLog() would apply it in one step
+    m_sinceCompaction = 0;
+    m_speculative = core.treeOfLog();
+}
+
+// --- Requests ------------------------------------------------------------------------------------------------------
+
+void LeaderProcessor::onRequest(NodeId from, zab::Request&& request, StepContext& ctx) {
+    mustQueue() ? enqueue(from, std::move(request), ctx) : process(from, std::move(request), ctx);
+}
+
+void LeaderProcessor::enqueue(NodeId from, LeaderQueue::Packet packet, StepContext& ctx) {
+    const zab::Leader* leader = ctx.replication.peer().asLeader();
+    if (!leader) return;
+    const auto* request = std::get_if<zab::Request>(&packet);
+    const bool isLong = request && LongWrite::takesMore(*request, ctx.budget.changesPerSlice());
+    m_queue.push({from, leader->connectionOf(from), std::move(packet), isLong});
+}
+
+void LeaderProcessor::process(NodeId from, zab::Request&& request, StepContext& ctx) {
+    const zab::Leader* leader = ctx.replication.peer().asLeader();
+    if (!leader || !leader->proposes()) return;  // The leadership is ending, which closes the client's connection.
+    if (std::holds_alternative<zab::SyncRequest>(request.op)) {
+        const PendingSync sync{leader->lastProposed(), from, leader->connectionOf(from)};
+        // Syncs can be pending without an outstanding proposal while a commit is being delivered.
+        if (leader->outstanding() == 0 && m_pendingSyncs.empty()) return answerSync(sync, ctx);
+        return m_pendingSyncs.push_back(sync);
+    }
+    const SessionId session = request.session;
+    const auto& write = std::get<tree::WriteRequest>(request.op);
+    if (std::holds_alternative<tree::CreateSessionRequest>(write))
+        return propose(session, request.cxid, tree::prepare(m_speculative, {session, {}}, write), ctx);
+    const auto error =
+        ctx.sessions.checkSession(session, from, std::holds_alternative<tree::CloseSessionRequest>(write));
+    if (error != tree::ErrorCode::Ok) return propose(session, request.cxid, tree::ErrorTxn{error}, ctx);
+    if (LongWrite::takesMore(request, ctx.budget.changesPerSlice())) return m_longWrite.validate(std::move(request));
+    propose(session, request.cxid, prepare(request, write, ctx), ctx);
+}
+
+tree::TxnBody LeaderProcessor::prepare(const zab::Request& request, const tree::WriteRequest& write,
+                                       const StepContext& ctx) const {
+    const auto* reconfig = std::get_if<tree::ReconfigRequest>(&write);
+    if (reconfig && ctx.config.zab.reconfigEnabled)
+        return prepareReconfig(*reconfig, request.who, m_speculative, ctx.replication.peer(), ctx.config);
+    if (std::holds_alternative<tree::CloseSessionRequest>(write))
+        return prepareClose(request.session, ctx.config.longestTxn());
+    return tree::prepare(m_speculative, {request.session, request.who}, write, ctx.config.rules);
+}
+
+/// Omits the list of ephemerals if it is too long to propose. Each replica then finds them itself.
+tree::TxnBody LeaderProcessor::prepareClose(SessionId session, std::size_t maxTxnBytes) const {
+    std::size_t bytes = 0;
+    m_speculative.forEachEphemeral(session, {}, [&](const std::string& path) {
+        bytes += sizeof(std::int32_t) + path.size();
+        return bytes <= maxTxnBytes;
+    });
+    if (bytes > maxTxnBytes) return tree::CloseSessionTxn{};
+    return tree::prepare(m_speculative, {session, {}}, tree::CloseSessionRequest{});
+}
+
+void LeaderProcessor::propose(SessionId session, std::int32_t cxid, tree::TxnBody body, StepContext& ctx) {
+    const auto txn = std::make_shared<tree::Txn>();
+    txn->session = session;
+    txn->cxid = cxid;
+    txn->zxid = ctx.replication.peer().asLeader()->nextZxid();
+    txn->timeMs = ctx.wallMs();
+    if (QS_MUTANT(TimeOfAddress))
+        txn->timeMs += static_cast<std::int64_t>(reinterpret_cast<std::uintptr_t>(txn.get()) >> 4U & 63U);
+    txn->body = std::move(body);
+    std::size_t size = codec::encodeTxn(*txn).size();
+    if (size + codec::DigestBytes > ctx.config.longestTxn() && !QS_MUTANT(TooLongIsProposed)) {
+        // Learners would reject the transaction. A closeSession cannot fail, so it loses its list of ephemerals.
+        const bool closes = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
+        txn->body = closes ? tree::TxnBody(tree::CloseSessionTxn{}) : tree::ErrorTxn{tree::ErrorCode::MarshallingError};
+        size = codec::encodeTxn(*txn).size();
+    }
+    if (m_speculative.takesMore(*txn, ctx.budget.changesPerSlice())) return m_longWrite.apply(m_speculative, txn, size);
+    broadcast(txn, size, m_speculative.apply(*txn), ctx);
+}
+
+/// Passes the transaction to the peer. It must be the last one applied to m_speculative. `size` excludes the digest.
+void LeaderProcessor::broadcast(const std::shared_ptr<tree::Txn>& txn, std::size_t size, const tree::Outcome& outcome,
+                                StepContext& ctx) {
+    // An error transaction carries no digest (zookeeper-protocol.md 5.1).
+    if (!std::holds_alternative<tree::ErrorTxn>(txn->body)) {
+        txn->treeDigest = m_speculative.digest();
+        size += codec::DigestBytes;
+    }
+    ctx.budget.charge(WorkBudget::ChangeCost * (1 + outcome.changes.size()) + size);
+    ctx.statistics.proposalSizes.add(size);
+    ctx.replication.feed(zab::Propose{txn}, ctx);
+    if (QS_MUTANT(AnswersBeforeCommit))
+        ctx.writes.onCommitted(ctx.sessions.connectionOf(txn->session), txn, outcome, ctx);
+}
+
+void LeaderProcessor::answerSyncs(StepContext& ctx) {
+    while (!m_pendingSyncs.empty() && m_pendingSyncs.front().after <= ctx.replication.appliedZxid()) {
+        const PendingSync sync = m_pendingSyncs.front();
+        m_pendingSyncs.pop_front();
+        answerSync(sync, ctx);
+    }
+}
+
+/// Drops the reply if the learner has reconnected, because it would complete a different sync on the new connection.
+void LeaderProcessor::answerSync(const PendingSync& sync, StepContext& ctx) {
+    if (sync.from == ctx.config.zab.self) return ctx.writes.onSyncReply(ctx);
+    const zab::Leader* leader = ctx.replication.peer().asLeader();
+    const bool linked = leader && leader->connectionOf(sync.from) == sync.link;
+    if (linked || QS_MUTANT(SyncOutlivesLink)) ctx.replication.send(sync.from, zab::Sync{}, ctx);
+}
+
+// --- Deferred work -------------------------------------------------------------------------------------------------
+
+void LeaderProcessor::runDeferredWork(StepContext& ctx) {
+    if (hasLongWrite()) return continueLongWrite(ctx);
+    continueScan(ctx);
+    drainExpired(ctx);
+    drainQueue(ctx);
+}
+
+void LeaderProcessor::continueLongWrite(StepContext& ctx) {
+    if (!ctx.replication.peer().proposes()) {
+        m_longWrite = {};
+        return;
+    }
+    LongWrite::Done done = m_longWrite.goOn(m_speculative, ctx.config.rules, ctx.budget.changesPerSlice());
+    std::visit(overload{[](std::monostate) {},
+                        [&](LongWrite::Validated& v) { propose(v.session, v.cxid, std::move(v.body), ctx); },
+                        [&](const LongWrite::Applied& a) { broadcast(a.txn, a.size, a.outcome, ctx); }},
+               done);
+}
+
+void LeaderProcessor::drainQueue(StepContext& ctx) {
+    while (!m_queue.empty() && !hasLongWrite() && !ctx.budget.exhausted()) {
+        LeaderQueue::Entry next = m_queue.pop();
+        ctx.budget.charge(WorkBudget::ChangeCost);
+        const zab::Leader* leader = ctx.replication.peer().asLeader();
+        if (!leader || leader->connectionOf(next.from) != next.link) continue;
+        std::visit(overload{[&](zab::Request& m) { process(next.from, std::move(m), ctx); },
+                            [&](const zab::Revalidate& m) { ctx.sessions.revalidate(next.from, m, ctx); }},
+                   next.packet);
+    }
+}
+
+void LeaderProcessor::closeSessions(const std::vector<SessionId>& expired, StepContext& ctx) {
+    m_expired.insert(m_expired.end(), expired.begin(), expired.end());
+    drainExpired(ctx);
+}
+
+void LeaderProcessor::drainExpired(StepContext& ctx) {
+    while (!m_expired.empty() && !hasLongWrite() && !ctx.budget.exhausted()) {
+        const SessionId session = m_expired.front();
+        m_expired.pop_front();
+        if (!ctx.replication.peer().proposes()) continue;
+        ++ctx.statistics.staleSessionsExpired;
+        ctx.emitEvent(trace::SessionExpired{session});
+        propose(session, 0, prepareClose(session, ctx.config.longestTxn()), ctx);
+    }
+}
+
+void LeaderProcessor::onContainerTick(StepContext& ctx) {
+    if (!ctx.replication.peer().proposes()) return;
+    ctx.out.push_back(zab::SetTimer{trace::TimerKind::ContainerTick, ctx.config.containerCheckInterval});
+    if (!m_scan) m_scan = Scan{{}, ctx.config.containersPerCheck};
+    continueScan(ctx);
+}
+
+/// Deletes containers that have lost their last child, and expired TTL znodes. Scans the speculative tree, because
+/// outstanding proposals may yet be acknowledged. Unlike in ZooKeeper, a new leader gives each TTL znode its full TTL,
+/// because the previous leader's clock may have been behind.
+void LeaderProcessor::continueScan(StepContext& ctx) {
+    if (!m_scan || hasLongWrite()) return;
+    auto found = m_speculative.outlived(ctx.wallMs(), m_scan->nextPath, ctx.budget.changesPerSlice() / 2);
+    found.paths.resize(std::min(found.paths.size(), m_scan->deletionsLeft));
+    *m_scan = {std::move(found.next), m_scan->deletionsLeft - found.paths.size()};
+    if (m_scan->nextPath.empty() || m_scan->deletionsLeft == 0) m_scan.reset();
+    const std::int64_t uptimeMs = (ctx.now - m_startedAt).ms();
+    for (const std::string& path : found.paths) {
+        if (!ctx.replication.peer().proposes()) return;
+        const tree::Znode* znode = m_speculative.find(path);
+        if (znode && znode->kind == tree::ZnodeKind::Ttl && uptimeMs <= znode->ttlMs()) continue;
+        tree::TxnBody body = tree::prepare(m_speculative, {}, tree::DeleteContainerRequest{path});
+        if (!std::holds_alternative<tree::ErrorTxn>(body)) propose({}, 0, std::move(body), ctx);
+    }
+}
+
+}  // namespace qs::node

@@ -1,0 +1,75 @@
+// The leader's request processing. Validates writes against the speculative tree and proposes them as transactions,
+// answers syncs, closes expired sessions, and deletes expired containers and TTL znodes. Source: ZooKeeper 3.8.6
+// PrepRequestProcessor, ProposalRequestProcessor, Leader.processSync, ContainerManager.
+#pragma once
+
+#include <list>
+
+#include "engine/server/replica/leader_queue.h"
+#include "engine/server/replica/long_write.h"
+#include "engine/server/replica/step_context.h"
+
+namespace qs::node {
+
+class LeaderProcessor {
+public:
+    void start(StepContext& ctx);
+    void stop() { *this = {}; }
+
+    /// Handles a write or sync from server `from`, or queues it if a long write precedes it.
+    void onRequest(NodeId from, zab::Request&& request, StepContext& ctx);
+    bool hasLongWrite() const { return m_longWrite.isUnderWay(); }
+    bool mustQueue() const { return hasLongWrite() || !m_queue.empty(); }
+    void enqueue(NodeId from, LeaderQueue::Packet packet, StepContext& ctx);
+    void dropQueuedWrites(NodeId from, SessionId session) { m_queue.dropWrites(from, session); }
+    /// Proposes closeSession for each of the expired sessions, now or as deferred work.
+    void closeSessions(const std::vector<SessionId>& expired, StepContext& ctx);
+    void onContainerTick(StepContext& ctx);
+    bool hasDeferredWork() const { return mustQueue() || !m_expired.empty() || m_scan; }
+    void runDeferredWork(StepContext& ctx);
+
+    /// Answers the syncs whose preceding transactions have all been delivered.
+    void answerSyncs(StepContext& ctx);
+    /// Must be called after each delivered transaction. Applying a transaction to both the speculative and the
+    /// committed tree stores its znodes twice, so this occasionally rebuilds the speculative tree to share memory
+    /// again.
+    void compactTree(const Replication& replication);
+
+    std::size_t pendingSyncs() const { return m_pendingSyncs.size(); }
+    VirtualTime startedAt() const { return m_startedAt; }
+
+private:
+    struct PendingSync {
+        Zxid after;  ///< the sync is answered when this transaction is delivered
+        NodeId from;
+        std::uint32_t link = 0;  ///< the quorum connection that the sync arrived on
+    };
+    /// The progress of a scan for expired containers and TTL znodes.
+    struct Scan {
+        std::string nextPath;
+        std::size_t deletionsLeft = 0;
+    };
+
+    void process(NodeId from, zab::Request&& request, StepContext& ctx);
+    tree::TxnBody prepare(const zab::Request& request, const tree::WriteRequest& write, const StepContext& ctx) const;
+    tree::TxnBody prepareClose(SessionId session, std::size_t maxTxnBytes) const;
+    void propose(SessionId session, std::int32_t cxid, tree::TxnBody body, StepContext& ctx);
+    void broadcast(const std::shared_ptr<tree::Txn>& txn, std::size_t size, const tree::Outcome& outcome,
+                   StepContext& ctx);
+    static void answerSync(const PendingSync& sync, StepContext& ctx);
+    void continueLongWrite(StepContext& ctx);
+    void continueScan(StepContext& ctx);
+    void drainExpired(StepContext& ctx);
+    void drainQueue(StepContext& ctx);
+
+    tree::Tree m_speculative;  ///< the tree with all proposals applied, committed or not
+    std::size_t m_sinceCompaction = 0;
+    LongWrite m_longWrite;
+    LeaderQueue m_queue;
+    std::list<PendingSync> m_pendingSyncs;  ///< oldest first
+    std::list<SessionId> m_expired;         ///< expired sessions whose closeSession is not proposed yet
+    std::optional<Scan> m_scan;
+    VirtualTime m_startedAt;
+};
+
+}  // namespace qs::node

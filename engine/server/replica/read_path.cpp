@@ -1,0 +1,274 @@
+#include "engine/server/replica/read_path.h"
+
+#include <utility>
+
+#include "engine/base/mutant.h"
+#include "engine/base/overload.h"
+#include "engine/base/phrases.h"
+#include "engine/server/replica/access_control.h"
+#include "engine/server/replica/client_connections.h"
+#include "engine/server/replica/leader_processor.h"
+#include "engine/server/replica/watch_manager.h"
+
+namespace qs::node {
+
+using tree::ErrorCode;
+using tree::Perm;
+
+namespace {
+
+/// Builds the reply body for a read that does not grow with the tree. Each operator returns the error code.
+struct SimpleRead {
+    const ClientConnection& c;
+    StepContext& ctx;
+    codec::ReplyHeader header;
+    codec::ReplyBody body = {};
+
+    ErrorCode readZnode(const std::string& path, bool withData) {
+        const tree::Znode* node = ctx.replication.tree().find(path);
+        if (!node) return ErrorCode::NoNode;
+        if (!ctx.access.permits(c, node->acl, Perm::Read, ctx)) return ErrorCode::NoAuth;
+        body.stat = tree::statOf(*node);
+        if (withData) body.data = node->data;
+        return ErrorCode::Ok;
+    }
+    ErrorCode operator()(const codec::ExistsRequest& r) {
+        const ErrorCode code = readZnode(r.path, false);
+        if (r.watch && code != ErrorCode::NoAuth) ctx.watches.add(c, tree::WatchKind::ExistsWatch, r.path, ctx);
+        return code;
+    }
+    ErrorCode operator()(const codec::GetDataRequest& r) {
+        const ErrorCode code = readZnode(r.path, true);
+        if (r.watch && code == ErrorCode::Ok) ctx.watches.add(c, tree::WatchKind::DataWatch, r.path, ctx);
+        return code;
+    }
+    /// Reading an ACL needs READ or ADMIN. Only ADMIN reveals its digest hashes.
+    ErrorCode operator()(const codec::GetAclRequest& r) {
+        const tree::Znode* node = ctx.replication.tree().find(r.path);
+        if (!node) return ErrorCode::NoNode;
+        const bool admin = ctx.access.permits(c, node->acl, Perm::Admin, ctx) || QS_MUTANT(AclShowsHashes);
+        if (!admin && !ctx.access.permits(c, node->acl, Perm::Read, ctx)) return ErrorCode::NoAuth;
+        body.stat = tree::statOf(*node);
+        body.acl = *node->acl;
+        if (!admin) body.acl = tree::maskDigests(body.acl);
+        return ErrorCode::Ok;
+    }
+    /// Reports only the user name of a digest identity, so that the hash does not leave the server.
+    ErrorCode operator()(const codec::WhoAmIRequest&) {
+        body.identities = c.who;
+        for (tree::Identity& who : body.identities)
+            if (who.scheme == "digest") who.id = who.id.substr(0, who.id.find(':'));
+        return ErrorCode::Ok;
+    }
+    ErrorCode operator()(const codec::AddWatchRequest& r) {
+        if (r.mode != 0 && r.mode != 1) return ErrorCode::MarshallingError;
+        const tree::WatchKind kind = r.mode == 0 ? tree::WatchKind::Persistent : tree::WatchKind::PersistentRecursive;
+        if (tree::isTooDeep(kind, r.path)) return ErrorCode::BadArguments;
+        ctx.watches.add(c, kind, r.path, ctx);
+        return ErrorCode::Ok;
+    }
+    template <OneOf<codec::CheckWatchesRequest, codec::RemoveWatchesRequest> Request>
+    ErrorCode operator()(const Request& r) {
+        if (r.type < 1 || r.type > 3) return ErrorCode::MarshallingError;
+        const auto type = static_cast<tree::WatcherType>(r.type);
+        const bool found = OneOf<Request, codec::CheckWatchesRequest> ? ctx.watches.table().contains(c.id, r.path, type)
+                                                                      : ctx.watches.remove(c, r.path, type, ctx);
+        return found ? ErrorCode::Ok : ErrorCode::NoWatcher;
+    }
+    /// WatchManager::restore() has already done the work of a setWatches.
+    ErrorCode operator()(const OneOf<codec::PingRequest, codec::SetWatchesRequest> auto&) { return ErrorCode::Ok; }
+    ErrorCode operator()(const codec::SaslRequest&) {
+        header.zxid = {};
+        return ErrorCode::Ok;
+    }
+    ErrorCode operator()(const codec::AuthRequest& r) {
+        header.zxid = {};
+        const bool known =
+            r.scheme == "digest" || r.scheme == "ip" || (ctx.config.takesHashes && r.scheme == tree::HashedScheme);
+        return known ? ErrorCode::Ok : ErrorCode::AuthFailed;
+    }
+    ErrorCode operator()(const codec::UnsupportedRequest&) {
+        header.zxid = Zxid{UINT64_MAX};
+        ctx.emitEvent(trace::UnsupportedOpcode{c.id, c.session, c.queue.front().frame.opcode});
+        return ErrorCode::Unimplemented;
+    }
+    ErrorCode operator()(const codec::MalformedRequest& r) {
+        ctx.emitEvent(trace::Noted{}, say<Phrase::UnreadableRequest>(r.problem));
+        return ErrorCode::MarshallingError;
+    }
+    /// Listing and WritePath handle these requests.
+    ErrorCode operator()(
+        const OneOf<codec::GetChildrenRequest, codec::MultiReadRequest, codec::GetAllChildrenNumberRequest,
+                    codec::GetEphemeralsRequest, codec::SyncRequest, tree::CreateRequest, tree::DeleteRequest,
+                    tree::SetDataRequest, tree::SetAclRequest, tree::MultiRequest, tree::DeleteContainerRequest,
+                    tree::CloseSessionRequest, tree::ReconfigRequest> auto&) {
+        QS_CHECK(false);
+        return ErrorCode::Ok;
+    }
+};
+
+std::size_t minWorkToList(const tree::Tree& tree, const std::string& path) {
+    const tree::Znode* parent = tree.find(path);
+    return parent ? lookAtChildOf(path) * static_cast<std::size_t>(parent->childCount) : 0;
+}
+
+/// Continues the listing for the connection's first request, for about `maxWork`.
+void advance(Listing& listing, const ClientConnection& c, const tree::Tree& tree, std::size_t maxWork,
+             StepContext& ctx) {
+    const auto mayRead = [&c, &ctx](const tree::AclList& acl) { return ctx.access.permits(c, acl, Perm::Read, ctx); };
+    const std::size_t before = listing.work();
+    listing.goOn({c.queue.front().frame.request, tree, c.session, mayRead, ctx.config.longestAnswer()}, maxWork);
+    ctx.budget.charge(listing.work() - before);
+}
+
+/// Sets the child watch that the connection's first request asks for. As in ZooKeeper, the watch remains if the list
+/// later turns out to be too long.
+void watchChildren(const ClientConnection& c, const Listing& listing, StepContext& ctx) {
+    const auto* r = std::get_if<codec::GetChildrenRequest>(&c.queue.front().frame.request);
+    if (r && r->watch && listing.error() == ErrorCode::Ok)
+        ctx.watches.add(c, tree::WatchKind::ChildWatch, r->path, ctx);
+}
+
+}  // namespace
+
+bool ReadPath::serveFirst(ClientConnection& c, StepContext& ctx) {
+    PendingRequest& first = c.queue.front();
+    if (Listing::answers(first.frame.request)) return serveListing(c, ctx);
+    SimpleRead read{c, ctx, {first.frame.xid, ctx.replication.servedZxid(), ErrorCode::Ok}};
+    read.header.error = std::visit(read, std::as_const(first.frame.request));
+    first.setReply(read.header, read.body);
+    ctx.budget.charge(first.reply.size());
+    return true;
+}
+
+std::size_t ReadPath::estimateWork(const codec::Request& read, StepContext& ctx) {
+    constexpr std::size_t BaseCost = 512;
+    const tree::Tree& tree = ctx.replication.tree();
+    if (const auto* r = std::get_if<codec::GetDataRequest>(&read)) {
+        const tree::Znode* node = tree.find(r->path);
+        return BaseCost + (node ? node->data.size() : 0);
+    }
+    if (const auto* r = std::get_if<codec::GetChildrenRequest>(&read)) {
+        std::size_t work = BaseCost + 2 * minWorkToList(tree, r->path);
+        if (ctx.budget.exceedsReadSlice(work)) return work;
+        tree.forEachChild(r->path, [&](std::string_view name, const tree::Znode&) {
+            ctx.budget.charge(lookAtChildOf(r->path));
+            return !ctx.budget.exceedsReadSlice(work += name.size());
+        });
+        return work;
+    }
+    const bool isUnbounded = Listing::answers(read) || std::holds_alternative<codec::GetAclRequest>(read) ||
+                             std::holds_alternative<codec::SetWatchesRequest>(read) ||
+                             std::holds_alternative<codec::WhoAmIRequest>(read);
+    return isUnbounded ? ctx.config.longestAnswer() : BaseCost;
+}
+
+bool ReadPath::wouldStall(const codec::Request& read, std::size_t workBefore, const StepContext& ctx) {
+    const auto* children = std::get_if<codec::GetChildrenRequest>(&read);
+    const std::size_t next = children ? minWorkToList(ctx.replication.tree(), children->path) : 0;
+    return ctx.budget.exceedsReadSlice((workBefore + next) / 2) &&
+           ctx.budget.exceedsReadSlice((ctx.budget.used() + next) / 16);
+}
+
+/// Two kinds of listing complete in one step at any cost. One is followed by a write in flight (see
+/// ClientConnections::pump()). The other is traced, and the checkers need its content before the next transaction.
+bool ReadPath::serveListing(ClientConnection& c, StepContext& ctx) {
+    PendingRequest& first = c.queue.front();
+    const tree::Tree& tree = ctx.replication.tree();
+    const std::size_t maxWork = c.writesInFlight > 0 || first.isTraced ? SIZE_MAX : ctx.budget.readSlice();
+    const bool mustWait = hasLongReads();
+    Listing listing;
+    // Only the work for getChildren is known in advance. The connection's last long read is the estimate for others.
+    const auto* children = mustWait ? std::get_if<codec::GetChildrenRequest>(&first.frame.request) : nullptr;
+    const std::size_t expected = children ? minWorkToList(tree, children->path) : c.longReadWork;
+    if (!children || expected <= maxWork) advance(listing, c, tree, maxWork, ctx);
+    if (!listing.isDone()) {
+        ctx.connections.park(c);
+        m_waiting.push(c.id, maxWork + expected);
+        if (!mustWait) activateNext(std::move(listing), ctx);
+        return false;
+    }
+    watchChildren(c, listing, ctx);
+    first.error = listing.error();
+    first.zxid = ctx.replication.servedZxid();
+    first.reply = std::move(std::move(listing).frame(first.frame.xid, first.zxid).front());
+    if (first.isTraced && first.error == ErrorCode::Ok) {
+        const auto body =
+            codec::decodeReplyBody(std::string_view(first.reply).substr(codec::LengthSize), first.frame.opcode);
+        first.contentHash = codec::contentHash(first.frame.opcode, body.value());
+    }
+    return true;
+}
+
+void ReadPath::runLongReads(StepContext& ctx) {
+    while (hasLongReads()) {
+        const bool writesWait =
+            ctx.leader.hasLongWrite() || ctx.watches.hasPendingEvents() || ctx.replication.mustApplyAhead(ctx.budget);
+        const std::size_t slice = writesWait && !blocksCommits() ? ctx.budget.slice() : ctx.budget.readSlice();
+        const std::size_t before = ctx.budget.used();
+        if (before >= slice) return;
+        if (!m_active) {
+            admitNext(slice - before, ctx);
+        } else if (!m_active->listing.isDone()) {
+            advance(m_active->listing, ctx.connections.at(m_active->connection), m_active->view.tree, slice - before,
+                    ctx);
+        } else {
+            sendChunk(ctx);
+        }
+        m_waiting.charge(ctx.budget.used() - before);
+    }
+}
+
+/// Sends the pending events of the first waiting connection, and then starts its read.
+void ReadPath::admitNext(std::size_t maxWork, StepContext& ctx) {
+    ClientConnection& c = ctx.connections.at(m_waiting.front());
+    c.hasYielded = false;
+    if (!ctx.watches.catchUp(c.id, Pace::Sliced, ctx)) return;
+    c.hasYielded = true;
+    Listing listing;
+    advance(listing, c, ctx.replication.tree(), maxWork, ctx);
+    activateNext(std::move(listing), ctx);
+}
+
+/// Makes the first waiting read the active one. `listing` must have started on the current tree, and the connection
+/// must have received all its events up to that state.
+void ReadPath::activateNext(Listing&& listing, StepContext& ctx) {
+    const ConnectionId id = m_waiting.pop();
+    watchChildren(ctx.connections.at(id), listing, ctx);
+    m_active = LongRead{id, {ctx.replication.tree(), ctx.replication.servedZxid()}, std::move(listing)};
+}
+
+/// Sends the next chunk of a finished listing. After the last chunk, sends the buffered events and unparks the
+/// connection.
+void ReadPath::sendChunk(StepContext& ctx) {
+    LongRead& read = *m_active;
+    const ConnectionId id = read.connection;
+    ClientConnection& c = ctx.connections.at(id);
+    PendingRequest& first = c.queue.front();
+    if (read.chunks.empty()) {
+        first.error = read.listing.error();
+        first.zxid = read.view.zxid;
+        read.chunks = std::move(read.listing).frame(first.frame.xid, first.zxid);
+    }
+    std::string chunk = std::move(read.chunks.front());
+    read.chunks.pop_front();
+    ctx.budget.charge(chunk.size());
+    if (!read.chunks.empty()) {
+        first.sentBytes += chunk.size();
+        return ctx.out.push_back(ClientSend{id, std::move(chunk), false});
+    }
+    first.reply = std::move(chunk);
+    c.longReadWork = read.listing.work();
+    std::string events = std::move(read.events);
+    m_active.reset();
+    ctx.connections.unpark(c);
+    ctx.connections.replyToFirst(c, ctx);
+    if (!events.empty() && ctx.connections.find(id)) ctx.out.push_back(ClientSend{id, std::move(events), true});
+}
+
+void ReadPath::onDisconnected(const ClientConnection& c) {
+    if (c.isParked) m_waiting.remove(c.id);
+    if (m_active && m_active->connection == c.id) m_active.reset();
+}
+
+}  // namespace qs::node

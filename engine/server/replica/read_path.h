@@ -1,0 +1,57 @@
+// Serves the requests that a server answers from its own tree and watches. Source: ZooKeeper 3.8.6
+// FinalRequestProcessor. Unlike ZooKeeper, it spreads a long read over several time slices.
+#pragma once
+
+#include <list>
+
+#include "engine/base/fair_queue.h"
+#include "engine/server/replica/listing.h"
+#include "engine/server/replica/replication.h"
+
+namespace qs::node {
+
+class ReadPath {
+public:
+    /// Sets the reply of the connection's first request, which must not be forwarded. Returns false if the request is a
+    /// long read. The connection is then parked until runLongReads() has sent the reply.
+    bool serveFirst(ClientConnection& c, StepContext& ctx);
+    /// Estimates the work for a request from the current tree.
+    static std::size_t estimateWork(const codec::Request& read, StepContext& ctx);
+    /// Whether a read that cannot yield would make the step too long, and its connection has far more to read than was
+    /// estimated. `workBefore` is the work for the connection's earlier reads in this step.
+    static bool wouldStall(const codec::Request& read, std::size_t workBefore, const StepContext& ctx);
+
+    bool hasLongReads() const { return m_active || !m_waiting.empty(); }
+    /// Runs the long reads for one time slice. The slice is shorter while writes wait for other deferred work.
+    void runLongReads(StepContext& ctx);
+    /// Returns the buffer for the connection's watch events, or null if no long read holds them back.
+    std::string* eventBuffer(ConnectionId id) {
+        return m_active && m_active->connection == id ? &m_active->events : nullptr;
+    }
+    /// Whether so many events are buffered that no transaction should commit until the long read ends.
+    bool blocksCommits() const { return m_active && m_active->events.size() > MaxBufferedBytes; }
+    void onDisconnected(const ClientConnection& c);
+
+private:
+    static constexpr std::size_t MaxBufferedBytes = std::size_t{4} << 20U;
+
+    /// A read that takes more than one step. It sets its watch at the start and sees the tree as of that time. Later
+    /// events of its connection follow the reply, so the client receives the same bytes as from a single step.
+    struct LongRead {
+        ConnectionId connection;  ///< Invariant: the read is the first request in its queue
+        TreeView view;
+        Listing listing;
+        std::list<std::string> chunks = {};  ///< the unsent part of the reply; empty until the listing is done
+        std::string events = {};             ///< frames of the buffered events
+    };
+
+    bool serveListing(ClientConnection& c, StepContext& ctx);
+    void admitNext(std::size_t maxWork, StepContext& ctx);
+    void activateNext(Listing&& listing, StepContext& ctx);
+    void sendChunk(StepContext& ctx);
+
+    std::optional<LongRead> m_active;
+    FairQueue m_waiting;  ///< connections whose long read has not started
+};
+
+}  // namespace qs::node

@@ -1,0 +1,198 @@
+#include "engine/server/replica/replication.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/mutant.h"
+#include "engine/base/overload.h"
+#include "engine/base/phrases.h"
+#include "engine/server/replica/admin_commands.h"
+#include "engine/server/replica/client_connections.h"
+#include "engine/server/replica/leader_processor.h"
+#include "engine/server/replica/session_manager.h"
+#include "engine/server/replica/watch_manager.h"
+#include "engine/server/replica/write_path.h"
+
+namespace qs::node {
+
+namespace {
+
+void routePacket(NodeId from, zab::QuorumPacket&& packet, StepContext& ctx) {
+    if (auto* request = std::get_if<zab::Request>(&packet)) return ctx.leader.onRequest(from, std::move(*request), ctx);
+    if (const auto* m = std::get_if<zab::Revalidate>(&packet)) return ctx.sessions.onRevalidate(from, *m, ctx);
+    if (const auto* ping = std::get_if<zab::Ping>(&packet)) return ctx.sessions.onPing(from, *ping, ctx);
+    if (std::holds_alternative<zab::Sync>(packet)) ctx.writes.onSyncReply(ctx);
+}
+
+}  // namespace
+
+const tree::Tree& Replication::tree() const {
+    return m_view && !QS_MUTANT(ReadsAheadOfZxid) ? m_view->tree : m_peer.core().tree();
+}
+
+Zxid Replication::servedZxid() const {
+    return std::max(appliedZxid(), m_peer.serving() ? Zxid::of(m_peer.epoch(), 0) : Zxid{});
+}
+
+void Replication::start(StepContext& ctx) {
+    zab::Effects effects;
+    m_peer.start(effects);
+    handleEffects(effects, ctx);
+}
+
+void Replication::feed(const zab::Input& input, StepContext& ctx) {
+    zab::Effects effects = std::exchange(m_effects, {});
+    m_peer.step(input, ctx.now, effects);
+    handleEffects(effects, ctx);
+    effects.clear();
+    m_effects = std::move(effects);
+}
+
+/// An INFORM combines a PROPOSAL and its COMMIT. For a long transaction they are fed separately, so that an observer
+/// can apply the transaction ahead in between, as a follower does.
+void Replication::receive(const zab::Input& input, StepContext& ctx) {
+    const auto& received = std::get<zab::Received>(input);
+    const auto* packet = std::get_if<zab::QuorumPacket>(&received.message);
+    const auto* inform = std::get_if<zab::Inform>(packet);
+    if (std::get_if<zab::Proposal>(packet)) ++ctx.statistics.proposalsHeard;
+    if (inform || std::get_if<zab::Commit>(packet)) ++ctx.statistics.commitsHeard;
+    if (packet && m_informed) commitInformed(ctx);
+    if (!inform || !m_peer.serving() || !isLong(*inform->txn, ctx.budget)) return feed(input, ctx);
+    m_informed = {received.from, received.connection, zab::Commit{inform->txn->zxid, inform->designated}};
+    feed(zab::Received{received.from, received.connection, zab::Proposal{inform->txn}}, ctx);
+}
+
+void Replication::commitInformed(StepContext& ctx) {
+    feed(*std::exchange(m_informed, std::nullopt), ctx);
+}
+
+void Replication::send(NodeId to, zab::QuorumPacket packet, StepContext& ctx) {
+    feed(zab::SendPacket{to, std::move(packet)}, ctx);
+}
+
+void Replication::submit(zab::Request&& request, StepContext& ctx) {
+    if (m_peer.leading()) return ctx.leader.onRequest(ctx.config.zab.self, std::move(request), ctx);
+    send(m_peer.leader(), std::move(request), ctx);
+}
+
+bool Replication::mustApplyAhead(const WorkBudget& budget) const {
+    if (!hasUnappliedLongTxn() || !m_peer.serving()) return false;
+    const tree::TxnPtr next = m_peer.core().nextToApply();
+    return next && !m_peer.core().isAppliedAhead(next) && isLong(*next, budget);
+}
+
+void Replication::applyAhead(StepContext& ctx) {
+    m_peer.applyAhead(ctx.budget.changesPerSlice());
+    if (m_informed && !mustApplyAhead(ctx.budget)) commitInformed(ctx);
+}
+
+void Replication::handleEffects(zab::Effects& effects, StepContext& ctx) {
+    if (ctx.config.readOnlyMode) checkRole(ctx);
+    if (QS_MUTANT(DeliversNewestFirst)) {
+        const auto isOther = [](const zab::Effect& e) { return !std::holds_alternative<zab::Delivered>(e); };
+        std::reverse(std::stable_partition(effects.begin(), effects.end(), isOther), effects.end());
+    }
+    const auto pass = [&ctx](auto& e) { ctx.out.push_back(std::move(e)); };
+    const overload handle{
+        [&](OneOf<zab::Send, zab::SetTimer, zab::CancelTimer, zab::Dial, zab::CloseConnection, zab::StartAgain,
+                  zab::EnsembleChanged> auto& e) { pass(e); },
+        [&](zab::Persist& e) {
+            const auto* append = std::get_if<zab::AppendTxn>(&e.op);
+            if (append && isLong(*append->txn, ctx.budget)) m_lastLongTxn = append->txn->zxid;
+            pass(e);
+        },
+        [&](zab::Emit& e) {
+            if (ctx.watches.hasPendingEvents() && std::holds_alternative<trace::Applied>(e.what.event))
+                flushWatchEvents(ctx);
+            ctx.admin.observe(e.what, ctx.now, ctx.statistics);
+            pass(e);
+        },
+        [&](zab::Delivered& e) { onDelivered(e, ctx); },
+        [&](zab::ServiceUp& e) { onServiceUp(e.leading, ctx); },
+        [&](zab::ServiceDown&) { onServiceDown(ctx); },
+        [&](zab::PacketForReplica& e) { routePacket(e.from, std::move(e.packet), ctx); },
+    };
+    for (zab::Effect& effect : effects)
+        std::visit(handle, effect);
+}
+
+/// Sends all pending watch events because the peer has applied further transactions. The reads queued behind the events
+/// must not see those transactions.
+void Replication::flushWatchEvents(StepContext& ctx) {
+    std::optional<TreeView> before = std::exchange(m_view, std::move(ctx.watches.pendingView()));
+    ctx.watches.sendPendingEvents(Pace::AtOnce, ctx);
+    m_view = std::move(before);
+}
+
+void Replication::onDelivered(zab::Delivered& delivered, StepContext& ctx) {
+    const tree::TxnPtr& txn = delivered.txn;
+    QS_CHECK(!m_view);
+    m_view = TreeView{std::move(delivered.state), txn->zxid};
+    // The timestamp comes from the leader's clock, which may be ahead of this server's.
+    if (const std::int64_t took = ctx.wallMs() - txn->timeMs; took >= 0) ctx.statistics.propagation.add(took);
+    if (!QS_MUTANT(EventAfterAnswer)) ctx.watches.trigger(std::move(delivered.outcome.changes), ctx);
+    const ConnectionId connection = ctx.sessions.connectionOf(txn->session);
+    if (const auto* create = std::get_if<tree::CreateSessionTxn>(&txn->body)) {
+        ctx.sessions.onCreated(txn->session, create->timeoutMs, connection, ctx);
+    } else {
+        const bool closes = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
+        // A connection that is about to close gets no further time slice for its events.
+        if (connection && closes) ctx.watches.catchUp(connection, Pace::AtOnce, ctx);
+        if (connection) ctx.writes.onCommitted(connection, txn, delivered.outcome, ctx);
+        if (closes) ctx.sessions.onClosed(txn->session, connection, ctx);
+    }
+    ctx.leader.answerSyncs(ctx);
+    if (QS_MUTANT(EventAfterAnswer)) ctx.watches.trigger(std::move(delivered.outcome.changes), ctx);
+    if (m_peer.leading()) ctx.leader.compactTree(*this);
+    if (ctx.watches.hasPendingEvents()) ctx.watches.pendingView() = std::move(m_view);
+    m_view.reset();
+}
+
+void Replication::onServiceUp(bool leading, StepContext& ctx) {
+    ctx.admin.onServiceUp(ctx.now, ctx.statistics);
+    if (!leading) return;
+    ctx.sessions.startLeading(ctx);
+    ctx.leader.start(ctx);
+}
+
+void Replication::onServiceDown(StepContext& ctx) {
+    ctx.out.push_back(zab::CancelTimer{trace::TimerKind::ContainerTick});
+    ctx.out.push_back(zab::CancelTimer{trace::TimerKind::SessionTick});
+    ctx.connections.closeAll(say<Phrase::ServerStoppedServing>(), ctx);
+    ctx.sessions.stop();
+    ctx.writes.stop();
+    ctx.leader.stop();
+    m_informed.reset();
+}
+
+/// Detects that the peer has started or stopped looking for a leader.
+void Replication::checkRole(StepContext& ctx) {
+    constexpr VirtualTime MinWait = VirtualTime::ofMs(2000);
+    const bool looking = m_peer.role() == trace::Role::Looking;
+    if (std::exchange(m_looking, looking) == looking) return;
+    if (looking) {
+        ctx.out.push_back(zab::SetTimer{trace::TimerKind::ReadOnlyWait, std::max(MinWait, ctx.config.zab.tick)});
+    } else {
+        ctx.out.push_back(zab::CancelTimer{trace::TimerKind::ReadOnlyWait});
+        if (m_readOnly) leaveReadOnly(ctx);
+    }
+}
+
+void Replication::enterReadOnly(StepContext& ctx) {
+    if (!m_looking || m_readOnly) return;
+    m_readOnly = true;
+    m_view = TreeView{m_peer.core().treeOfLog(), m_peer.core().history().lastZxid()};
+    ctx.emitEvent(trace::ReadOnlyChanged{true, m_view->zxid});
+    ctx.sessions.startTracking(ctx);
+}
+
+/// Also ends all connections, watches and local sessions, because clients may have read data that was never committed.
+void Replication::leaveReadOnly(StepContext& ctx) {
+    ctx.connections.closeAll(say<Phrase::NoLongerReadOnly>(), ctx);
+    ctx.sessions.stopTracking(ctx);
+    ctx.emitEvent(trace::ReadOnlyChanged{false, m_view->zxid});
+    m_readOnly = false;
+    m_view.reset();
+}
+
+}  // namespace qs::node

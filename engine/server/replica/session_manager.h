@@ -1,0 +1,67 @@
+// The session handshake, and the liveness and ownership of sessions. Source: ZooKeeper 3.8.6 ZooKeeperServer,
+// LeaderSessionTracker, LearnerSessionTracker; zookeeper-protocol.md 7. Unlike 3.8.6 without localSessionsEnabled, a
+// server in read-only mode lets clients open local sessions.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "engine/server/replica/session_tracker.h"
+#include "engine/server/replica/step_context.h"
+
+namespace qs::node {
+
+class SessionManager {
+public:
+    SessionManager(const ReplicaConfig& config, VirtualTime now);
+
+    /// Starts the handshake, which opens a new session or resumes an existing one.
+    void onConnectRequest(ClientConnection& c, const std::string& payload, StepContext& ctx);
+    /// Dissociates the connection from its session.
+    void detach(const ClientConnection& c);
+    /// Returns the session's connection to this server, or a null id if there is none.
+    ConnectionId connectionOf(SessionId session) const;
+    /// Restarts the timeout of the connection's session.
+    void touch(const ClientConnection& c, StepContext& ctx);
+
+    /// Handle a committed createSession or closeSession. `connection` is the session's connection, or a null id.
+    void onCreated(SessionId session, std::int32_t timeoutMs, ConnectionId connection, StepContext& ctx);
+    void onClosed(SessionId session, ConnectionId connection, StepContext& ctx);
+    void onPing(NodeId from, const zab::Ping& ping, StepContext& ctx);
+    /// Calls revalidate(), or queues the packet if a long write precedes it.
+    void onRevalidate(NodeId from, const zab::Revalidate& m, StepContext& ctx);
+    /// On the leader, reports whether the session is alive. If so, restarts its timeout and makes `from` its owner. On
+    /// a learner, handles the leader's response.
+    void revalidate(NodeId from, const zab::Revalidate& m, StepContext& ctx);
+    /// On the leader, checks a write that server `from` has forwarded. Returns SessionExpired, SessionMoved or Ok. On
+    /// success, `from` becomes the owner. If `closes` is true, the session then accepts no further writes.
+    tree::ErrorCode checkSession(SessionId session, NodeId from, bool closes);
+
+    /// Takes over all sessions of the ensemble. Each gets its full timeout.
+    void startLeading(StepContext& ctx);
+    /// Starts or stops expiring sessions on this server. Both forget the tracked sessions.
+    void startTracking(StepContext& ctx);
+    void stopTracking(StepContext& ctx);
+    /// Resets the state when the peer stops serving.
+    void stop();
+    /// Expires the sessions that have timed out.
+    void onTick(StepContext& ctx);
+    void expire(SessionId session, StepContext& ctx);
+    void removeLocal(SessionId session) { m_tracker.remove(session); }
+    const SessionTracker& tracker() const { return m_tracker; }
+
+private:
+    SessionId nextId();
+    void resume(ClientConnection& c, const codec::ConnectRequest& request, StepContext& ctx);
+    void openLocal(ClientConnection& c, const codec::ConnectRequest& request, StepContext& ctx);
+    void finishHandshake(ClientConnection& c, bool valid, bool resumed, StepContext& ctx);
+    void scheduleTick(StepContext& ctx);
+
+    SessionTracker m_tracker;  ///< all sessions on the leader, and the local sessions in read-only mode
+    std::map<SessionId, ConnectionId> m_connections;
+    std::map<SessionId, std::int32_t> m_touched;  ///< on a learner, the sessions and timeouts in ms for the next PING
+    std::multiset<SessionId> m_revalidations;     ///< on a learner, the session of each unanswered REVALIDATE
+    std::int64_t m_nextId = 0;
+};
+
+}  // namespace qs::node

@@ -1,0 +1,83 @@
+// The inputs and effects of a replica, and the context in which its components handle one input.
+#pragma once
+
+#include <concepts>
+#include <variant>
+#include <vector>
+
+#include "engine/server/replica/replica_config.h"
+#include "engine/server/replica/statistics.h"
+#include "engine/server/replica/work_budget.h"
+
+namespace qs::node {
+
+using machine::ClientClosed;
+using machine::ClientOpened;
+using machine::ClientReceived;
+/// Grants a time slice to a connection that has yielded. The driver first serves other connections and waits until it
+/// can buffer more replies. Without a connection, the slice is for deferred work (see Replica::hasChores()).
+struct ClientTurn {
+    ConnectionId connection;
+};
+/// Makes the leader expire the session as if it had timed out. Other replicas ignore this input.
+struct ExpireSession {
+    SessionId session;
+};
+using Input = std::variant<zab::Input, ClientOpened, ClientReceived, ClientClosed, ClientTurn, ExpireSession>;
+
+using machine::ClientClose;
+using machine::ClientSend;
+/// Reports a four-letter word that needs information about the process. The driver calls Replica::describe() and sends
+/// the result after the bytes already queued for the connection. For srst, the driver also resets its own counters.
+struct AskSurroundings {
+    ConnectionId connection;
+    std::string word;
+};
+using Effect = std::variant<zab::Send, zab::Persist, zab::SetTimer, zab::CancelTimer, zab::Dial, zab::CloseConnection,
+                            zab::Emit, zab::StartAgain, zab::EnsembleChanged, ClientSend, ClientClose, AskSurroundings>;
+using Effects = std::vector<Effect>;
+
+/// Lets one overload of a visitor handle several alternatives without being a catch-all.
+template <class T, class... Alternatives>
+concept OneOf = (std::same_as<T, Alternatives> || ...);
+
+class AccessControl;
+class AdminCommands;
+class ClientConnections;
+class LeaderProcessor;
+class ReadPath;
+class Replication;
+class SessionManager;
+class WatchManager;
+class WritePath;
+struct ClientConnection;
+struct PendingRequest;
+
+/// Exists for the duration of one step. A replica is copied as a value, so its components cannot store pointers to each
+/// other and receive this context instead.
+///
+/// Calls are reentrant. Closing a connection or sending anything to the peer can commit transactions and close other
+/// connections. After such a call, look up a connection again by its id.
+struct StepContext {
+    const ReplicaConfig& config;
+    const VirtualTime now;
+    Effects& out;
+    WorkBudget& budget;
+    Statistics& statistics;
+    Replication& replication;
+    ClientConnections& connections;
+    SessionManager& sessions;
+    AccessControl& access;
+    ReadPath& reads;
+    WritePath& writes;
+    WatchManager& watches;
+    LeaderProcessor& leader;
+    AdminCommands& admin;
+
+    std::int64_t wallMs() const { return config.clockOriginMs + now.ms(); }
+    void emitEvent(trace::Event event, std::optional<Text> text = {}) const {
+        if (config.traced != trace::Level::Off) out.push_back(zab::Emit{{event, nullptr, std::move(text)}});
+    }
+};
+
+}  // namespace qs::node

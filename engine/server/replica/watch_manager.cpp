@@ -1,0 +1,217 @@
+#include "engine/server/replica/watch_manager.h"
+
+#include <utility>
+
+#include "engine/base/mutant.h"
+#include "engine/base/phrases.h"
+#include "engine/server/replica/access_control.h"
+#include "engine/server/replica/client_connections.h"
+#include "engine/server/replica/read_path.h"
+
+namespace qs::node {
+
+namespace {
+
+/// Traces and counts an event that the caller sends.
+void recordEvent(ClientConnection& c, const codec::WatcherEvent& event, std::size_t frameSize, StepContext& ctx) {
+    if (ctx.config.traced != trace::Level::Off)  // avoids copying the path
+        ctx.emitEvent(trace::WatchFired{c.id, c.session, event.type, {}}, event.path);
+    ctx.statistics.countSent(c.statistics);
+    ctx.statistics.responseSizes.add(frameSize - codec::LengthSize);
+    ctx.statistics.watchBytes += frameSize - codec::LengthSize;
+}
+
+void sendEvents(ConnectionId id, std::string frames, StepContext& ctx) {
+    if (std::string* buffer = ctx.reads.eventBuffer(id)) {
+        *buffer += frames;
+    } else {
+        ctx.out.push_back(ClientSend{id, std::move(frames), true});
+    }
+}
+
+}  // namespace
+
+void WatchManager::add(const ClientConnection& c, tree::WatchKind kind, const std::string& path, StepContext& ctx) {
+    m_table.add(c.id, kind, path);
+    ctx.emitEvent(trace::WatchSet{c.id, c.session, kind, {}}, path);
+}
+
+bool WatchManager::remove(const ClientConnection& c, const std::string& path, tree::WatcherType type,
+                          StepContext& ctx) {
+    if (!m_table.remove(c.id, path, type)) return false;
+    ctx.emitEvent(trace::WatchRemoved{c.id, c.session, type, {}}, path);
+    return true;
+}
+
+bool WatchManager::restore(ClientConnection& c, PendingRequest& request, StepContext& ctx) {
+    const auto* r = std::get_if<codec::SetWatchesRequest>(&request.frame.request);
+    if (!r) return true;
+    using enum tree::WatchKind;
+    std::size_t offset = 0;  // number of watches in the preceding lists
+    for (const auto& [kind, paths] : {std::pair{DataWatch, &r->data},
+                                      {ExistsWatch, &r->exist},
+                                      {ChildWatch, &r->child},
+                                      {Persistent, &r->persistent},
+                                      {PersistentRecursive, &r->persistentRecursive}}) {
+        for (; request.restoredWatches < offset + paths->size(); ++request.restoredWatches) {
+            if (ctx.budget.exhausted() && c.writesInFlight == 0) return false;
+            restoreOne(c, kind, (*paths)[request.restoredWatches - offset], r->relativeZxid, ctx);
+        }
+        offset += paths->size();
+    }
+    return true;
+}
+
+/// Registers the watch, or sends the event that the client has missed since `seen`. Unlike in ZooKeeper 3.8.6, a missed
+/// event also needs READ permission.
+void WatchManager::restoreOne(ClientConnection& c, tree::WatchKind kind, const std::string& path, Zxid seen,
+                              StepContext& ctx) {
+    ctx.budget.charge(tree::WatchTable::bytesFor(path));
+    if (tree::isTooDeep(kind, path)) return;
+    ctx.emitEvent(trace::WatchRestored{c.id, c.session, kind, seen, {}}, path);
+    const auto missed = tree::missedEvent(ctx.replication.tree(), kind, path, seen);
+    if (!missed) return add(c, kind, path, ctx);
+    const tree::Znode* node = ctx.replication.tree().find(path);
+    if (node && !ctx.access.permits(c, node->acl, tree::Perm::Read, ctx) && !QS_MUTANT(EventsIgnoreAcl)) return;
+    const codec::WatcherEvent event{*missed, path};
+    std::string frame = codec::encodeWatcherEvent(event);
+    recordEvent(c, event, frame.size(), ctx);
+    ctx.out.push_back(ClientSend{c.id, std::move(frame), true});
+}
+
+void WatchManager::onDisconnected(ConnectionId id, WorkBudget& budget) {
+    if (m_pending) m_pending->batches.erase(id);
+    m_table.remove(id);
+    budget.charge(m_table.sweep(budget.left()));
+}
+
+bool WatchManager::isOverLimit(ConnectionId id) const {
+    constexpr std::size_t MaxTotalBytes = std::size_t{512} << 20U;
+    constexpr std::size_t MaxOwnBytes = std::size_t{64} << 20U;
+    return m_table.bytes() > MaxTotalBytes && m_table.bytesOf(id) > MaxOwnBytes;
+}
+
+// --- Events --------------------------------------------------------------------------------------------------------
+
+void WatchManager::trigger(std::vector<tree::Change>&& changes, StepContext& ctx) {
+    constexpr std::size_t MinChangesToBatch = 100;
+    if (m_table.size() == 0 || changes.empty()) return;
+    const bool batched = changes.size() >= MinChangesToBatch;
+    m_pending = PendingEvents{std::move(changes), batched};
+    sendPendingEvents(Pace::Sliced, ctx);
+}
+
+void WatchManager::sendPendingEvents(Pace pace, StepContext& ctx) {
+    PendingEvents& pending = *m_pending;
+    const auto hasTime = [&] { return pace == Pace::AtOnce || !ctx.budget.exhausted(); };
+    const auto isAhead = [&pending](ConnectionId id) {
+        const auto batch = pending.batches.find(id);
+        return batch != pending.batches.end() && batch->second.fired > pending.fired;
+    };
+    const tree::Audience others{{}, isAhead};
+    for (; pending.fired < pending.changes.size() && hasTime(); ++pending.fired)
+        fire(pending.changes[pending.fired], others, ctx);
+    while (!pending.batches.empty() && hasTime()) {
+        const ConnectionId id = pending.batches.begin()->first;
+        sendBatch(id, ctx);
+        ctx.connections.pump(id, ctx);
+        if (!m_pending) return;  // Forwarding a held write can end the leadership, which applies the log.
+        pending.batches.erase(id);
+    }
+    pending.batched = true;
+    if (pending.fired == pending.changes.size() && pending.batches.empty()) m_pending.reset();
+}
+
+bool WatchManager::catchUp(ConnectionId id, Pace pace, StepContext& ctx) {
+    if (!m_pending) return true;
+    const std::vector<tree::Change>& changes = m_pending->changes;
+    std::size_t& fired = m_pending->batches[id].fired;
+    fired = m_table.bytesOf(id) == 0 ? changes.size() : std::max(fired, m_pending->fired);
+    for (; fired < changes.size(); ++fired) {
+        if (pace == Pace::Sliced && ctx.connections.mustYield(ctx.connections.at(id), ctx.budget)) return false;
+        fire(changes[fired], {id}, ctx);
+    }
+    sendBatch(id, ctx);
+    return ctx.connections.find(id) != nullptr;
+}
+
+void WatchManager::sendBatch(ConnectionId id, StepContext& ctx) {
+    constexpr std::size_t SystemCallCost = 1024;
+    Batch& batch = m_pending->batches.at(id);
+    if (!batch.events.empty()) {
+        std::size_t size = 0;
+        for (const std::uint32_t each : batch.events)
+            size += m_pending->frames[each].size();
+        std::string frames;
+        frames.reserve(size);
+        for (const std::uint32_t each : std::exchange(batch.events, {}))
+            frames += m_pending->frames[each];
+        ctx.budget.charge(SystemCallCost + size);
+        sendEvents(id, std::move(frames), ctx);
+    }
+    if (batch.overflowed) ctx.connections.close(id, say<Phrase::TooManyEvents>(), ctx);
+}
+
+void WatchManager::fire(const tree::Change& change, const tree::Audience& audience, StepContext& ctx) {
+    constexpr std::size_t LookupCost = 32;  // per change, in addition to its path, events and freed watches
+    constexpr std::size_t VisitCost = 16;   // see WatchTable::visits()
+    const std::size_t bytesBefore = m_table.bytes();
+    const std::size_t visitsBefore = m_table.visits();
+    std::map<tree::WatchEventType, std::int64_t> watchers;
+    for (const tree::Firing& firing : m_table.fire(change, audience)) {
+        watchers[firing.type] += std::ssize(firing.connections);
+        deliver(firing, ctx);
+    }
+    for (const auto& [type, count] : watchers)
+        ctx.statistics.watchers[type].add(count);
+    ctx.budget.charge(LookupCost + change.path.size() + (bytesBefore - m_table.bytes()) / 4);
+    ctx.budget.charge(VisitCost * (m_table.visits() - visitsBefore));
+}
+
+/// Sends or batches one event. A client without READ permission on the znode does not receive the event, but its
+/// one-time watch is still removed (CVE-2024-23944).
+void WatchManager::deliver(const tree::Firing& firing, StepContext& ctx) {
+    const codec::WatcherEvent event{firing.type, firing.path};
+    const std::string frame = codec::encodeWatcherEvent(event);
+    const bool isOpen = firing.readable == tree::openAcl();
+    ctx.budget.charge(firing.connections.size() * frame.size());
+    if (m_pending->batched) m_pending->frames.push_back(frame);
+    for (const ConnectionId id : firing.connections) {
+        if (!reserve(id, event.path.size())) {
+            m_pending->batches[id].overflowed = true;
+            m_table.remove(id);
+            continue;
+        }
+        ClientConnection& c = ctx.connections.at(id);
+        if (!isOpen && !ctx.access.permits(c, firing.readable, tree::Perm::Read, ctx) && !QS_MUTANT(EventsIgnoreAcl))
+            continue;
+        recordEvent(c, event, frame.size(), ctx);
+        if (m_pending->batched) {
+            m_pending->batches[id].events.push_back(static_cast<std::uint32_t>(m_pending->frames.size() - 1));
+        } else {
+            sendEvents(id, frame, ctx);
+        }
+    }
+}
+
+void WatchManager::beginStep() {
+    if (m_eventBytes == 0 || m_pending) return;  // Pending events count toward the step that caused them.
+    m_eventBytes = 0;
+    m_excessBytes.clear();
+}
+
+/// Counts an event against the memory limits of one step, which may deliver many transactions. Above the soft limit,
+/// each connection still has an allowance, so that many watchers with few events each are served. Once an event of a
+/// connection is refused, all its later events are refused too.
+bool WatchManager::reserve(ConnectionId id, std::size_t pathSize) {
+    constexpr std::size_t Overhead = 128;
+    constexpr std::size_t SoftLimit = std::size_t{32} << 20U;
+    constexpr std::size_t Allowance = std::size_t{256} << 10U;
+    constexpr std::size_t HardLimit = std::size_t{128} << 20U;
+    const std::size_t bytes = Overhead + pathSize;
+    m_eventBytes += bytes;
+    if (m_eventBytes <= SoftLimit) return true;
+    return (m_excessBytes[id] += bytes) <= Allowance && m_eventBytes <= HardLimit;
+}
+
+}  // namespace qs::node

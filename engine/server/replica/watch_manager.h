@@ -1,0 +1,76 @@
+// Registers the watches of this server's clients and sends their events. Source: ZooKeeper 3.8.6 WatchManager,
+// DataTree.setWatches; zookeeper-protocol.md 2.6.
+//
+// A transaction can cause one event per change and watcher, so its events are sent in time slices. Deferred work fires
+// each change for all connections together. A connection with a reply to send catches up alone, because its events must
+// precede the reply. If that connection yields first, deferred work sends its events and reply before the next
+// transaction is applied.
+#pragma once
+
+#include <map>
+
+#include "engine/server/replica/replication.h"
+#include "engine/zookeeper/tree/watch_table.h"
+
+namespace qs::node {
+
+/// Whether sending events stops at the end of the time slice.
+enum class Pace : std::uint8_t { Sliced, AtOnce };
+
+class WatchManager {
+public:
+    void beginStep();
+    void add(const ClientConnection& c, tree::WatchKind kind, const std::string& path, StepContext& ctx);
+    /// Returns false if the connection has no such watch.
+    bool remove(const ClientConnection& c, const std::string& path, tree::WatcherType type, StepContext& ctx);
+    /// Continues a setWatches request, with which a client restores its watches after reconnecting. Returns false if
+    /// the time slice ended before the last watch. Returns true for any other request.
+    bool restore(ClientConnection& c, PendingRequest& request, StepContext& ctx);
+    void onDisconnected(ConnectionId id, WorkBudget& budget);
+    /// Frees about `bytes` of the watches of closed connections.
+    void sweep(std::size_t bytes) { m_table.sweep(bytes); }
+    /// Whether the connection must be closed because watches use too much memory and it owns a large part of them.
+    bool isOverLimit(ConnectionId id) const;
+    const tree::WatchTable& table() const { return m_table; }
+
+    /// Sends as many events of a transaction as the time slice allows. No events may be pending.
+    void trigger(std::vector<tree::Change>&& changes, StepContext& ctx);
+    /// Whether some events of the last applied transaction are not sent yet.
+    bool hasPendingEvents() const { return m_pending.has_value(); }
+    /// Continues with the events of all connections and the replies queued behind them. Requires hasPendingEvents().
+    void sendPendingEvents(Pace pace, StepContext& ctx);
+    /// Sends the pending events of one connection. Watches that it sets afterward do not fire for the transaction.
+    /// Returns false if the connection has yielded or was closed.
+    bool catchUp(ConnectionId id, Pace pace, StepContext& ctx);
+    /// The state right after the transaction, or nullopt while it is being delivered. Requires hasPendingEvents().
+    std::optional<TreeView>& pendingView() { return m_pending->view; }
+
+private:
+    /// The pending events of one connection.
+    struct Batch {
+        std::size_t fired = 0;              ///< number of changes that the connection has caught up with
+        std::vector<std::uint32_t> events;  ///< unsent events, as indexes into PendingEvents::frames
+        bool overflowed = false;            ///< the memory limit was hit, so the connection is closed after `events`
+    };
+    struct PendingEvents {
+        std::vector<tree::Change> changes;
+        bool batched = false;   ///< each connection gets its remaining events in one effect, which is much cheaper
+        std::size_t fired = 0;  ///< number of changes that have fired for all connections
+        std::vector<std::string> frames = {};  ///< the batched events, which connections share
+        std::map<ConnectionId, Batch> batches = {};
+        std::optional<TreeView> view = {};
+    };
+
+    void restoreOne(ClientConnection& c, tree::WatchKind kind, const std::string& path, Zxid seen, StepContext& ctx);
+    void fire(const tree::Change& change, const tree::Audience& audience, StepContext& ctx);
+    void deliver(const tree::Firing& firing, StepContext& ctx);
+    void sendBatch(ConnectionId id, StepContext& ctx);
+    bool reserve(ConnectionId id, std::size_t pathSize);
+
+    tree::WatchTable m_table;
+    std::optional<PendingEvents> m_pending;
+    std::size_t m_eventBytes = 0;                       ///< memory for the events of one step; see reserve()
+    std::map<ConnectionId, std::size_t> m_excessBytes;  ///< the part of m_eventBytes above the soft limit
+};
+
+}  // namespace qs::node

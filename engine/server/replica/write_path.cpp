@@ -1,0 +1,249 @@
+#include "engine/server/replica/write_path.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/mutant.h"
+#include "engine/base/overload.h"
+#include "engine/base/phrases.h"
+#include "engine/server/replica/client_connections.h"
+#include "engine/server/replica/leader_processor.h"
+#include "engine/server/replica/read_path.h"
+#include "engine/server/replica/replication.h"
+#include "engine/server/replica/session_manager.h"
+#include "engine/zookeeper/codec/jute.h"
+
+namespace qs::node {
+
+using tree::ErrorCode;
+
+namespace {
+
+/// Returns the results of a multi in request order. If one part failed, all are reported as errors.
+std::vector<codec::ReplyBody::Part> resultsOf(const tree::MultiRequest& request, const tree::TxnPtr& txn,
+                                              const tree::Outcome& outcome) {
+    const auto* multi = std::get_if<tree::MultiTxn>(&txn->body);
+    const bool failed = multi && multi->failed();
+    std::vector<codec::ReplyBody::Part> out(std::min(outcome.parts.size(), request.parts.size()));
+    for (std::size_t i = 0; i < out.size(); ++i) {
+        out[i].opcode = codec::resultOpcodeOf(request.parts[i]);
+        out[i].error = outcome.parts[i].code;
+        out[i].failed = failed;
+        out[i].body.path = outcome.parts[i].path;
+        out[i].body.stat = outcome.parts[i].stat;
+    }
+    return out;
+}
+
+std::size_t largeBytesOf(const PendingRequest& request) {
+    return request.isLargeWrite && !request.isHeld ? request.bytes : 0;
+}
+
+}  // namespace
+
+std::optional<zab::ForwardedOp> forwardedOp(const codec::ClientFrame& frame) {
+    using Out = std::optional<zab::ForwardedOp>;
+    const auto write = [](tree::WriteRequest r) { return Out(std::move(r)); };
+    return std::visit(
+        overload{
+            [&](const OneOf<tree::CreateRequest, tree::DeleteRequest, tree::SetDataRequest, tree::SetAclRequest,
+                            tree::MultiRequest, tree::CloseSessionRequest, tree::ReconfigRequest> auto& r) {
+                return write(r);
+            },
+            // Only the leader issues this request. ZooKeeper 3.8 rejects it from a client in the same way.
+            [&](const tree::DeleteContainerRequest&) { return write(tree::RefusedRequest{ErrorCode::BadArguments}); },
+            [&](const codec::MalformedRequest&) {
+                return codec::isWriteOpcode(frame.opcode) ? write(tree::RefusedRequest{ErrorCode::MarshallingError})
+                                                          : Out();
+            },
+            [](const codec::SyncRequest&) { return Out(zab::SyncRequest{}); },
+            [](const OneOf<codec::ExistsRequest, codec::GetDataRequest, codec::GetAclRequest, codec::GetChildrenRequest,
+                           codec::MultiReadRequest, codec::PingRequest, codec::SetWatchesRequest,
+                           codec::AddWatchRequest, codec::CheckWatchesRequest, codec::RemoveWatchesRequest,
+                           codec::GetEphemeralsRequest, codec::GetAllChildrenNumberRequest, codec::WhoAmIRequest,
+                           codec::SaslRequest, codec::AuthRequest, codec::UnsupportedRequest> auto&) { return Out(); },
+        },
+        frame.request);
+}
+
+std::size_t forwardingCost(const zab::ForwardedOp& op, const tree::Identities& who) {
+    const auto* write = std::get_if<tree::WriteRequest>(&op);
+    std::size_t bytes = write ? tree::hiddenCost(*write, who) : 0;
+    for (const tree::Identity& each : who)
+        bytes += each.id.size();
+    return bytes;
+}
+
+// --- Admission -----------------------------------------------------------------------------------------------------
+
+/// A large write can grow tenfold when decoded, so large writes wait while there is a backlog. A small write waits only
+/// if it is the first on its connection and orphans form a backlog. A client that keeps reconnecting could otherwise
+/// add orphans without bound.
+bool WritePath::mustDelay(const ClientConnection& c, std::string_view payload, const WorkBudget& budget) const {
+    const bool congested = budget.isLargeFrame(payload.size()) ? !m_delayed.empty() || isFull(budget)
+                                                               : !c.hasWritten && budget.isBacklog(m_orphanedBytes);
+    if (!congested || c.stage != ClientConnection::Stage::Established) return false;
+    codec::Reader header(payload);
+    header.i32();  // the xid
+    return codec::isWriteOpcode(header.i32());
+}
+
+void WritePath::admitNext(StepContext& ctx) {
+    const auto [id, payload] = std::move(m_delayed.front());
+    m_delayed.pop_front();
+    ClientConnection& c = ctx.connections.at(id);
+    ctx.connections.unpark(c);
+    ctx.connections.onFrame(c, payload, ctx);
+}
+
+void WritePath::countInFlight(ClientConnection& c, const PendingRequest& request) {
+    if (request.isWrite()) ++c.writesInFlight;
+    m_largeBytes += largeBytesOf(request);
+}
+
+std::size_t WritePath::onDisconnected(const ClientConnection& c, StepContext& ctx) {
+    // No limit would account for these writes any longer.
+    if (c.writesInFlight > 0) ctx.leader.dropQueuedWrites(ctx.config.zab.self, c.session);
+    if (c.isParked) m_delayed.remove_if([&c](const auto& each) { return each.first == c.id; });
+    std::size_t orphanedBytes = 0;
+    for (const PendingRequest& request : c.queue) {
+        if (request.isWrite() && !request.isHeld && !request.done) orphanedBytes += request.bytes;
+        m_largeBytes -= largeBytesOf(request);
+    }
+    return orphanedBytes;
+}
+
+void WritePath::trackOrphans(SessionId session, std::size_t bytes, StepContext& ctx) {
+    // A few bytes are not worth a sync, because the connection itself cost as much.
+    if (bytes <= ctx.budget.slice() / 64 || !ctx.replication.peer().serving()) return;
+    m_orphanedBytes += bytes;
+    sendSync(session, {{}, std::nullopt, 0, bytes}, ctx);
+}
+
+void WritePath::stop() {
+    m_syncs.clear();
+    m_orphanedBytes = 0;
+}
+
+// --- Forwarding ----------------------------------------------------------------------------------------------------
+
+void WritePath::forwardLast(ClientConnection& c, zab::ForwardedOp&& op, std::size_t frameSize, StepContext& ctx) {
+    PendingRequest& last = c.queue.back();
+    c.hasWritten = c.hasWritten || last.isWrite();
+    last.isLargeWrite = last.isWrite() && ctx.budget.isLargeFrame(frameSize);
+    last.isHeld = !c.held.empty() || ctx.budget.exceedsReadSlice(c.readWork);
+    zab::Request request{c.session, last.frame.xid, std::move(op), c.who};
+    if (last.isHeld) return c.held.push_back(std::move(request));
+    countInFlight(c, last);
+    forward(c.id, std::move(request), ctx);
+}
+
+void WritePath::forwardHeld(ClientConnection& c, StepContext& ctx) {
+    const ConnectionId id = c.id;
+    std::list<zab::Request> released;  // A separate list, because forwarding can reenter and change the connection.
+    std::size_t work = 0;
+    for (auto it = c.queue.begin(); it != c.queue.end() && !ctx.budget.exceedsReadSlice(work); ++it) {
+        // Estimate again, because the znodes may have grown.
+        const std::size_t estimate = it->forwarded ? 0 : ReadPath::estimateWork(it->frame.request, ctx);
+        c.readWork = c.readWork - std::exchange(it->work, estimate) + estimate;
+        work += estimate;
+        if (!std::exchange(it->isHeld, false)) continue;
+        released.splice(released.end(), c.held, c.held.begin());
+        countInFlight(c, *it);
+    }
+    for (zab::Request& request : released)
+        if (ctx.connections.find(id)) forward(id, std::move(request), ctx);
+}
+
+void WritePath::forward(ConnectionId id, zab::Request&& request, StepContext& ctx) {
+    if (std::holds_alternative<zab::SyncRequest>(request.op)) m_syncs.push_back({id, request.cxid});
+    ctx.replication.submit(std::move(request), ctx);
+}
+
+void WritePath::sendSync(SessionId session, const OutstandingSync& sync, StepContext& ctx) {
+    m_syncs.push_back(sync);
+    ctx.replication.submit({session, 0, zab::SyncRequest{}, {}}, ctx);
+}
+
+void WritePath::sendBarrier(ClientConnection& c, StepContext& ctx) {
+    c.awaitsBarrier = true;
+    sendSync(c.session, {c.id, std::nullopt}, ctx);
+}
+
+void WritePath::rejectLast(ClientConnection& c, StepContext& ctx) {
+    const ConnectionId id = c.id;
+    const SessionId session = c.session;
+    PendingRequest& last = c.queue.back();
+    const bool closes = std::holds_alternative<tree::CloseSessionRequest>(last.frame.request);
+    last.done = true;
+    last.error = closes ? ErrorCode::Ok : ErrorCode::NotReadOnly;
+    last.zxid = ctx.replication.servedZxid();
+    last.reply = codec::encodeReply({last.frame.xid, last.zxid, last.error}, last.frame.opcode, {});
+    if (last.isWrite()) ++c.writesInFlight;
+    ctx.connections.pump(id, ctx);
+    if (!closes) return;
+    ctx.sessions.removeLocal(session);
+    ctx.connections.close(id, say<Phrase::SessionEnded>(), ctx);
+}
+
+// --- Results -------------------------------------------------------------------------------------------------------
+
+void WritePath::onCommitted(ConnectionId id, const tree::TxnPtr& txn, const tree::Outcome& outcome, StepContext& ctx) {
+    ClientConnection* c = ctx.connections.find(id);
+    if (!c || (c->awaitsBarrier && !QS_MUTANT(AnswersByXid))) return;
+    const auto write = std::ranges::find_if(c->queue, [](const PendingRequest& r) { return r.isWrite() && !r.done; });
+    if (write == c->queue.end() || write->frame.xid != txn->cxid) return;
+    if (outcome.code == ErrorCode::SessionMoved) return probe(*c, *write, ctx);
+    codec::ReplyBody body;
+    body.path = outcome.path;
+    body.stat = outcome.stat;
+    if (const auto* reconfig = std::get_if<tree::ReconfigTxn>(&txn->body)) body.data = reconfig->text;
+    if (const auto* multi = std::get_if<tree::MultiRequest>(&write->frame.request))
+        body.parts = resultsOf(*multi, txn, outcome);
+    write->done = true;
+    const Zxid zxid = QS_MUTANT(AnswersEarlierZxid) ? Zxid{txn->zxid.value - 1} : txn->zxid;
+    write->setReply({write->frame.xid, zxid, outcome.code}, body);
+    ctx.connections.pump(id, ctx);
+}
+
+/// Handles a SessionMoved that matches `write`. Either the session has moved away from this server, or the error
+/// belongs to a late write from the session's previous server. Sends a sync to find out. In the second case, the real
+/// outcome of `write` is delivered before the sync returns.
+void WritePath::probe(const ClientConnection& c, PendingRequest& write, StepContext& ctx) {
+    write.probe = ++m_lastProbe;
+    sendSync(c.session, {c.id, std::nullopt, write.probe}, ctx);
+}
+
+void WritePath::onSyncReply(StepContext& ctx) {
+    if (m_syncs.empty()) return;
+    const OutstandingSync sync = m_syncs.front();
+    m_syncs.pop_front();
+    m_orphanedBytes -= sync.orphanedBytes;
+    ClientConnection* c = ctx.connections.find(sync.connection);
+    if (!c) return;
+    if (sync.probe != 0) {
+        if (std::ranges::any_of(c->queue, [&](const PendingRequest& r) { return r.probe == sync.probe && !r.done; }))
+            ctx.connections.close(c->id, say<Phrase::SessionMoved>(), ctx);
+    } else if (!sync.xid) {
+        c->awaitsBarrier = false;
+    } else {
+        const auto request = std::ranges::find_if(c->queue, [&](const PendingRequest& r) {
+            return r.awaitsLeader() && !r.isWrite() && r.frame.xid == *sync.xid;
+        });
+        if (request != c->queue.end()) request->done = true;
+        ctx.connections.pump(c->id, ctx);
+    }
+}
+
+void WritePath::completeFirst(ClientConnection& c, StepContext& ctx) {
+    PendingRequest& first = c.queue.front();
+    if (first.isWrite()) --c.writesInFlight;
+    m_largeBytes -= largeBytesOf(first);
+    if (!first.reply.empty()) return;
+    // The reply to a sync is built this late because an earlier read may have yielded, and zxids must not decrease.
+    codec::ReplyBody body;
+    body.path = std::get<codec::SyncRequest>(first.frame.request).path;
+    first.setReply({first.frame.xid, ctx.replication.servedZxid(), ErrorCode::Ok}, body);
+}
+
+}  // namespace qs::node

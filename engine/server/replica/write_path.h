@@ -1,0 +1,81 @@
+// Forwards the writes and syncs of this server's clients to the leader, and matches the results to the requests. Delays
+// large writes while too many are in flight. Source: ZooKeeper 3.8.6 FollowerRequestProcessor, CommitProcessor.
+//
+// A transaction names the session and the xid, but not the server or connection of the request. A client may also
+// restart its xids on every connection. Requests are therefore matched by their order:
+// - The leader handles the requests of one server in order. The next transaction of a session thus belongs to the
+//   oldest unanswered write of its connection.
+// - An earlier connection of the session, on any server, may have left writes in flight. A resumed session therefore
+//   sends a sync, the barrier, after its REVALIDATE. Once this server owns the session, a late write from another
+//   server fails with SessionMoved. All earlier writes are delivered before the barrier returns. Until then, no
+//   transaction belongs to the new connection.
+// - A late SessionMoved can carry the xid of a newer write, so it is never used as a reply. See probe().
+// A connection whose session has moved to another server may still receive the outcome of a newer write with the same
+// xid. No client reads such a connection.
+#pragma once
+
+#include <list>
+
+#include "engine/server/replica/step_context.h"
+
+namespace qs::node {
+
+/// Returns the operation to forward to the leader, or nullopt if the server handles the request locally.
+std::optional<zab::ForwardedOp> forwardedOp(const codec::ClientFrame& frame);
+/// Returns the bytes that the operation costs in addition to its frame, including the identities sent with it.
+std::size_t forwardingCost(const zab::ForwardedOp& op, const tree::Identities& who);
+
+class WritePath {
+public:
+    /// Whether the frame is a write that must wait until fewer writes are in flight.
+    bool mustDelay(const ClientConnection& c, std::string_view payload, const WorkBudget& budget) const;
+    void delay(ConnectionId id, std::string payload) { m_delayed.emplace_back(id, std::move(payload)); }
+    bool canAdmit(const WorkBudget& budget) const { return !m_delayed.empty() && !isFull(budget); }
+    /// Handles the oldest delayed write. Requires canAdmit().
+    void admitNext(StepContext& ctx);
+
+    /// Forwards the connection's last request, or holds it back if expensive reads precede it.
+    void forwardLast(ClientConnection& c, zab::ForwardedOp&& op, std::size_t frameSize, StepContext& ctx);
+    /// Forwards the held requests that only cheap reads precede. The first request in the queue must be held.
+    void forwardHeld(ClientConnection& c, StepContext& ctx);
+    /// Rejects the connection's last request in read-only mode. Only closeSession succeeds and ends the local session.
+    static void rejectLast(ClientConnection& c, StepContext& ctx);
+    /// Prepares the connection's first request for its reply. The request must be done.
+    void completeFirst(ClientConnection& c, StepContext& ctx);
+    void sendBarrier(ClientConnection& c, StepContext& ctx);
+
+    /// Replies to the write that produced `txn`, if it came on this connection.
+    void onCommitted(ConnectionId id, const tree::TxnPtr& txn, const tree::Outcome& outcome, StepContext& ctx);
+    /// Handles the leader's reply to the oldest outstanding sync.
+    void onSyncReply(StepContext& ctx);
+
+    /// Releases the connection's writes. Returns the size of those still in flight, which are now orphans.
+    std::size_t onDisconnected(const ClientConnection& c, StepContext& ctx);
+    /// Counts orphaned writes as in flight until a sync sent after them returns.
+    void trackOrphans(SessionId session, std::size_t bytes, StepContext& ctx);
+    /// Resets the state when the peer stops serving. All connections must be closed.
+    void stop();
+
+private:
+    /// A sync sent to the leader for a client, as a barrier, as a probe, or after orphaned writes.
+    struct OutstandingSync {
+        ConnectionId connection;
+        std::optional<std::int32_t> xid;  ///< set for a client's sync
+        std::uint32_t probe = 0;          ///< matches PendingRequest::probe, or 0 if the sync is not a probe
+        std::size_t orphanedBytes = 0;
+    };
+
+    bool isFull(const WorkBudget& budget) const { return budget.isBacklog(m_largeBytes + m_orphanedBytes); }
+    void countInFlight(ClientConnection& c, const PendingRequest& request);
+    void forward(ConnectionId id, zab::Request&& request, StepContext& ctx);
+    void sendSync(SessionId session, const OutstandingSync& sync, StepContext& ctx);
+    void probe(const ClientConnection& c, PendingRequest& write, StepContext& ctx);
+
+    std::list<std::pair<ConnectionId, std::string>> m_delayed;  ///< frames of delayed writes, oldest first
+    std::list<OutstandingSync> m_syncs;                         ///< oldest first
+    std::uint32_t m_lastProbe = 0;
+    std::size_t m_largeBytes = 0;     ///< Invariant: the size of the large writes that are queued and not held
+    std::size_t m_orphanedBytes = 0;  ///< Invariant: the sum of OutstandingSync::orphanedBytes
+};
+
+}  // namespace qs::node
