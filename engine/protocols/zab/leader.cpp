@@ -23,11 +23,39 @@ constexpr std::size_t MostPieces = 16;
 /// within a tick.
 constexpr int HalfTicksVotedOut = 2;
 
-}  // namespace
-
-void Leader::announce(const Core& core, Phase phase, Effects& out) const {
-    emitEvent(out, trace::RoleChanged{Role::Leading, phase, core.config.self, m_epoch, core.history().lastZxid()});
+/// Whether the learner belongs to the ensemble. With reconfiguration enabled other servers may follow too, but their
+/// accepted epochs do not count.
+bool isMember(const Core& core, NodeId learner) {
+    return !core.mayChange() || core.voters().unite(core.membership().observers).contains(learner);
 }
+
+/// Whether the learner counts in a quorum. It does if it follows, or if it still observes but is a voter in the
+/// proposed configuration.
+bool counts(const Core& core, NodeId learner, bool observer) {
+    return !observer || (core.voters().contains(learner) && !core.membership().voters.contains(learner));
+}
+
+bool staysIn(const Core& core, const Ensemble& ensemble) {
+    const NodeId self = core.config.self;
+    if (!ensemble.membership.voters.contains(self)) return false;
+    const auto& now = core.ensemble()->list.servers;
+    return !now.contains(self) || now.at(self).quorum == ensemble.list.servers.at(self).quorum;
+}
+
+/// Returns the leader under the new configuration. If this node must step down, that is another voter that has logged
+/// the reconfiguration, provided that there is one.
+NodeId designated(const Core& core, const Ensemble& ensemble, const NodeSet& acks) {
+    if (staysIn(core, ensemble)) return core.config.self;
+    NodeSet others = acks.intersect(ensemble.membership.voters);
+    others.erase(core.config.self);
+    return others.empty() ? core.config.self : others.nodes().front();
+}
+
+void announce(const Core& core, Phase phase, Epoch epoch, Effects& out) {
+    emitEvent(out, trace::RoleChanged{Role::Leading, phase, core.config.self, epoch, core.history().lastZxid()});
+}
+
+}  // namespace
 
 void Leader::start(Core& core, Effects& out) {
     m_before = core.endInEnsemble();
@@ -35,7 +63,7 @@ void Leader::start(Core& core, Effects& out) {
     m_id = core.id();
     m_infos.insert(core.config.self);
     m_epoch = core.acceptedEpoch();
-    announce(core, Phase::Discovery, out);
+    announce(core, Phase::Discovery, m_epoch, out);
     out.push_back(SetTimer{TimerKind::Init, core.config.initTimeout()});
     decideEpoch(core, out);
 }
@@ -83,19 +111,14 @@ void Leader::onPacket(Core& core, NodeId from, std::uint32_t connection, const Q
         return;
     }
     it->second.lastHeard = now;
+    const auto passUp = [&](const auto& m) { out.push_back(PacketForReplica{from, m}); };
     std::visit(overload{
                    [&](const LearnerInfo& m) { onLearnerInfo(core, from, m, out); },
                    [&](const AckEpoch& m) { onAckEpoch(core, from, m, out); },
                    [&](const Ack& m) { onAck(core, from, m.zxid, now, out); },
-                   [&](const Request& m) {
-                       out.push_back(PacketForReplica{from, m});
-                   },
-                   [&](const Ping& m) {
-                       out.push_back(PacketForReplica{from, m});
-                   },
-                   [&](const Revalidate& m) {
-                       out.push_back(PacketForReplica{from, m});
-                   },
+                   [&](const Request& m) { passUp(m); },
+                   [&](const Ping& m) { passUp(m); },
+                   [&](const Revalidate& m) { passUp(m); },
                    // inTurn() refuses these.
                    [](const LeaderInfo&) {},
                    [](const Diff&) {},
@@ -110,18 +133,6 @@ void Leader::onPacket(Core& core, NodeId from, std::uint32_t connection, const Q
                    [](const Sync&) {},
                },
                packet);
-}
-
-/// Whether the learner belongs to the ensemble. With reconfiguration enabled other servers may follow too, but their
-/// accepted epochs do not count.
-bool Leader::isMember(const Core& core, NodeId learner) {
-    return !core.mayChange() || core.voters().unite(core.membership().observers).contains(learner);
-}
-
-/// Whether the learner counts in a quorum. It does if it follows, or if it still observes but is a voter in the
-/// proposed configuration.
-bool Leader::counts(const Core& core, NodeId learner, bool observer) {
-    return !observer || (core.voters().contains(learner) && !core.membership().voters.contains(learner));
 }
 
 /// Whether a learner may send `packet` at its present stage. Packets that only a leader sends are never in turn.
@@ -254,6 +265,58 @@ void Leader::onAckEpoch(Core& core, NodeId from, const AckEpoch& m, Effects& out
     decideAckEpochs(core, out);
 }
 
+/// Whether voters of only the proposed configuration may have committed more than this leader has. That is possible if
+/// the configuration took effect before all servers crashed. One of those voters must then lead, so this leader fails
+/// as soon as enough servers are connected to elect that voter.
+bool Leader::yieldsToNextEnsemble(const Core& core) {
+    const EnsemblePtr& next = core.proposedEnsemble();
+    if (!next) return false;
+    NodeSet know = core.voters().without(m_epochAcks);  // voters that may have logged `next`
+    NodeSet ahead = know;                               // voters that may have logged more than this leader
+    NodeSet here;                                       // the connected voters in `know`
+    const std::pair<const NodeId, HistoryEnd>* best = nullptr;
+    for (const auto& each : m_ends) {
+        const auto& [node, end] = each;
+        if (std::max(end.lastZxid, Zxid::of(end.currentEpoch, 0)).value >= next->version()) here.insert(node);
+        if (end <= m_before || !next->membership.voters.contains(node)) continue;
+        ahead.insert(node);
+        if (!best || end > best->second) best = &each;
+    }
+    here.insert(core.config.self);
+    know = know.unite(here);
+    if (!best || !core.isQuorumInForce(know) || !next->membership.isQuorum(ahead)) return false;
+    if (core.isQuorum(here)) {
+        m_failure = say<Phrase::NextVoterIsAhead>();
+        m_successor = Vote{best->first, best->second.lastZxid, best->second.currentEpoch};
+    }
+    return true;
+}
+
+// --- Ensemble id ---------------------------------------------------------------------------------------------------
+
+/// Chooses the ensemble id for this epoch. Chooses none if too few voters have reported theirs, because a quorum may
+/// have agreed on an id that this leader has not seen.
+void Leader::proposeId(Core& core, Effects& out) {
+    m_idTellers.insert(core.config.self);
+    if (!m_id.agreed) {
+        const bool isFree = core.idToTell() && core.isQuorum(m_idTellers);
+        const std::uint64_t value = m_id.value != 0 ? m_id.value : core.config.newEnsembleId;
+        m_id = isFree ? EnsembleId{value, m_epoch, false} : EnsembleId{};
+    }
+    core.saveId(m_id, out);
+}
+
+/// Marks the id as agreed once a quorum has persisted it. Without Apache servers in the ensemble, that happens when the
+/// epoch is established. The leader then saves the id before its first transaction, and a follower before its first
+/// ACK. A quorum therefore knows the agreed id before any write is acknowledged.
+void Leader::considerId(Core& core, Effects& out) {
+    if (m_id.agreed || m_id.value == 0) return;
+    if (core.isDurable(m_currentPersist)) m_idHolders.insert(core.config.self);
+    if (!core.isQuorum(m_idHolders)) return;
+    m_id.agreed = true;
+    core.saveId(m_id, out);
+}
+
 // --- Synchronisation -----------------------------------------------------------------------------------------------
 
 void Leader::decideAckEpochs(Core& core, Effects& out) {
@@ -265,7 +328,7 @@ void Leader::decideAckEpochs(Core& core, Effects& out) {
     core.fastForward(m_initialEnd, QS_MUTANT(VainHistoryStays), out);
     proposeId(core, out);
     m_currentPersist = core.saveCurrentEpoch(m_epoch, out);
-    announce(core, Phase::Synchronization, out);
+    announce(core, Phase::Synchronization, m_epoch, out);
     for (auto& [node, learner] : m_learners) {
         if (learner.stage == LearnerStage::EpochAcked) synchronise(core, node, learner, out);
     }
@@ -289,22 +352,20 @@ void Leader::synchronise(Core& core, NodeId to, LearnerState& learner, Effects& 
         case trace::SyncMode::Trunc:
             sendTo(to, learner, Trunc{plan.zxid, id}, out);
             break;
-        case trace::SyncMode::Snap:
-            sendSnapshot(core.snapshotNow(), to, learner, out);
+        case trace::SyncMode::Snap: {
+            const SnapshotPtr snapshot = core.snapshotNow();
+            const std::size_t full = snapshot->tree.size() / ZnodesPerPiece;
+            const auto pieces = static_cast<std::uint32_t>(std::clamp(full + 1, LeastPieces, MostPieces));
+            sendTo(to, learner, Snap{snapshot, pieces, id}, out);
+            for (std::uint32_t piece = 1; piece <= pieces; ++piece)
+                sendTo(to, learner, SnapData{snapshot->zxid(), piece}, out);
             break;
+        }
     }
     replay(core, to, learner, plan, out);
     // A configuration that was proposed in this epoch comes into force by its own COMMIT, not by NEWLEADER.
     const EnsemblePtr announced = m_stage == Stage::Broadcast ? core.ensemble() : core.latestEnsemble();
     sendTo(to, learner, NewLeader{m_epoch, announced}, out, m_currentPersist);
-}
-
-void Leader::sendSnapshot(const SnapshotPtr& snapshot, NodeId to, const LearnerState& learner, Effects& out) const {
-    const std::size_t full = snapshot->tree.size() / ZnodesPerPiece;
-    const auto pieces = static_cast<std::uint32_t>(std::clamp<std::size_t>(full + 1, LeastPieces, MostPieces));
-    sendTo(to, learner, Snap{snapshot, pieces, learner.id ? m_id : EnsembleId{}}, out);
-    for (std::uint32_t piece = 1; piece <= pieces; ++piece)
-        sendTo(to, learner, SnapData{snapshot->zxid(), piece}, out);
 }
 
 void Leader::replay(const Core& core, NodeId to, const LearnerState& learner, const SyncPlan& plan,
@@ -328,15 +389,11 @@ void Leader::onNewLeaderAck(Core& core, NodeId from, VirtualTime now, Effects& o
     if (isVoter && learner.id && (!learner.id->agreed || learner.id->value == m_id.value)) m_idHolders.insert(from);
     if (m_stage == Stage::Broadcast) {
         considerId(core, out);
-        sendUpToDate(from, learner, out);
+        sendTo(from, learner, UpToDate{learner.id && m_id.agreed}, out);
         return;
     }
     if (isVoter) m_newLeaderAcks.insert(from);
     establish(core, now, out);
-}
-
-void Leader::sendUpToDate(NodeId to, const LearnerState& learner, Effects& out) const {
-    sendTo(to, learner, UpToDate{learner.id && m_id.agreed}, out);
 }
 
 void Leader::establish(Core& core, VirtualTime now, Effects& out) {
@@ -350,11 +407,11 @@ void Leader::establish(Core& core, VirtualTime now, Effects& out) {
     out.push_back(CancelTimer{TimerKind::Init});
     core.fit.serves();
     emitEvent(out, trace::EpochEstablished{m_epoch, {}, m_newLeaderAcks.bits()}, core.history().last());
-    announce(core, Phase::Broadcast, out);
+    announce(core, Phase::Broadcast, m_epoch, out);
     emitEvent(out, trace::ServingStarted{m_epoch, {}, core.appliedZxid(), core.tree().digest()}, core.applied());
     for (auto& [node, learner] : m_learners) {
         learner.lastHeard = now;
-        if (learner.stage == LearnerStage::Synced) sendUpToDate(node, learner, out);
+        if (learner.stage == LearnerStage::Synced) sendTo(node, learner, UpToDate{learner.id && m_id.agreed}, out);
     }
     out.push_back(ServiceUp{true});
     out.push_back(SetTimer{TimerKind::LeaderTick, VirtualTime{core.config.tick.us / 2}});
@@ -443,30 +500,26 @@ void Leader::commitReady(Core& core, Effects& out) {
         const bool enough =
             core.isQuorumFor(m_outstanding.front().txn->zxid, acks) || (QS_MUTANT(CommitOnFirstAck) && !acks.empty());
         if (!enough) return;
-        commitHead(core, out);
-    }
-}
-
-void Leader::commitHead(Core& core, Effects& out) {
-    const Outstanding head = std::move(m_outstanding.front());
-    m_outstanding.pop_front();
-    const Zxid zxid = head.txn->zxid;
-    m_committed = zxid;
-    const bool wrong = QS_MUTANT(CommitCarriesWrongZxid) && !m_outstanding.empty();
-    const EnsemblePtr ensemble = core.mayChange() ? core.ensembleAt(zxid) : nullptr;
-    const NodeId leader = ensemble ? designated(core, *ensemble, head.acks) : NodeId{};
-    const Commit commit{wrong ? m_outstanding.back().txn->zxid : zxid, leader};
-    emitEvent(out, trace::Committed{{}, zxid, head.acks.bits()}, head.txn);
-    for (const auto& [node, learner] : m_learners) {
-        if (learner.stage < LearnerStage::Syncing) continue;
-        if (learner.observer) {
-            sendTo(node, learner, Inform{head.txn, leader}, out);
-        } else {
-            sendTo(node, learner, commit, out);
+        const Outstanding head = std::move(m_outstanding.front());
+        m_outstanding.pop_front();
+        const Zxid zxid = head.txn->zxid;
+        m_committed = zxid;
+        const bool wrong = QS_MUTANT(CommitCarriesWrongZxid) && !m_outstanding.empty();
+        const EnsemblePtr ensemble = core.mayChange() ? core.ensembleAt(zxid) : nullptr;
+        const NodeId leader = ensemble ? designated(core, *ensemble, head.acks) : NodeId{};
+        const Commit commit{wrong ? m_outstanding.back().txn->zxid : zxid, leader};
+        emitEvent(out, trace::Committed{{}, zxid, head.acks.bits()}, head.txn);
+        for (const auto& [node, learner] : m_learners) {
+            if (learner.stage < LearnerStage::Syncing) continue;
+            if (learner.observer) {
+                sendTo(node, learner, Inform{head.txn, leader}, out);
+            } else {
+                sendTo(node, learner, commit, out);
+            }
         }
+        core.deliver(head.txn, out);
+        become(core, ensemble, leader, out);
     }
-    core.deliver(head.txn, out);
-    become(core, ensemble, leader, out);
 }
 
 // --- Time ----------------------------------------------------------------------------------------------------------

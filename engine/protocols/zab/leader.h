@@ -70,8 +70,6 @@ private:
         VirtualTime proposedAt;
     };
 
-    static bool isMember(const Core& core, NodeId learner);
-    static bool counts(const Core& core, NodeId learner, bool observer);
     bool inTurn(const LearnerState& learner, const QuorumPacket& packet) const;
     void onLearnerInfo(Core& core, NodeId from, const LearnerInfo& m, Effects& out);
     void decideEpoch(Core& core, Effects& out);
@@ -81,23 +79,17 @@ private:
     bool yieldsToNextEnsemble(const Core& core);
     void synchronise(Core& core, NodeId to, LearnerState& learner, Effects& out);
     void replay(const Core& core, NodeId to, const LearnerState& learner, const SyncPlan& plan, Effects& out) const;
-    void sendSnapshot(const SnapshotPtr& snapshot, NodeId to, const LearnerState& learner, Effects& out) const;
     void onAck(Core& core, NodeId from, Zxid zxid, VirtualTime now, Effects& out);
     void onNewLeaderAck(Core& core, NodeId from, VirtualTime now, Effects& out);
     void proposeId(Core& core, Effects& out);
     void considerId(Core& core, Effects& out);
-    void sendUpToDate(NodeId to, const LearnerState& learner, Effects& out) const;
     void establish(Core& core, VirtualTime now, Effects& out);
     void commitReady(Core& core, Effects& out);
-    void commitHead(Core& core, Effects& out);
     void become(Core& core, const EnsemblePtr& ensemble, NodeId next, Effects& out);
-    static bool staysIn(const Core& core, const Ensemble& ensemble);
-    static NodeId designated(const Core& core, const Ensemble& ensemble, const NodeSet& acks);
     void tick(Core& core, VirtualTime now, Effects& out);
     void dropSilentLearners(Core& core, VirtualTime now, Effects& out);
     void sendTo(NodeId to, const LearnerState& learner, QuorumPacket packet, Effects& out,
                 std::uint64_t afterPersist = 0) const;
-    void announce(const Core& core, trace::Phase phase, Effects& out) const;
 
     Stage m_stage = Stage::CollectInfos;
     std::map<NodeId, LearnerState> m_learners;
