@@ -74,6 +74,10 @@ private:
         codec::ReplyBody body = {};
         std::optional<Stamp> spreads = {};  ///< a write that other servers must have, too: see m_spreading
         std::uint64_t question = 0;         ///< the question of a read to other servers; 0: it has asked none
+
+        std::pair<std::string, Stamp> spreadingKey() const {
+            return {std::string(codec::pathOf(frame.request)), *spreads};
+        }
     };
     struct Connection {
         codec::FrameReader frames;
@@ -98,7 +102,7 @@ private:
         std::uint64_t persist = 0;  ///< the versions that came as answers are durable with this persist
     };
 
-    // store.cpp: versions, and the other servers
+    // Storage and replication
     std::uint64_t save(DurableOp op, Effects& out);
     void onPersisted(std::uint64_t id, Effects& out);
     /// Takes a write of a client that has read so much. Returns the persist that makes it durable.
@@ -122,14 +126,9 @@ private:
     void send(NodeId to, Message message, Effects& out, std::uint64_t after = 0) const {
         out.push_back(Send{to, 0, after, std::move(message)});
     }
-    static void emitEvent(Effects& out, trace::Event event, Text text = {}) {
-        out.push_back(Emit{{event, nullptr, std::move(text)}});
-    }
 
-    // store_clients.cpp: connections, sessions and requests
-    void onOpened(const ClientOpened& m, Effects& out);
+    // Connections, sessions and requests
     void onBytes(ConnectionId id, const std::string& bytes, Effects& out);
-    bool onFrame(ConnectionId id, const std::string& payload, Effects& out);
     void openSession(ConnectionId id, const std::string& payload, Effects& out);
     void enqueue(ConnectionId id, codec::ClientFrame frame, Effects& out);
     void write(Waiting& request, const Connection& from, Effects& out);
@@ -137,9 +136,6 @@ private:
     void noteRead(Connection& by, const Waiting& request);
     void pump(ConnectionId id, Effects& out);
     void answer(ConnectionId id, Waiting request, Effects& out);
-    static std::pair<std::string, Stamp> spreadingOf(const Waiting& write) {
-        return {std::string(codec::pathOf(write.frame.request)), *write.spreads};
-    }
     bool isBackedByOthers(ConnectionId id, Waiting& request, Effects& out);
     void ask(std::uint64_t number, Effects& out);
     void onAnswer(NodeId from, std::uint64_t question, Effects& out);
