@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <charconv>
-#include <utility>
 
 #include "engine/zookeeper/tree/tree.h"
 
@@ -30,7 +29,8 @@ void readField(std::string_view field, QuotaNumbers& out) {
     if (name == "byteHardLimit") out.byteHardLimit = value;
 }
 
-/// The path whose quota the znode at `path` tells about, if it has this name below /zookeeper/quota.
+}  // namespace
+
 std::optional<std::string> quotaRootOf(std::string_view path, std::string_view name) {
     if (!path.starts_with(QuotaRoot) || !path.ends_with(name)) return std::nullopt;
     path.remove_prefix(QuotaRoot.size());
@@ -38,8 +38,6 @@ std::optional<std::string> quotaRootOf(std::string_view path, std::string_view n
     if (!path.empty() && path.front() != '/') return std::nullopt;  // beside /zookeeper/quota, not below it
     return path.empty() ? "/" : std::string(path);
 }
-
-}  // namespace
 
 bool isTooDeepQuota(std::string_view path) {
     const auto root = quotaRootOf(path, LimitsName);
@@ -70,78 +68,6 @@ std::string limitsPath(std::string_view path) {
 
 std::string statsPath(std::string_view path) {
     return quotaNode(path, StatsName);
-}
-
-// --- Quotas of a tree ----------------------------------------------------------------------------------------------
-
-std::string Tree::quotaAbove(std::string_view path) const {
-    if (m_quotas.empty()) return {};
-    for (path = pathUpTo(path, m_quotaLevels);; path = parentPath(path)) {
-        if (m_quotas.find(path)) return std::string(path);
-        if (path == "/") return {};
-    }
-}
-
-QuotaNumbers Tree::quotaLimits(std::string_view path) const {
-    const Znode* node = find(limitsPath(path));
-    return node && node->data ? parseQuota(*node->data) : QuotaNumbers{};
-}
-
-QuotaNumbers Tree::quotaUsage(std::string_view path) const {
-    const Znode* node = find(statsPath(path));
-    return node && node->data ? parseQuota(*node->data) : QuotaNumbers{};
-}
-
-/// Adds to the usage of the nearest quota from `path` upwards. This is no transaction: version and mzxid of the stats
-/// znode do not change.
-void Tree::countForQuota(std::string_view path, std::int64_t znodes, std::int64_t bytes) {
-    if (path.starts_with("/zookeeper/")) return;
-    const std::string root = quotaAbove(path);
-    if (root.empty()) return;
-    const QuotaNumbers now = quotaUsage(root);
-    change(statsPath(root), [&](Znode& n) { n.data = Data(formatQuota(now.count + znodes, now.bytes + bytes)); });
-}
-
-/// Notes which path has a quota after a limits znode was created or deleted: the path has one while that znode exists.
-void Tree::learnQuota(std::string_view path) {
-    const auto root = quotaRootOf(path, LimitsName);
-    if (root && find(path)) {
-        m_quotas.insertOrAssign(*root, true);
-        m_quotaLevels = std::max(m_quotaLevels, levelsOf(*root));
-    } else if (root) {
-        m_quotas.erase(*root);
-    }
-}
-
-/// Gives the new stats znodes of a transaction the usage as counted in the tree. Returns whether all have it.
-bool Tree::countUsages(Progress& progress) {
-    constexpr std::size_t InChange = 2048;  // bytes of paths that take as long as a change
-    constexpr std::size_t Each = 64;        // bytes that each znode counts besides its path
-    std::size_t bytesLeft = std::min(progress.changesLeft, SIZE_MAX / InChange) * InChange;
-    auto& [stats, next, znodes, bytes] = progress.usage;
-    for (; !stats.empty(); stats.erase(stats.begin())) {
-        const auto root = quotaRootOf(*stats.begin(), StatsName);
-        const auto* top = root && !m_isTrial && find(*stats.begin()) ? find(*root) : nullptr;
-        if (!top) continue;
-        next =
-            forEachBelow(*root, next, [&bytesLeft, &usage = progress.usage](std::string_view path, const auto& node) {
-                if (bytesLeft == 0) return false;
-                bytesLeft -= std::min(bytesLeft, Each + path.size());
-                ++usage.znodes;
-                usage.bytes += node.data.length();
-                return true;
-            });
-        if (!next.empty()) return false;
-        const Data usage(formatQuota(1 + std::exchange(znodes, 0), top->data.length() + std::exchange(bytes, 0)));
-        change(*stats.begin(), [&usage](auto& n) { n.data = usage; });
-    }
-    return true;
-}
-
-Tree Tree::forTrial() const {
-    Tree out = *this;
-    out.m_isTrial = true;
-    return out;
 }
 
 }  // namespace qs::tree

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -29,6 +30,9 @@ inline constexpr std::string_view LimitsName = "/zookeeper_limits";
 inline constexpr std::string_view StatsName = "/zookeeper_stats";
 std::string limitsPath(std::string_view path);
 std::string statsPath(std::string_view path);
+/// Returns the root of the subtree that a limits or stats znode describes. `name` is LimitsName or StatsName. Returns
+/// nullopt if `path` is not such a znode.
+std::optional<std::string> quotaRootOf(std::string_view path, std::string_view name);
 /// Whether the path is that of a stats znode.
 inline bool isQuotaStats(std::string_view path) {
     return path.starts_with(QuotaRoot) && path.ends_with(StatsName);

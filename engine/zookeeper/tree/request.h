@@ -106,7 +106,7 @@ struct Rules {
 /// delete. `tree` is the committed tree plus all outstanding transactions. A refused write becomes an ErrorTxn, a
 /// refused multi a MultiTxn with ErrorTxns. A write to a znode by a session that `tree` does not know is refused with
 /// SessionExpired. A ReconfigRequest is always refused with ReconfigDisabled: if reconfiguration is enabled,
-/// Replica::prepareReconfig() handles it instead.
+/// node::prepareReconfig() handles it instead.
 TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& request, const Rules& rules = {});
 
 /// Does the same as prepare() for a multi, in several calls.

@@ -8,6 +8,7 @@
 #include <cstring>
 #include <set>
 #include <span>
+#include <utility>
 
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
@@ -127,20 +128,14 @@ std::int64_t Tree::sizeOf(std::string_view path, const Znode& node) {
     return static_cast<std::int64_t>(path.size() + node.data.size());
 }
 
-void Tree::countIn(std::string_view path, const Znode& node) {
+void Tree::account(std::string_view path, const Znode& node, int sign) {
     if (m_isTrial) return;
-    m_digest += digestOf(path, node);
-    m_dataSize += sizeOf(path, node);
-}
-
-void Tree::countOut(std::string_view path, const Znode& node) {
-    if (m_isTrial) return;
-    m_digest -= digestOf(path, node);
-    m_dataSize -= sizeOf(path, node);
+    m_digest += static_cast<std::uint64_t>(sign) * digestOf(path, node);
+    m_dataSize += sign * sizeOf(path, node);
 }
 
 void Tree::put(std::string_view path, Znode node) {
-    countIn(path, node);
+    account(path, node, +1);
     m_nodes.insertNew(path, std::move(node));
 }
 
@@ -311,17 +306,6 @@ Outcome Tree::Application::finish(Tree& tree) && {
     return std::move(m_outcome);
 }
 
-void Tree::applyPart(const Txn& txn, const TxnPart& part, Outcome& out) {
-    std::visit(overload{
-                   [&](const CreateTxn& b) { create(txn, b, out); },
-                   [&](const DeleteTxn& b) { remove(txn, b.path, out); },
-                   [&](const SetDataTxn& b) { setData(txn, b, out); },
-                   [](const CheckTxn&) {},
-                   [](const ErrorTxn&) {},
-               },
-               part);
-}
-
 // --- Indexes -------------------------------------------------------------------------------------------------------
 
 void Tree::index(std::string_view path, const Znode& node) {
@@ -407,7 +391,7 @@ void Tree::remove(const Txn& txn, const std::string& path, Outcome& out) {
     const std::int64_t bytes = existed ? node->data.length() : 0;
     if (existed) {
         unindex(path, *node);
-        countOut(path, *node);
+        account(path, *node, -1);
         m_nodes.erasePresent(path);
     }
     change(parentPath(path), [&](Znode& n) {
@@ -469,7 +453,14 @@ bool Tree::multi(const Txn& txn, const MultiTxn& body, Progress& progress, Outco
         if (const auto* error = std::get_if<ErrorTxn>(&part)) one.code = error->code;
         if (progress.failed && !QS_MUTANT(MultiHalfApplied)) continue;
         std::swap(one.changes, out.changes);  // the part appends to the changes of all
-        applyPart(txn, part, one);
+        std::visit(overload{
+                       [&](const CreateTxn& b) { create(txn, b, one); },
+                       [&](const DeleteTxn& b) { remove(txn, b.path, one); },
+                       [&](const SetDataTxn& b) { setData(txn, b, one); },
+                       [](const CheckTxn&) {},
+                       [](const ErrorTxn&) {},
+                   },
+                   part);
         std::swap(one.changes, out.changes);
         if (std::holds_alternative<CreateTxn>(part) && isQuotaStats(path)) progress.usage.stats.insert(path);
     }
@@ -495,6 +486,78 @@ bool Tree::closeSession(const Txn& txn, const CloseSessionTxn& body, Progress& p
         removeOne(next.front());
     }
     return true;
+}
+
+// --- Quotas of a tree ----------------------------------------------------------------------------------------------
+
+std::string Tree::quotaAbove(std::string_view path) const {
+    if (m_quotas.empty()) return {};
+    for (path = pathUpTo(path, m_quotaLevels);; path = parentPath(path)) {
+        if (m_quotas.find(path)) return std::string(path);
+        if (path == "/") return {};
+    }
+}
+
+QuotaNumbers Tree::quotaLimits(std::string_view path) const {
+    const Znode* node = find(limitsPath(path));
+    return node && node->data ? parseQuota(*node->data) : QuotaNumbers{};
+}
+
+QuotaNumbers Tree::quotaUsage(std::string_view path) const {
+    const Znode* node = find(statsPath(path));
+    return node && node->data ? parseQuota(*node->data) : QuotaNumbers{};
+}
+
+/// Adds to the usage of the nearest quota at or above `path`. This is not a transaction, so the version and mzxid of
+/// the stats znode do not change.
+void Tree::countForQuota(std::string_view path, std::int64_t znodes, std::int64_t bytes) {
+    if (path.starts_with("/zookeeper/")) return;
+    const std::string root = quotaAbove(path);
+    if (root.empty()) return;
+    const QuotaNumbers now = quotaUsage(root);
+    change(statsPath(root), [&](Znode& n) { n.data = Data(formatQuota(now.count + znodes, now.bytes + bytes)); });
+}
+
+/// Updates m_quotas after `path` was created or deleted. A subtree has a quota while its limits znode exists.
+void Tree::learnQuota(std::string_view path) {
+    const auto root = quotaRootOf(path, LimitsName);
+    if (root && find(path)) {
+        m_quotas.insertOrAssign(*root, true);
+        m_quotaLevels = std::max(m_quotaLevels, levelsOf(*root));
+    } else if (root) {
+        m_quotas.erase(*root);
+    }
+}
+
+/// Computes the usage for the stats znodes that a transaction has created. Returns true when all are done.
+bool Tree::countUsages(Progress& progress) {
+    constexpr std::size_t InChange = 2048;  // bytes of paths that take as long as a change
+    constexpr std::size_t Each = 64;        // bytes that each znode counts besides its path
+    std::size_t bytesLeft = std::min(progress.changesLeft, SIZE_MAX / InChange) * InChange;
+    auto& [stats, next, znodes, bytes] = progress.usage;
+    for (; !stats.empty(); stats.erase(stats.begin())) {
+        const auto root = quotaRootOf(*stats.begin(), StatsName);
+        const auto* top = root && !m_isTrial && find(*stats.begin()) ? find(*root) : nullptr;
+        if (!top) continue;
+        next =
+            forEachBelow(*root, next, [&bytesLeft, &usage = progress.usage](std::string_view path, const auto& node) {
+                if (bytesLeft == 0) return false;
+                bytesLeft -= std::min(bytesLeft, Each + path.size());
+                ++usage.znodes;
+                usage.bytes += node.data.length();
+                return true;
+            });
+        if (!next.empty()) return false;
+        const Data usage(formatQuota(1 + std::exchange(znodes, 0), top->data.length() + std::exchange(bytes, 0)));
+        change(*stats.begin(), [&usage](auto& n) { n.data = usage; });
+    }
+    return true;
+}
+
+Tree Tree::forTrial() const {
+    Tree out = *this;
+    out.m_isTrial = true;
+    return out;
 }
 
 }  // namespace qs::tree

@@ -228,7 +228,6 @@ private:
     };
     /// This function, multi(), closeSession() and countUsages() return whether they have come to the end.
     bool apply(const Txn& txn, Progress& progress, Outcome& out);
-    void applyPart(const Txn& txn, const TxnPart& part, Outcome& out);
     /// Share of a znode in approximateDataSize().
     static std::int64_t sizeOf(std::string_view path, const Znode& node);
     /// Adds a znode. Requires: there is none at `path`.
@@ -248,14 +247,13 @@ private:
     bool change(std::string_view path, F&& f) {
         Znode* node = m_nodes.findForWrite(path);
         if (!node) return false;
-        countOut(path, *node);
+        account(path, *node, -1);
         f(*node);
-        countIn(path, *node);
+        account(path, *node, +1);
         return true;
     }
-    /// Adds the znode to digest and data size, or takes it out of them.
-    void countIn(std::string_view path, const Znode& node);
-    void countOut(std::string_view path, const Znode& node);
+    /// Adds the znode to the digest and data size if `sign` is +1, or subtracts it if `sign` is -1.
+    void account(std::string_view path, const Znode& node, int sign);
     void create(const Txn& txn, const CreateTxn& body, Outcome& out);
     void remove(const Txn& txn, const std::string& path, Outcome& out);
     void setData(const Txn& txn, const SetDataTxn& body, Outcome& out);
