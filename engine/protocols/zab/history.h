@@ -14,7 +14,6 @@ public:
     History(SnapshotPtr base, PersistentVector<tree::TxnPtr> log) : m_base(std::move(base)), m_log(std::move(log)) {}
 
     const Snapshot& base() const { return *m_base; }
-    const SnapshotPtr& baseSnapshot() const { return m_base; }
     const PersistentVector<tree::TxnPtr>& log() const { return m_log; }
     /// Last transaction, null when there is none.
     const tree::TxnPtr& last() const { return m_log.empty() ? m_base->last : m_log.back(); }
