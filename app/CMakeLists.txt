@@ -1,5 +1,5 @@
 # The desktop application. app/README.md describes the modules.
-find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Network Charts LinguistTools)
+find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Network Svg Charts LinguistTools)
 qt_standard_project_setup()
 add_compile_definitions(QT_NO_CAST_FROM_ASCII QT_NO_FOREACH)
 # The application spends its time in Qt and in the engine. -O1 compiles much faster than -O2.
@@ -89,6 +89,10 @@ target_link_libraries(quorumscope PRIVATE app_shell)
 qs_use_precompiled(quorumscope qt_widgets)
 qt_add_resources(quorumscope resources PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
                  FILES ${CMAKE_SOURCE_DIR}/resources/quorumscope.svg)
+
+target_link_libraries(app_ui_style PRIVATE Qt6::Svg)
+file(GLOB icons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/icons/*.svg)
+qt_add_resources(app_ui_style icons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${icons})
 
 file(GLOB guide CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/guide/*/*.md)
 qt_add_resources(app_shell guide PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${guide})
