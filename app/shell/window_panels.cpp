@@ -17,7 +17,7 @@
 #include "app/views/history/txn_log/ballot_grid.h"
 #include "app/views/history/txn_log/log_grid.h"
 #include "app/views/invariants/lamps_panel.h"
-#include "app/views/messages/inbox_panel.h"
+#include "app/views/messages/node_inbox.h"
 #include "app/views/messages/paxos_inbox.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/explore/challenge_box.h"
@@ -97,9 +97,7 @@ QList<Panel> MainWindow::makePanels() {
             if (m_facts.challenge.isShown) inbox->hideByHand();
             return inbox;
         }
-        auto* panel = new InboxPanel(index, state, m_sink, m_live);
-        connect(&m_live, &LiveFacts::refreshAsked, panel, &InboxPanel::refreshNow);
-        return panel;
+        return new NodeInbox(index, state, m_sink, m_live);
     };
     const auto makeCharts = [this, &index, &state] {
         auto* panel = dressed(new ChartsPanel(index, state), m_live);

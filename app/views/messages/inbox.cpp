@@ -9,6 +9,7 @@
 #include "app/model/state/role_timers.h"
 #include "app/model/store/text.h"
 #include "app/model/store/txn_words.h"
+#include "app/model/text/paxos_words.h"
 
 namespace qs::app {
 
@@ -264,6 +265,11 @@ QString inboxWords(const InboxItem& item, const TraceIndex& index) {
     if (m.zxid() != Zxid{}) out += u' ' + QString::fromStdString(toString(m.zxid()));
     if (m.txn()) out += u' ' + TxnWords::describe(index.tables().txn(m.txn())->body);
     return out;
+}
+
+QString inboxRoute(const InboxItem& item, const TraceIndex& index) {
+    const QString node = spokenName(item.node, index.tables());
+    return item.isTimer() ? node : Inbox::tr("%1 to %2", "a message").arg(spokenName(item.from, index.tables()), node);
 }
 
 QString inboxState(const InboxItem& item, VirtualTime now) {

@@ -34,8 +34,6 @@ struct InboxItem {
     State state = State::OnItsWay;
     VirtualTime due;  ///< time of arrival for OnItsWay, After and AtFrozen; for a timer, the time at which it runs out
     bool isTimer() const { return sent == 0; }
-    /// Whether this item and `o` are the same message or timer, whatever their states.
-    bool sameAs(const InboxItem& o) const { return node == o.node && sent == o.sent && timer == o.timer; }
 };
 
 /// Messages to `node` in the order of sending, then its timers. Messages of kinds that the view hides are left out
@@ -59,6 +57,8 @@ Offer permitted(const Offer& offer, const TraceIndex& index, const CommandSink& 
 
 /// The item in words, like "PROPOSAL 1:5 create /a", "vote for 3, round 2" or "timer syncLimit".
 QString inboxWords(const InboxItem& item, const TraceIndex& index);
+/// Returns the sender and receiver of a message, such as "P2 to A2", or the node of a timer.
+QString inboxRoute(const InboxItem& item, const TraceIndex& index);
 /// The state of the item in words, like "on its way, 0.006 s left".
 QString inboxState(const InboxItem& item, VirtualTime now);
 

@@ -6,163 +6,119 @@
 
 namespace qs::app {
 
-using namespace Qt::StringLiterals;
-
-namespace {
-
-bool isHeartbeat(const InboxItem& item) {
-    return !item.isTimer() && trace::isHeartbeat(item.message.kind);
+InboxModel::InboxModel(const TraceIndex& index, const ViewState& view, Grouping grouping)
+    : m_index(index), m_view(view), m_grouping(grouping) {
+    refresh();
 }
 
-/// Order of rows: messages by their sending, then heartbeats by their sender, then timers by their kind.
-auto placeOf(const InboxItem& item) {
-    const int part = item.isTimer() ? 2 : isHeartbeat(item) ? 1 : 0;
-    return std::tuple{part, part == 1 ? item.from.value : item.sent, item.timer};
-}
-
-// The internal id of an index is 0 for a node's row. For the rows below it, the lowest byte is the position of the
-// node, counted from 1; the rows below a heartbeat have its sender in the second byte.
-constexpr quintptr SenderShift = 8;
-constexpr quintptr GroupMask = 0xff;
-
-quintptr senderIn(quintptr id) {
-    return id >> SenderShift;
-}
-
-}  // namespace
-
-InboxModel::InboxModel(const TraceIndex& index, const ViewState& view, QObject* parent)
-    : QAbstractItemModel(parent), m_index(index), m_view(view) {
-    for (const auto& [id, node] : index.nodes())
-        m_groups.push_back({id, folded(inboxOf(index, id, view))});
-}
-
-std::vector<InboxModel::Row> InboxModel::folded(const std::vector<InboxItem>& items) {
-    std::vector<Row> out;
-    for (const InboxItem& item : items) {
-        const auto first = std::ranges::find_if(
-            out, [&](const Row& row) { return isHeartbeat(item) && placeOf(row.item) == placeOf(item); });
-        if (first == out.end()) {
-            out.push_back({item, {}});
-        } else {
-            first->more.push_back(item);
+InboxModel::Rows InboxModel::currentRows() const {
+    const auto keyOf = [](const auto& row) { return row->key; };
+    // Returns the child with the key. If there is none, inserts one for the item.
+    const auto child = [&](Row& parent, const Key& key, const InboxItem& item) -> Row& {
+        auto row = std::ranges::lower_bound(parent.children, key, {}, keyOf);
+        if (row == parent.children.end() || (*row)->key != key)
+            row = parent.children.insert(row, std::make_unique<Row>(Row{key, item, &parent}));
+        return **row;
+    };
+    const bool byNode = m_grouping == Grouping::ByNode;
+    Row root;
+    for (const auto& [id, node] : m_index.nodes()) {
+        InboxItem heading;
+        heading.node = id;
+        Row& group = byNode ? child(root, {Kind::Node, 0, id, {}}, heading) : root;
+        for (const InboxItem& item : inboxOf(m_index, id, m_view)) {
+            const Key key{item.isTimer() ? Kind::Timer : Kind::Message, item.sent, id, item.timer};
+            const bool folds = byNode && !item.isTimer() && trace::isHeartbeat(item.message.kind);
+            Row& row = child(group, folds ? Key{Kind::Heartbeats, item.from.value, id, {}} : key, item);
+            if (row.item.sent != item.sent) child(row, key, item);
         }
     }
-    std::ranges::stable_sort(out, {}, [](const Row& row) { return placeOf(row.item); });
-    return out;
+    return std::move(root.children);
 }
 
-void InboxModel::refresh() {
-    for (int i = 0; i < static_cast<int>(m_groups.size()); ++i)
-        bringUpToDate(i, folded(inboxOf(m_index, m_groups[static_cast<std::size_t>(i)].node, m_view)));
-    if (m_groups.empty()) return;
-    emit dataChanged(index(0, 0), index(static_cast<int>(m_groups.size()) - 1, ColumnCount - 1));
-}
-
-/// Replaces the rows below `parent` by `now`. Both lists are in the order of `place`, so one pass finds the rows to
-/// remove and to insert. `update` takes an old row, its new content and its number.
-template <class T, class Place, class Update>
-void InboxModel::replaceRows(const QModelIndex& parent, std::vector<T>& rows, std::vector<T> now, Place place,
-                             Update update) {
-    const auto count = [&rows] { return static_cast<int>(rows.size()); };
-    const auto remove = [&](int from, int to) {
-        if (from == to) return;
-        beginRemoveRows(parent, from, to - 1);
-        rows.erase(rows.begin() + from, rows.begin() + to);
-        endRemoveRows();
+/// Replaces the children of `parent` with `current`, and reports only the rows that were removed or inserted.
+void InboxModel::merge(Row& parent, const QModelIndex& parentIndex, Rows current) {
+    Rows& rows = parent.children;
+    const auto isGone = [&](int row) {
+        return !std::ranges::binary_search(current, rows.begin()[row]->key, {}, [](auto& each) { return each->key; });
     };
+    for (int last = static_cast<int>(rows.size()) - 1; last >= 0; --last) {
+        if (!isGone(last)) continue;
+        int first = last;
+        while (first > 0 && isGone(first - 1))
+            --first;
+        beginRemoveRows(parentIndex, first, last);
+        rows.erase(rows.begin() + first, rows.begin() + last + 1);
+        endRemoveRows();
+        last = first;
+    }
     int row = 0;
-    for (T& next : now) {
-        int gone = row;
-        while (gone < count() && place(rows[static_cast<std::size_t>(gone)]) < place(next))
-            ++gone;
-        remove(row, gone);
-        if (row < count() && place(rows[static_cast<std::size_t>(row)]) == place(next)) {
-            update(rows[static_cast<std::size_t>(row)], std::move(next), row);
+    for (std::unique_ptr<Row>& next : current) {
+        const auto position = rows.begin() + row;
+        if (position != rows.end() && (*position)->key == next->key) {
+            (*position)->item = next->item;
+            merge(**position, index(row, 0, parentIndex), std::move(next->children));
         } else {
-            beginInsertRows(parent, row, row);
-            rows.insert(rows.begin() + row, std::move(next));
+            next->parent = &parent;
+            beginInsertRows(parentIndex, row, row);
+            rows.insert(position, std::move(next));
             endInsertRows();
         }
         ++row;
     }
-    remove(row, count());
-    if (row > 0) emit dataChanged(index(0, 0, parent), index(row - 1, ColumnCount - 1, parent));
+    if (row > 0) emit dataChanged(index(0, 0, parentIndex), index(row - 1, columnCount() - 1, parentIndex));
 }
 
-void InboxModel::bringUpToDate(int group, std::vector<Row> now) {
-    const QModelIndex parent = index(group, 0);
-    const auto sent = [](const InboxItem& item) { return item.sent; };
-    replaceRows(
-        parent, m_groups[static_cast<std::size_t>(group)].rows, std::move(now),
-        [](const Row& row) { return placeOf(row.item); },
-        [&](Row& old, Row&& next, int at) {
-            old.item = next.item;
-            replaceRows(index(at, 0, parent), old.more, std::move(next.more), sent,
-                        [](InboxItem& item, InboxItem&& newer, int) { item = newer; });
-        });
-}
-
-const InboxModel::Row* InboxModel::rowAt(const QModelIndex& index) const {
-    if (!index.isValid() || index.internalId() == 0) return nullptr;
-    const auto& rows = m_groups[(index.internalId() & GroupMask) - 1].rows;
-    const quintptr sender = senderIn(index.internalId());
-    if (sender == 0) return &rows[static_cast<std::size_t>(index.row())];
-    const auto fold = std::ranges::find_if(
-        rows, [&](const Row& row) { return isHeartbeat(row.item) && row.item.from.value == sender; });
-    return fold == rows.end() ? nullptr : &*fold;
+const InboxModel::Row& InboxModel::rowAt(const QModelIndex& index) const {
+    return index.isValid() ? *static_cast<const Row*>(index.constInternalPointer()) : m_root;
 }
 
 const InboxItem* InboxModel::itemAt(const QModelIndex& index) const {
-    const Row* row = rowAt(index);
-    if (!row) return nullptr;
-    return senderIn(index.internalId()) == 0 ? &row->item : &row->more[static_cast<std::size_t>(index.row())];
+    const Row& row = rowAt(index);
+    return std::get<Kind>(row.key) == Kind::Node ? nullptr : &row.item;
 }
 
-NodeId InboxModel::nodeAt(const QModelIndex& index) const {
-    if (!index.isValid()) return {};
-    const quintptr id = index.internalId();
-    return m_groups[id == 0 ? static_cast<std::size_t>(index.row()) : (id & GroupMask) - 1].node;
+QModelIndex InboxModel::indexOf(std::uint64_t sent, const QModelIndex& parent) const {
+    for (int row = 0; sent != 0 && row < rowCount(parent); ++row) {
+        const QModelIndex child = index(row, 0, parent);
+        const QModelIndex found = rowAt(child).item.sent == sent ? child : indexOf(sent, child);
+        if (found.isValid()) return found;
+    }
+    return {};
+}
+
+int InboxModel::messageCount(const QModelIndex& parent) const {
+    int count = 0;
+    for (int row = 0; row < rowCount(parent); ++row) {
+        const QModelIndex child = index(row, 0, parent);
+        count += (rowAt(child).item.sent != 0 ? 1 : 0) + messageCount(child);
+    }
+    return count;
 }
 
 QModelIndex InboxModel::index(int row, int column, const QModelIndex& parent) const {
     if (!hasIndex(row, column, parent)) return {};
-    if (!parent.isValid()) return createIndex(row, column, quintptr{0});
-    if (parent.internalId() == 0) return createIndex(row, column, static_cast<quintptr>(parent.row()) + 1);
-    return createIndex(row, column, parent.internalId() | quintptr{itemAt(parent)->from.value} << SenderShift);
+    return createIndex(row, column, rowAt(parent).children.begin()[row].get());
 }
 
 QModelIndex InboxModel::parent(const QModelIndex& index) const {
-    if (!index.isValid() || index.internalId() == 0) return {};
-    const quintptr group = index.internalId() & GroupMask;
-    if (senderIn(index.internalId()) == 0) return createIndex(static_cast<int>(group) - 1, 0, quintptr{0});
-    const Row* fold = rowAt(index);
-    return fold ? createIndex(static_cast<int>(fold - m_groups[group - 1].rows.data()), 0, group) : QModelIndex();
+    const Row* parent = rowAt(index).parent;
+    if (!parent || parent == &m_root) return {};
+    const Rows& siblings = parent->parent->children;
+    const auto row = std::ranges::lower_bound(siblings, parent->key, {}, [](auto& each) { return each->key; });
+    return createIndex(static_cast<int>(row - siblings.begin()), 0, parent);
 }
 
 int InboxModel::rowCount(const QModelIndex& parent) const {
-    if (!parent.isValid()) return static_cast<int>(m_groups.size());
-    if (parent.column() != 0 || senderIn(parent.internalId()) != 0) return 0;
-    if (parent.internalId() == 0) return static_cast<int>(m_groups[static_cast<std::size_t>(parent.row())].rows.size());
-    return static_cast<int>(rowAt(parent)->more.size());
+    return parent.column() > 0 ? 0 : static_cast<int>(rowAt(parent).children.size());
 }
 
-int InboxModel::columnCount(const QModelIndex&) const {
-    return ColumnCount;
-}
-
-QString InboxModel::groupWords(const Group& group) const {
-    const QString node = nameOf(group.node, m_index.tables());
-    if (!m_index.node(group.node).alive) return tr("Node %1: crashed").arg(node);
-    int timers = 0;
-    int messages = 0;
-    for (const Row& row : group.rows) {
-        if (row.item.isTimer()) {
-            ++timers;
-        } else {
-            messages += 1 + static_cast<int>(row.more.size());
-        }
-    }
+QString InboxModel::nodeSummary(const QModelIndex& index) const {
+    const QString node = nameOf(nodeAt(index), m_index.tables());
+    if (!m_index.node(nodeAt(index)).alive) return tr("Node %1: crashed").arg(node);
+    const int messages = messageCount(index);
+    const auto timers =
+        static_cast<int>(std::ranges::count_if(rowAt(index).children, [](auto& row) { return row->item.isTimer(); }));
     //: %1: "3 messages", %2: "2 timers", %3: a number
     return tr("Node %3: %1, %2").arg(tr("%n message(s)", nullptr, messages), tr("%n timer(s)", nullptr, timers), node);
 }
@@ -170,33 +126,19 @@ QString InboxModel::groupWords(const Group& group) const {
 QVariant InboxModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) return {};
     const InboxItem* item = itemAt(index);
-    if (!item) {
-        return index.column() == What ? groupWords(m_groups[static_cast<std::size_t>(index.row())]) : QString();
-    }
-    switch (index.column()) {
-        case What: {
-            const int alike = rowCount(index.siblingAtColumn(0)) + 1;
-            return alike == 1
-                       ? inboxWords(*item, m_index)
-                       : tr("%1, %2 times", "a heartbeat").arg(inboxWords(*item, m_index), QString::number(alike));
-        }
-        case From:
-            return item->isTimer() ? QString() : nameOf(item->from, m_index.tables());
-        default:
-            return inboxState(*item, m_index.now());
-    }
+    if (!item) return index.column() == What ? nodeSummary(index) : QString();
+    if (index.column() == From) return item->isTimer() ? QString() : nameOf(item->from, m_index.tables());
+    if (index.column() == State) return inboxState(*item, m_index.now());
+    const QString text = inboxWords(*item, m_index);
+    if (m_grouping == Grouping::None)
+        return tr("%1, %2", "a message and its way").arg(text, inboxRoute(*item, m_index));
+    const int count = rowCount(index) + 1;
+    return count == 1 ? text : tr("%1, %2 times", "a heartbeat").arg(text, QString::number(count));
 }
 
 QVariant InboxModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    switch (section) {
-        case What:
-            return tr("Waits at");
-        case From:
-            return tr("From");
-        default:
-            return tr("State");
-    }
+    return section == What ? tr("Waits at") : section == From ? tr("From") : tr("State");
 }
 
 }  // namespace qs::app

@@ -1,9 +1,9 @@
-// Item model of the inboxes of all nodes: a row for each node, and below it a row for each message and timer in
-// its inbox. Heartbeats from one sender share a row with the first of them; the others stand below it. An update keeps
-// the rows of messages and timers that remain, so that selection and keyboard focus stay.
+// The item model of the inbox: the messages in flight and the running timers at the displayed time.
 #pragma once
 
 #include <QAbstractItemModel>
+#include <memory>
+#include <tuple>
 
 #include "app/views/messages/inbox.h"
 
@@ -13,42 +13,52 @@ class InboxModel : public QAbstractItemModel {
     Q_OBJECT
 public:
     enum Column { What, From, State, ColumnCount };
+    enum class Grouping {
+        ByNode,  ///< A tree with one branch per receiver. A sender's heartbeats are children of its oldest heartbeat.
+        None,    ///< A list with one column: all messages in the order they were sent, then all timers.
+    };
 
-    InboxModel(const TraceIndex& index, const ViewState& view, QObject* parent = nullptr);
+    InboxModel(const TraceIndex& index, const ViewState& view, Grouping grouping = Grouping::ByNode);
 
-    /// Updates all rows to the moment that the index shows.
-    void refresh();
-    /// The message or timer in that row; null: the row is a node, or `index` is invalid.
+    /// Updates the rows to the displayed time. Rows that still exist keep their selection and focus.
+    void refresh() { merge(m_root, {}, currentRows()); }
+    /// Returns the message or timer in a row, or null for a node's row and for an invalid index.
     const InboxItem* itemAt(const QModelIndex& index) const;
-    NodeId nodeAt(const QModelIndex& index) const;
+    NodeId nodeAt(const QModelIndex& index) const { return rowAt(index).item.node; }
+    /// Returns the row below `parent` of the message with the given MessageSent record, or an invalid index.
+    QModelIndex indexOf(std::uint64_t sent, const QModelIndex& parent = {}) const;
+    /// Returns the number of messages below `parent`, at any depth.
+    int messageCount(const QModelIndex& parent = {}) const;
 
     QModelIndex index(int row, int column, const QModelIndex& parent = {}) const override;
     QModelIndex parent(const QModelIndex& index) const override;
     int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& = {}) const override { return m_grouping == Grouping::None ? 1 : ColumnCount; }
     QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 
 private:
+    enum class Kind { Node, Message, Heartbeats, Timer };
+    /// Identifies and orders siblings. The number is the seq of a message, or the sender of heartbeats.
+    using Key = std::tuple<Kind, std::uint64_t, NodeId, TimerKind>;
+    struct Row;
+    using Rows = std::vector<std::unique_ptr<Row>>;
     struct Row {
-        InboxItem item;
-        std::vector<InboxItem> more;  ///< further heartbeats from the same sender; empty unless `item` is a heartbeat
-    };
-    struct Group {
-        NodeId node;
-        std::vector<Row> rows;
+        Key key = {};
+        InboxItem item = {};  ///< A node's row sets only `node`.
+        Row* parent = nullptr;
+        Rows children = {};  ///< Sorted by key.
     };
 
-    static std::vector<Row> folded(const std::vector<InboxItem>& items);
-    void bringUpToDate(int group, std::vector<Row> now);
-    template <class T, class Place, class Update>
-    void replaceRows(const QModelIndex& parent, std::vector<T>& rows, std::vector<T> now, Place place, Update update);
-    const Row* rowAt(const QModelIndex& index) const;
-    QString groupWords(const Group& group) const;
+    Rows currentRows() const;
+    void merge(Row& parent, const QModelIndex& parentIndex, Rows current);
+    const Row& rowAt(const QModelIndex& index) const;
+    QString nodeSummary(const QModelIndex& index) const;
 
     const TraceIndex& m_index;
     const ViewState& m_view;
-    std::vector<Group> m_groups;
+    const Grouping m_grouping;
+    Row m_root;
 };
 
 }  // namespace qs::app

@@ -1,65 +1,37 @@
-// Panel with the inboxes of all replicas, and with buttons that deliver, hold, release, drop or duplicate one item. So
-// the user can schedule the run by hand: then time stands, and every message waits for the user.
+// The Inbox panel lists pending messages and timers, and lets the user schedule them manually. This class keeps the
+// model up to date and owns the manual delivery switch. NodeInbox and PaxosInbox add the view that suits a protocol.
 #pragma once
 
 #include <QTimer>
 #include <QWidget>
 
 #include "app/model/run/live_facts.h"
-#include "app/model/store/command_sink.h"
 #include "app/views/messages/inbox_model.h"
 
 class QCheckBox;
-class QLabel;
-class QPushButton;
-class QTreeView;
+class QVBoxLayout;
 
 namespace qs::app {
 
 class InboxPanel : public QWidget {
     Q_OBJECT
 public:
-    InboxPanel(const TraceIndex& index, ViewState& view, CommandSink& sink, LiveFacts& live, QWidget* parent = nullptr);
-
     void refreshNow();
 
 protected:
+    InboxPanel(const TraceIndex& index, const ViewState& view, LiveFacts& live, InboxModel::Grouping grouping,
+               QWidget* parent);
+
+    /// Called after the model or the playback state has changed.
+    virtual void refreshControls() = 0;
     void showEvent(QShowEvent* event) override;
-    bool eventFilter(QObject* watched, QEvent* event) override;
+
+    InboxModel m_model;
+    QCheckBox* const m_byHand;
+    QVBoxLayout* const m_column;
 
 private:
-    struct Button {
-        QPushButton* button;
-        Offer offer;
-    };
-
-    QPushButton* makeButton(const QString& name, const QString& text);
-    void makeView();
-    void placeAll();
-    void connectAll();
-    void refreshSoon();
-    void refreshButtons();
-    void refreshByHand();
-    void put(const Offer& offer, Button& button);
-    void carryOut(const Button& button);
-    void chosen(const QModelIndex& index);
-    void openMenu(QPoint where);
-
-    const TraceIndex& m_index;
-    ViewState& m_view;
-    CommandSink& m_sink;
-    LiveFacts& m_live;
-    InboxModel m_model;
-    QTimer m_soon;
-    QCheckBox* m_byHand;
-    QCheckBox* m_outside;
-    QLabel* m_hint;
-    QTreeView* m_tree;
-    Button m_deliver;
-    Button m_hold;
-    Button m_release;
-    Button m_drop;
-    Button m_duplicate;
+    QTimer m_refreshTimer;
 };
 
 }  // namespace qs::app

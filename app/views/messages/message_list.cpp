@@ -13,6 +13,7 @@
 #include "app/model/text/paxos_words.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/type.h"
+#include "app/ui/style/value_mark.h"
 
 namespace qs::app {
 
@@ -24,122 +25,26 @@ constexpr int LetterRow = 44;
 constexpr int LowLetterRow = 28;
 constexpr int LetterButton = 28;
 
-}  // namespace
-
-// --- Model ---------------------------------------------------------------------------------------------------------
-
-MessageListModel::MessageListModel(const Context& context, QObject* parent)
-    : QAbstractListModel(parent), m_context(context), m_rows(itemsNow()) {}
-
-std::vector<InboxItem> MessageListModel::itemsNow() const {
-    const TraceIndex& index = m_context.run.index;
-    std::vector<InboxItem> out;
-    for (const auto& [id, node] : index.nodes())
-        for (const InboxItem& item : inboxOf(index, id, m_context.run.state))
-            out.push_back(item);
-    std::ranges::stable_sort(out, {}, [](const InboxItem& item) { return std::pair(item.isTimer(), item.sent); });
-    return out;
+Offer deliveryOf(const InboxItem& item, const Context& context) {
+    return permitted(deliverOffer(item, context.run.index), context.run.index, context.sink);
 }
 
-void MessageListModel::refresh() {
-    const std::vector<InboxItem> now = itemsNow();
-    for (int row = rowCount() - 1; row >= 0; --row) {
-        if (std::ranges::any_of(now, [&](const InboxItem& item) { return item.sameAs(at(row)); })) continue;
-        beginRemoveRows({}, row, row);
-        m_rows.erase(m_rows.begin() + row);
-        endRemoveRows();
-    }
-    for (int row = 0; row < static_cast<int>(now.size()); ++row) {
-        const InboxItem& item = now[static_cast<std::size_t>(row)];
-        if (row < rowCount() && at(row).sameAs(item)) {
-            m_rows[static_cast<std::size_t>(row)] = item;
-            continue;
-        }
-        beginInsertRows({}, row, row);
-        m_rows.insert(m_rows.begin() + row, item);
-        endInsertRows();
-    }
-    if (!m_rows.empty()) emit dataChanged(index(0), index(rowCount() - 1));
+Offer lossOf(const InboxItem& item, const Context& context) {
+    return permitted(dropOffer(item, context.run.index, false), context.run.index, context.sink);
 }
-
-int MessageListModel::messages() const {
-    return static_cast<int>(std::ranges::count(m_rows, false, &InboxItem::isTimer));
-}
-
-int MessageListModel::rowOf(std::uint64_t sent) const {
-    const auto found = std::ranges::find(m_rows, sent, &InboxItem::sent);
-    return sent == 0 || found == m_rows.end() ? -1 : static_cast<int>(found - m_rows.begin());
-}
-
-bool MessageListModel::isNext(int row) const {
-    const FlightView* next = nextByHand(m_context.run.index.shown(), m_context.run.state.selectedRecord());
-    return next && next->sent == at(row).sent;
-}
-
-Offer MessageListModel::deliver(int row) const {
-    return permitted(deliverOffer(at(row), m_context.run.index), m_context.run.index, m_context.sink);
-}
-
-Offer MessageListModel::drop(int row) const {
-    return permitted(dropOffer(at(row), m_context.run.index, false), m_context.run.index, m_context.sink);
-}
-
-Offer MessageListModel::duplicate(int row) const {
-    return permitted(duplicateOffer(at(row), m_context.run.index, false), m_context.run.index, m_context.sink);
-}
-
-ValueItem MessageListModel::value(int row) const {
-    const trace::SentBallot* ballot = at(row).isTimer() ? nullptr : at(row).message.ballot();
-    if (!ballot || ballot->value.index == 0) return {};
-    return {spelt(m_context.run.index.tables().text(ballot->value)),
-            m_context.run.index.shown().paxos().numberOf(ballot->value)};
-}
-
-QString MessageListModel::title(int row) const {
-    const InboxItem& item = at(row);
-    const trace::SentBallot* ballot = item.isTimer() ? nullptr : item.message.ballot();
-    if (!ballot || !ballot->ballot) return inboxWords(item, m_context.run.index);
-    return latin(toString(item.message.kind)) + u' ' + spelt(ballot->ballot);
-}
-
-QString MessageListModel::way(int row) const {
-    const trace::Tables& tables = m_context.run.index.tables();
-    const QString node = spokenName(at(row).node, tables);
-    return at(row).isTimer() ? node : tr("%1 to %2", "a message").arg(spokenName(at(row).from, tables), node);
-}
-
-QString MessageListModel::shortWay(int row) const {
-    const trace::Tables& tables = m_context.run.index.tables();
-    const QString node = nameOf(at(row).node, tables);
-    return at(row).isTimer() ? node : nameOf(at(row).from, tables) + u'→' + node;
-}
-
-int MessageListModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-QVariant MessageListModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || role != Qt::DisplayRole) return {};
-    return tr("%1, %2", "a message and its way")
-        .arg(inboxWords(at(index.row()), m_context.run.index), way(index.row()));
-}
-
-// --- View ----------------------------------------------------------------------------------------------------------
-
-namespace {
 
 /// Paints a message with its way below it or, in a low row, beside it, and its two buttons.
 class MessagePainter : public QStyledItemDelegate {
 public:
-    MessagePainter(const MessageListModel& model, MessageList& list)
-        : QStyledItemDelegate(&list), m_model(model), m_list(list) {}
+    MessagePainter(const Context& context, MessageList& list)
+        : QStyledItemDelegate(&list), m_context(context), m_list(list) {}
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override { return {0, m_list.rowHeight()}; }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         const Theme theme = themeOf(option.palette);
         const bool isChosen = (option.state & QStyle::State_Selected) != 0;
-        const int row = index.row();
+        const InboxItem& item = *m_list.messages().itemAt(index);
         const MessageList::Buttons buttons = MessageList::buttonsIn(option.rect);
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
@@ -148,35 +53,58 @@ public:
         painter->drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
         const bool isLow = m_list.hasLowRows();
         const QPointF left(option.rect.left() + scaled(isLow ? 6 : 12), option.rect.top());
-        ValueLine title(theme);
-        title.add(m_model.title(row), typeFont(Type::Table, true), theme.text);
-        if (const ValueItem value = m_model.value(row)) title.add(value, typeFont(Type::Table));
-        if (isLow) title.add(m_model.shortWay(row), typeFont(Type::Small), theme.muted);
+        ValueLine title = titleOf(item, theme);
         title.paint(*painter, left + QPointF(0, option.rect.height() * (isLow ? 0.5 : 0.32)));
         if (!isLow)
             ValueLine(theme)
-                .add(m_model.way(row), typeFont(Type::Small), theme.muted)
+                .add(inboxRoute(item, m_context.run.index), typeFont(Type::Small), theme.muted)
                 .paint(*painter, left + QPointF(0, option.rect.height() * 0.7));
-        paintDeliver(*painter, buttons.deliver, row, isChosen, theme);
-        if (m_model.drop(row).command)
+        paintDeliver(*painter, buttons.deliver, item, isChosen, theme);
+        if (lossOf(item, m_context).command)
             paintIcon(*painter, Icon::Close, QRectF(buttons.drop).adjusted(7, 7, -7, -7), theme.text);
         painter->restore();
     }
 
 private:
-    void paintDeliver(QPainter& painter, const QRect& box, int row, bool isChosen, const Theme& theme) const {
-        const bool isPossible = m_model.deliver(row).command.has_value();
-        const bool isFilled = isPossible && (m_model.hasNext() ? m_model.isNext(row) : isChosen);
+    /// Returns the first line of a row: the message type, its ballot and value, and in a low row its route.
+    ValueLine titleOf(const InboxItem& item, const Theme& theme) const {
+        const TraceIndex& index = m_context.run.index;
+        const trace::Tables& tables = index.tables();
+        const trace::SentBallot* ballot = item.isTimer() ? nullptr : item.message.ballot();
+        const QString name = ballot && ballot->ballot
+                                 ? latin(toString(item.message.kind)) + u' ' + spelt(ballot->ballot)
+                                 : inboxWords(item, index);
+        ValueLine title(theme);
+        title.add(name, typeFont(Type::Table, true), theme.text);
+        if (ballot && ballot->value.index != 0) {
+            const ValueItem value{spelt(tables.text(ballot->value)), index.shown().paxos().numberOf(ballot->value)};
+            if (value) title.add(value, typeFont(Type::Table));
+        }
+        const QString sender = item.isTimer() ? QString() : nameOf(item.from, tables) + u'→';
+        if (m_list.hasLowRows()) title.add(sender + nameOf(item.node, tables), typeFont(Type::Small), theme.muted);
+        return title;
+    }
+
+    /// With manual delivery, the next message is highlighted unless a hint proposes another step.
+    bool isHighlighted(const InboxItem& item, bool isChosen) const {
+        if (!m_context.live.pace().byHand || !m_context.live.hintedStep().isEmpty()) return isChosen;
+        const FlightView* next = nextByHand(m_context.run.index.shown(), m_context.run.state.selectedRecord());
+        return next && next->sent == item.sent;
+    }
+
+    void paintDeliver(QPainter& painter, const QRect& box, const InboxItem& item, bool isChosen,
+                      const Theme& theme) const {
+        const bool isPossible = deliveryOf(item, m_context).command.has_value();
+        const bool isFilled = isPossible && isHighlighted(item, isChosen);
         painter.setPen(QPen(isFilled ? theme.accent : theme.edge, 1));
         painter.setBrush(isFilled ? theme.accent : theme.surface);
         painter.drawRoundedRect(QRectF(box).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
         painter.setFont(typeFont(Type::Table));
         painter.setPen(!isPossible ? theme.down : isFilled ? theme.onAccent : theme.text);
-        painter.drawText(box, Qt::AlignCenter,
-                         m_model.at(row).isTimer() ? MessageList::tr("Fire") : MessageList::tr("Deliver"));
+        painter.drawText(box, Qt::AlignCenter, item.isTimer() ? MessageList::tr("Fire") : MessageList::tr("Deliver"));
     }
 
-    const MessageListModel& m_model;
+    const Context m_context;
     const MessageList& m_list;
 };
 
@@ -185,14 +113,14 @@ constexpr int AgainMs = 1000;
 
 }  // namespace
 
-MessageList::MessageList(const Context& context, QWidget* parent)
-    : QListView(parent), m_context(context), m_model(context) {
+MessageList::MessageList(const Context& context, InboxModel& model, QWidget* parent)
+    : QListView(parent), m_context(context), m_model(model) {
     setObjectName(u"inbox"_s);
     setAccessibleName(tr("Messages and timers that wait"));
     setFrameShape(QFrame::NoFrame);
     viewport()->setBackgroundRole(QPalette::Window);  // no empty box where no message waits
-    setModel(&m_model);
-    setItemDelegate(new MessagePainter(m_model, *this));
+    setModel(&model);
+    setItemDelegate(new MessagePainter(context, *this));
     setUniformItemSizes(true);
     setVerticalScrollMode(ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -203,14 +131,10 @@ MessageList::MessageList(const Context& context, QWidget* parent)
 }
 
 void MessageList::followSelection() {
-    const int row = m_model.rowOf(m_context.run.state.selectedRecord());
-    const bool isOnMessage = currentIndex().isValid() && !m_model.at(currentIndex().row()).isTimer();
-    if (row >= 0 || isOnMessage) setCurrentIndex(m_model.index(row));
+    const QModelIndex row = m_model.indexOf(m_context.run.state.selectedRecord());
+    const InboxItem* current = m_model.itemAt(currentIndex());
+    if (row.isValid() || (current && !current->isTimer())) setCurrentIndex(row);
     viewport()->update();  // another message may come next
-}
-
-void MessageList::refresh() {
-    m_model.refresh();
 }
 
 void MessageList::setLowRows(bool low) {
@@ -229,8 +153,8 @@ MessageList::Buttons MessageList::buttonsIn(const QRect& row) {
 }
 
 void MessageList::select(const QModelIndex& row) {
-    if (!row.isValid() || m_model.at(row.row()).isTimer()) return;
-    m_context.run.state.selectRecord(m_model.at(row.row()).sent);
+    const InboxItem* item = m_model.itemAt(row);
+    if (item && !item->isTimer()) m_context.run.state.selectRecord(item->sent);
 }
 
 void MessageList::carryOut(const Offer& offer) {
@@ -243,17 +167,17 @@ void MessageList::mouseReleaseEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton || !row.isValid()) return;
     const Buttons buttons = buttonsIn(visualRect(row));
     const QPoint at = event->position().toPoint();
+    const InboxItem& item = *m_model.itemAt(row);
     if (buttons.deliver.contains(at)) {
-        click(row.row(), m_model.deliver(row.row()), at);
+        click(item, deliveryOf(item, m_context), at);
     } else if (buttons.drop.contains(at)) {
-        click(row.row(), m_model.drop(row.row()), at);
+        click(item, lossOf(item, m_context), at);
     }
 }
 
 /// Once a message is gone, the next one stands in its place, so that clicks at one place take them in turn. After the
 /// last one there is a timer or, in a scrolled list, an earlier message: a quick click was not meant for those.
-void MessageList::click(int row, const Offer& offer, QPoint at) {
-    const InboxItem& item = m_model.at(row);
+void MessageList::click(const InboxItem& item, const Offer& offer, QPoint at) {
     const bool isSoon = m_clicked.isValid() && m_clicked.elapsed() < AgainMs;
     const bool isThere = (at - m_clickedAt).manhattanLength() < rowHeight() / 2;
     if (isSoon && (item.isTimer() || (isThere && item.sent < m_clickedSent))) return;
@@ -268,6 +192,7 @@ void MessageList::click(int row, const Offer& offer, QPoint at) {
 void MessageList::contextMenuEvent(QContextMenuEvent* event) {
     const QModelIndex row = event->reason() == QContextMenuEvent::Mouse ? indexAt(event->pos()) : currentIndex();
     if (!row.isValid()) return;
+    const InboxItem& item = *m_model.itemAt(row);
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setToolTipsVisible(true);
@@ -276,12 +201,13 @@ void MessageList::contextMenuEvent(QContextMenuEvent* event) {
         action->setEnabled(offer.command.has_value());
         action->setToolTip(offer.why);
     };
-    if (m_model.at(row.row()).isTimer()) {
-        add(tr("Let it run out"), m_model.deliver(row.row()));
+    if (item.isTimer()) {
+        add(tr("Let it run out"), deliveryOf(item, m_context));
     } else {
-        add(tr("Deliver it"), m_model.deliver(row.row()));
-        add(tr("Lose it"), m_model.drop(row.row()));
-        add(tr("Let it come twice"), m_model.duplicate(row.row()));
+        add(tr("Deliver it"), deliveryOf(item, m_context));
+        add(tr("Lose it"), lossOf(item, m_context));
+        const TraceIndex& index = m_context.run.index;
+        add(tr("Let it come twice"), permitted(duplicateOffer(item, index, false), index, m_context.sink));
     }
     menu->popup(event->reason() == QContextMenuEvent::Mouse ? event->globalPos()
                                                             : viewport()->mapToGlobal(visualRect(row).center()));
@@ -294,10 +220,10 @@ void MessageList::resizeEvent(QResizeEvent* event) {
 }
 
 void MessageList::keyPressEvent(QKeyEvent* event) {
-    const QModelIndex row = currentIndex();
+    const InboxItem* item = m_model.itemAt(currentIndex());
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
-    if (row.isValid() && isEnter) return carryOut(m_model.deliver(row.row()));
-    if (row.isValid() && event->key() == Qt::Key_Delete) return carryOut(m_model.drop(row.row()));
+    if (item && isEnter) return carryOut(deliveryOf(*item, m_context));
+    if (item && event->key() == Qt::Key_Delete) return carryOut(lossOf(*item, m_context));
     QListView::keyPressEvent(event);
 }
 
@@ -307,11 +233,12 @@ bool MessageList::viewportEvent(QEvent* event) {
     const auto* help = static_cast<QHelpEvent*>(event);
     const QModelIndex row = indexAt(help->pos());
     if (!row.isValid()) return true;
+    const InboxItem& item = *m_model.itemAt(row);
     const bool isDrop = buttonsIn(visualRect(row)).drop.contains(help->pos());
-    const Offer offer = isDrop ? m_model.drop(row.row()) : m_model.deliver(row.row());
-    const QString deed = isDrop                            ? tr("It is lost, and never arrives.")
-                         : m_model.at(row.row()).isTimer() ? tr("It runs out now.")
-                                                           : tr("It arrives now. All others wait.");
+    const Offer offer = isDrop ? lossOf(item, m_context) : deliveryOf(item, m_context);
+    const QString deed = isDrop           ? tr("It is lost, and never arrives.")
+                         : item.isTimer() ? tr("It runs out now.")
+                                          : tr("It arrives now. All others wait.");
     QToolTip::showText(help->globalPos(), m_model.data(row).toString() + u'\n' + (offer.command ? deed : offer.why),
                        this);
     return true;

@@ -2,23 +2,18 @@
 // part, such as that of a challenge, can stand below it. In a low panel, the list then has low rows.
 #pragma once
 
-#include <QTimer>
-#include <QWidget>
-
+#include "app/views/messages/inbox_panel.h"
 #include "app/views/messages/message_list.h"
 
-class QCheckBox;
 class QLabel;
-class QVBoxLayout;
 
 namespace qs::app {
 
-class PaxosInbox : public QWidget {
+class PaxosInbox : public InboxPanel {
     Q_OBJECT
 public:
     explicit PaxosInbox(const Context& context, QWidget* parent = nullptr);
 
-    void refreshNow();
     void addBelow(QWidget* part);
     /// Without the messages, the part below has their room.
     void showMessages(bool on);
@@ -26,20 +21,15 @@ public:
     void hideByHand();
 
 protected:
-    void showEvent(QShowEvent* event) override;
+    void refreshControls() override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void refreshByHand();
-
-    const Context m_context;
+    const LiveFacts& m_live;
     bool m_hasPart = false;
     bool m_isPlayed = false;  ///< see hideByHand()
-    QCheckBox* m_byHand;
     QLabel* m_count;
     MessageList* m_list;
-    QVBoxLayout* m_column;
-    QTimer m_soon;
 };
 
 }  // namespace qs::app

@@ -9,7 +9,7 @@
 #include <QTreeView>
 #include <algorithm>
 
-#include "app/views/messages/inbox_panel.h"
+#include "app/views/messages/node_inbox.h"
 #include "tests/support/lab_bench.h"
 
 namespace tst_inbox_panel {
@@ -32,7 +32,7 @@ QModelIndexList rowsOf(const InboxModel& model, const QModelIndex& parent) {
 
 struct Bench : LabBench {
     LiveFacts live;
-    InboxPanel panel{index, view, *this, live};
+    NodeInbox panel{index, view, *this, live};
     QTreeView* tree = panel.findChild<QTreeView*>(u"inbox"_s);
     QCheckBox* byHand = panel.findChild<QCheckBox*>(u"inboxByHand"_s);
     QCheckBox* outside = panel.findChild<QCheckBox*>(u"inboxOutside"_s);
@@ -99,8 +99,10 @@ private slots:
                 const auto now = inboxOf(b.index, model.nodeAt(parent), b.view);
                 const QModelIndexList rows = rowsOf(model, parent);
                 QCOMPARE(static_cast<std::size_t>(rows.size()), now.size());
+                const auto keyOf = [](const InboxItem& item) { return std::tuple(item.node, item.sent, item.timer); };
                 for (const InboxItem& item : now)
-                    QCOMPARE(std::ranges::count_if(rows, [&](auto& at) { return model.itemAt(at)->sameAs(item); }), 1);
+                    QCOMPARE(std::ranges::count(rows, keyOf(item), [&](auto& at) { return keyOf(*model.itemAt(at)); }),
+                             1);
             }
         }
     }

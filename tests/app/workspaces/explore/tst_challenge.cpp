@@ -210,16 +210,16 @@ private slots:
         inbox.show();
         table.play({"propose P1 tea"});
         auto& list = *inbox.findChild<MessageList*>();
-        QCOMPARE(list.messages().messages(), 3);
+        QCOMPARE(list.messages().messageCount(), 3);
         QVERIFY(!inbox.grab().isNull());
         const auto click = [&](int row, QRect MessageList::Buttons::*button) {
             const QRect place = list.visualRect(list.model()->index(row, 0));
             QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, (MessageList::buttonsIn(place).*button).center());
         };
         click(0, &MessageList::Buttons::deliver);
-        QCOMPARE(list.messages().data(list.messages().index(2)).toString(), u"PROMISE 1.1: nothing, A1 to P1"_s);
+        QCOMPARE(list.messages().data(list.messages().index(2, 0)).toString(), u"PROMISE 1.1: nothing, A1 to P1"_s);
         click(0, &MessageList::Buttons::drop);
-        QCOMPARE(list.messages().messages(), 2);
+        QCOMPARE(list.messages().messageCount(), 2);
     }
 
     /// In a window of 1280x720 the panel has room for six messages beside the game, and for the one that the hint
@@ -244,7 +244,7 @@ private slots:
         box->findChild<QPushButton*>(u"challengeHelp"_s)->click();
         QTRY_VERIFY(!table.live.hintedStep().isEmpty());
         QTRY_VERIFY2(rowsInView() >= 6, qPrintable(QString::number(rowsInView())));
-        const int hinted = list.messages().rowOf(table.run.state.selectedRecord());
+        const int hinted = list.messages().indexOf(table.run.state.selectedRecord()).row();
         QVERIFY(hinted >= 0);
         QTRY_VERIFY(list.viewport()->rect().contains(list.visualRect(list.model()->index(hinted, 0))));
         QVERIFY2(inbox.minimumSizeHint().height() <= Low,
@@ -263,11 +263,11 @@ private slots:
             const QRect place = list.visualRect(list.model()->index(row, 0));
             QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, MessageList::buttonsIn(place).deliver.center());
         };
-        const int last = list.messages().messages() - 1;
+        const int last = list.messages().messageCount() - 1;
         click(last);
         const int moves = table.moves;
-        const int timer = list.messages().messages();
-        QVERIFY(list.messages().at(timer).isTimer());
+        const int timer = list.messages().messageCount();
+        QVERIFY(list.messages().itemAt(list.model()->index(timer, 0))->isTimer());
         click(timer);
         QCOMPARE(table.moves, moves);
         QTest::qWait(1100);
@@ -283,8 +283,8 @@ private slots:
         inbox.show();
         table.play({"propose P1 tea", "propose P2 coffee"});
         auto& list = *inbox.findChild<MessageList*>();
-        const int last = list.messages().messages() - 1;
-        table.run.state.selectRecord(list.messages().at(last).sent);
+        const int last = list.messages().messageCount() - 1;
+        table.run.state.selectRecord(list.messages().itemAt(list.model()->index(last, 0))->sent);
         inbox.resize(360, 200);
         QTRY_VERIFY(list.viewport()->height() < 200);
         QVERIFY(list.viewport()->rect().intersects(list.visualRect(list.model()->index(last, 0))));

@@ -1,0 +1,158 @@
+#include "app/views/messages/node_inbox.h"
+
+#include <QCheckBox>
+#include <QGridLayout>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QPushButton>
+#include <QTreeView>
+#include <QVBoxLayout>
+
+#include "app/ui/widgets/label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+NodeInbox::NodeInbox(const TraceIndex& index, ViewState& view, CommandSink& sink, LiveFacts& live, QWidget* parent)
+    : InboxPanel(index, view, live, InboxModel::Grouping::ByNode, parent),
+      m_index(index),
+      m_view(view),
+      m_sink(sink),
+      m_live(live),
+      m_outside(new QCheckBox(tr("Allow l&ost and repeated messages"), this)),
+      m_hint(new Label(this)),
+      m_tree(new QTreeView(this)) {
+    m_outside->setObjectName(u"inboxOutside"_s);
+    m_outside->setToolTip(
+        tr("ZAB trusts its connections to be first in, first out. Losing or repeating a single message in one breaks "
+           "what it builds on: what the lamps find after that says \"outside the model\"."));
+    m_hint->setObjectName(u"inboxHint"_s);
+    m_hint->setWordWrap(true);
+    m_column->addWidget(m_outside);
+    m_column->addWidget(m_hint);
+    m_column->addWidget(m_tree, 1);
+    setUpTree();
+    addButtons();
+    connect(&m_view, &ViewState::changed, this, [this, known = quint64{0}]() mutable {
+        if (known == m_view.selectedRecord() || !isVisible()) return;
+        known = m_view.selectedRecord();
+        const QModelIndex row = m_model.indexOf(known);
+        if (row.isValid()) m_tree->setCurrentIndex(row);
+    });
+    connect(m_outside, &QCheckBox::toggled, this, &NodeInbox::refreshControls);
+    refreshNow();
+}
+
+void NodeInbox::setUpTree() {
+    m_tree->setObjectName(u"inbox"_s);
+    m_tree->setAccessibleName(tr("Messages and timers that wait, by node"));
+    m_tree->setModel(&m_model);
+    m_tree->setUniformRowHeights(true);
+    m_tree->setAllColumnsShowFocus(true);
+    m_tree->setContextMenuPolicy(Qt::CustomContextMenu);
+    m_tree->setToolTip(tr("Enter delivers or fires what is chosen, Delete drops it."));
+    m_tree->header()->setStretchLastSection(true);
+    const int letter = fontMetrics().averageCharWidth();
+    m_tree->header()->resizeSection(InboxModel::What, letter * 23);
+    m_tree->header()->resizeSection(InboxModel::From, letter * 7);
+    m_tree->setIndentation(letter * 2);
+    m_tree->expandToDepth(0);  // Heartbeats stay collapsed.
+    for (int node = 0; node < m_model.rowCount(); ++node)
+        m_tree->setFirstColumnSpanned(node, {}, true);
+    m_tree->installEventFilter(this);
+    connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this, &NodeInbox::onCurrentChanged);
+    connect(m_tree, &QTreeView::doubleClicked, this, [this](const QModelIndex& row) {
+        if (m_model.itemAt(row)) submit(Deliver);
+    });
+    connect(m_tree, &QTreeView::customContextMenuRequested, this, &NodeInbox::openMenu);
+}
+
+void NodeInbox::addButtons() {
+    constexpr int Columns = 3;
+    auto* grid = new QGridLayout;
+    grid->setSpacing(8);
+    m_column->addLayout(grid);
+    const auto add = [&](Action action, const QString& name, const QString& text) {
+        QPushButton* button = m_buttons[action] = new QPushButton(text, this);
+        button->setObjectName(name);
+        button->setFocusPolicy(Qt::TabFocus);
+        grid->addWidget(button, grid->count() / Columns, grid->count() % Columns);
+        connect(button, &QPushButton::clicked, this, [this, action] { submit(action); });
+    };
+    add(Deliver, u"inboxDeliver"_s, tr("&Deliver"));
+    add(Hold, u"inboxHold"_s, tr("Ho&ld"));
+    add(Release, u"inboxRelease"_s, tr("&Release"));
+    add(Drop, u"inboxDrop"_s, tr("Dro&p"));
+    add(Duplicate, u"inboxDuplicate"_s, tr("D&uplicate"));
+}
+
+void NodeInbox::onCurrentChanged(const QModelIndex& index) {
+    const InboxItem* item = m_model.itemAt(index);
+    const bool isMessage = item && !item->isTimer();
+    // If another view selected this message, the selected node must not change.
+    if (isMessage && item->sent == m_view.selectedRecord()) return refreshControls();
+    if (isMessage) m_view.selectRecord(item->sent);
+    if (const NodeId node = m_model.nodeAt(index)) m_view.selectNode(node);
+    refreshControls();
+}
+
+void NodeInbox::refreshControls() {
+    const bool byHand = m_live.pace().byHand;
+    m_byHand->setChecked(byHand);
+    m_byHand->setEnabled(!m_live.isRealTime());
+    m_hint->setText(
+        byHand ? tr("Time stands: no timer runs out. Choose a message and deliver it: it arrives, and only it.")
+               : tr("Messages and timers take their course. Deliver one at once, or hold it."));
+    const InboxItem* item = m_model.itemAt(m_tree->currentIndex());
+    m_buttons[Deliver]->setText(item && item->isTimer() ? tr("&Fire") : tr("&Deliver"));
+    if (!item) {
+        for (std::size_t action = 0; action < ActionCount; ++action)
+            setOffer(action, {{}, tr("Choose a message or a timer above.")});
+        return;
+    }
+    const bool outside = m_outside->isChecked();
+    const bool badge = outside && !item->isTimer() && isOutsideModel(*item);
+    m_buttons[Drop]->setText(badge ? tr("Dro&p: outside the model") : tr("Dro&p"));
+    m_buttons[Duplicate]->setText(badge ? tr("D&uplicate: outside the model") : tr("D&uplicate"));
+    setOffer(Deliver, deliverOffer(*item, m_index));
+    setOffer(Hold, holdOffer(*item));
+    setOffer(Release, releaseOffer(*item, m_index));
+    setOffer(Drop, dropOffer(*item, m_index, outside));
+    setOffer(Duplicate, duplicateOffer(*item, m_index, outside));
+}
+
+void NodeInbox::setOffer(std::size_t action, const Offer& offer) {
+    const Offer& allowed = m_offers[action] = permitted(offer, m_index, m_sink);
+    m_buttons[action]->setEnabled(allowed.command.has_value());
+    m_buttons[action]->setToolTip(allowed.command ? commandText(*allowed.command) : allowed.why);
+}
+
+void NodeInbox::submit(std::size_t action) {
+    if (m_offers[action].command) m_sink.submit(*m_offers[action].command);
+}
+
+void NodeInbox::openMenu(QPoint position) {
+    if (!m_model.itemAt(m_tree->indexAt(position))) return;
+    QMenu menu(this);
+    menu.setToolTipsVisible(true);
+    for (QPushButton* button : m_buttons) {
+        QAction* action = menu.addAction(button->text(), button, &QPushButton::click);
+        action->setEnabled(button->isEnabled());
+        action->setToolTip(button->toolTip());
+    }
+    menu.exec(m_tree->viewport()->mapToGlobal(position));
+}
+
+bool NodeInbox::eventFilter(QObject*, QEvent* event) {
+    if (event->type() != QEvent::KeyPress || !m_model.itemAt(m_tree->currentIndex())) return false;
+    const int key = static_cast<QKeyEvent*>(event)->key();
+    if (key != Qt::Key_Return && key != Qt::Key_Enter && key != Qt::Key_Delete) return false;
+    submit(key == Qt::Key_Delete ? Drop : Deliver);
+    return true;
+}
+
+}  // namespace qs::app
+
+#include "moc_node_inbox.cpp"

@@ -1,0 +1,45 @@
+// The inbox for protocols with FIFO connections: a tree of the messages and timers of each node, with buttons that
+// deliver, hold, release, drop or duplicate the current item.
+#pragma once
+
+#include <array>
+
+#include "app/views/messages/inbox_panel.h"
+
+class QLabel;
+class QPushButton;
+class QTreeView;
+
+namespace qs::app {
+
+class NodeInbox : public InboxPanel {
+    Q_OBJECT
+public:
+    NodeInbox(const TraceIndex& index, ViewState& view, CommandSink& sink, LiveFacts& live, QWidget* parent = nullptr);
+
+protected:
+    void refreshControls() override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    enum Action : std::size_t { Deliver, Hold, Release, Drop, Duplicate, ActionCount };
+
+    void setUpTree();
+    void addButtons();
+    void onCurrentChanged(const QModelIndex& index);
+    void setOffer(std::size_t action, const Offer& offer);
+    void submit(std::size_t action);
+    void openMenu(QPoint position);
+
+    const TraceIndex& m_index;
+    ViewState& m_view;
+    CommandSink& m_sink;
+    const LiveFacts& m_live;
+    QCheckBox* m_outside;
+    QLabel* m_hint;
+    QTreeView* m_tree;
+    std::array<QPushButton*, ActionCount> m_buttons{};
+    std::array<Offer, ActionCount> m_offers;  ///< What each button does with the current item.
+};
+
+}  // namespace qs::app
