@@ -1,9 +1,6 @@
 #include "app/workspaces/compare/compare_band.h"
 
-#include <QHelpEvent>
-#include <QMouseEvent>
 #include <QPainter>
-#include <QToolTip>
 #include <algorithm>
 #include <cmath>
 
@@ -25,7 +22,7 @@ constexpr VirtualTime LeastSpan = VirtualTime::ofMs(30'000);  ///< time for whic
 
 }  // namespace
 
-CompareBand::CompareBand(QWidget* parent) : QWidget(parent) {
+CompareBand::CompareBand(QWidget* parent) : TimeStrip(parent) {
     setObjectName(QStringLiteral("compareBand"));
     setAccessibleName(tr("The story of the comparison"));
 }
@@ -54,28 +51,6 @@ double CompareBand::pixelOf(VirtualTime moment) const {
     return namesWidth() + room * static_cast<double>(moment.us) / static_cast<double>(span.us);
 }
 
-void CompareBand::paintName(QPainter& p, int line, const QString& name) const {
-    p.setFont(typeFont(Type::Small, line > 0));
-    p.drawText(QRect(0, line * lineHeight(), namesWidth() - scaled(NamesGap), lineHeight()), Qt::AlignVCenter, name);
-}
-
-void CompareBand::paintBar(QPainter& p, int line, const Bar& bar) const {
-    const double left = pixelOf(bar.from);
-    const QRectF box(left + 0.75, line * lineHeight() + LineGap / 2.0, pixelOf(bar.until) - left - 1.5,
-                     lineHeight() - LineGap);
-    if (box.width() < 1) return;
-    QPen frame(bar.colour, 1.5);
-    if (bar.isDashed) frame.setDashPattern({3, 2});
-    p.setPen(frame);
-    p.setBrush(bar.fill);
-    p.drawRoundedRect(box, 3, 3);
-    p.setFont(typeFont(Type::Small));
-    const QRectF room = box.adjusted(scaled(7), 0, -3, 0);
-    for (const QString& words : {bar.words, bar.brief})
-        if (p.fontMetrics().horizontalAdvance(words) <= room.width())
-            return p.drawText(room, Qt::AlignVCenter | Qt::TextDontClip, words);
-}
-
 std::vector<CompareBand::Bar> CompareBand::barsOf(int line, const Theme& theme) const {
     std::vector<Bar> out;
     if (line == 0) {
@@ -83,7 +58,7 @@ std::vector<CompareBand::Bar> CompareBand::barsOf(int line, const Theme& theme) 
             const VirtualTime until = std::min(fault.until, m_moment->newest);
             const QString words =
                 tr("%1, %2", "a fault, how long it lasts").arg(fault.words, SceneWords::age(until - fault.from));
-            out.push_back({fault.from, until, words, fault.words, theme.bad, theme.badSoft, true});
+            out.push_back({fault.from, until, words, fault.words, {theme.bad, theme.badSoft, true}});
         }
         return out;
     }
@@ -94,12 +69,15 @@ std::vector<CompareBand::Bar> CompareBand::barsOf(int line, const Theme& theme) 
         const bool isGood = !isBad && span.readsOnly.empty();
         const QColor colour = isGood ? theme.good : isBad ? theme.bad : theme.looking;
         const QColor fill = isGood ? theme.goodSoft : isBad ? theme.badSoft : theme.lookingSoft;
-        out.push_back({span.from, span.until, answerWords(span, servers), briefAnswerWords(span, servers), colour, fill,
-                       !isGood});
+        out.push_back({span.from,
+                       span.until,
+                       answerWords(span, servers),
+                       briefAnswerWords(span, servers),
+                       {colour, fill, !isGood}});
     }
     if (!out.empty() && out.back().until < m_moment->now)
         out.push_back(
-            {out.back().until, m_moment->now, tr("answers are still due"), {}, theme.border, theme.surface, true});
+            {out.back().until, m_moment->now, tr("answers are still due"), {}, {theme.border, theme.surface, true}});
     return out;
 }
 
@@ -112,33 +90,38 @@ void CompareBand::paintEvent(QPaintEvent*) {
     for (int line = 0; line < lines; ++line) {
         p.setPen(line == 0 ? theme.muted : theme.text);
         const std::size_t system = static_cast<std::size_t>(std::max(line, 1)) - 1;
-        paintName(p, line, line == 0 ? tr("Faults") : systemName(m_moment->systems[system].plan));
-        for (const Bar& bar : barsOf(line, theme))
-            paintBar(p, line, bar);
+        const int top = line * lineHeight();
+        p.setFont(typeFont(Type::Small, line > 0));
+        p.drawText(QRect(0, top, namesWidth() - scaled(NamesGap), lineHeight()), Qt::AlignVCenter,
+                   line == 0 ? tr("Faults") : systemName(m_moment->systems[system].plan));
+        p.setFont(typeFont(Type::Small));
+        for (const Bar& bar : barsOf(line, theme)) {
+            const double left = pixelOf(bar.from);
+            const QRectF box = paintBar(
+                p, {left, top + LineGap / 2.0, pixelOf(bar.until) - left, qreal(lineHeight() - LineGap)}, bar.style);
+            paintBarLabel(p, {bar.words, bar.brief}, {box.adjusted(scaled(7), 0, -3, 0)});
+        }
     }
     const double now = pixelOf(m_moment->now);
     p.setPen(QPen(theme.accent, 2));
     p.drawLine(QPointF(now, 0), QPointF(now, height()));
 }
 
-void CompareBand::mousePressEvent(QMouseEvent* event) {
-    if (!m_moment || event->button() != Qt::LeftButton) return event->ignore();
+void CompareBand::seek(double x) {
+    if (!m_moment) return;
     const double left = pixelOf({});
-    const double second = (pixelOf(VirtualTime::ofMs(1000)) - left);
-    emit momentAsked(
-        VirtualTime{std::max<std::int64_t>(0, std::llround((event->position().x() - left) / second * 1e6))});
+    const double second = pixelOf(VirtualTime::ofMs(1000)) - left;
+    emit momentAsked(VirtualTime{std::max<std::int64_t>(0, std::llround((x - left) / second * 1e6))});
 }
 
-bool CompareBand::event(QEvent* event) {
-    if (event->type() != QEvent::ToolTip || !m_moment) return QWidget::event(event);
-    const auto* help = static_cast<QHelpEvent*>(event);
-    const int line = std::min(help->pos().y() / lineHeight(), static_cast<int>(m_moment->systems.size()));
+QString CompareBand::toolTipAt(QPointF point) const {
+    if (!m_moment) return {};
+    const int line = std::min(point.toPoint().y() / lineHeight(), static_cast<int>(m_moment->systems.size()));
     QString tip;
     for (const Bar& bar : barsOf(line, themeOf(palette())))
-        if (pixelOf(bar.from) <= help->pos().x() && help->pos().x() <= pixelOf(bar.until))
+        if (pixelOf(bar.from) <= point.x() && point.x() <= pixelOf(bar.until))
             tip = tr("%1, from %2 to %3").arg(bar.words, spelt(bar.from), spelt(bar.until));
-    QToolTip::showText(help->globalPos(), tip, this);
-    return true;
+    return tip;
 }
 
 }  // namespace qs::app

@@ -2,14 +2,13 @@
 // whole run is in view, and a click shows one of its moments.
 #pragma once
 
-#include <QWidget>
-
 #include "app/ui/style/theme.h"
+#include "app/ui/widgets/time_strip.h"
 #include "app/workspaces/compare/compared_moment.h"
 
 namespace qs::app {
 
-class CompareBand : public QWidget {
+class CompareBand : public TimeStrip {
     Q_OBJECT
 public:
     explicit CompareBand(QWidget* parent = nullptr);
@@ -20,9 +19,9 @@ signals:
     void momentAsked(qs::VirtualTime moment);
 
 protected:
-    void mousePressEvent(QMouseEvent* event) override;
+    void seek(double x) override;
+    QString toolTipAt(QPointF point) const override;
     void paintEvent(QPaintEvent* event) override;
-    bool event(QEvent* event) override;
 
 private:
     /// A bar with its words.
@@ -31,9 +30,7 @@ private:
         VirtualTime until;
         QString words;
         QString brief;  ///< shorter words, for little room
-        QColor colour;
-        QColor fill;
-        bool isDashed = false;
+        BarStyle style;
     };
     int lineHeight() const;
     /// Width of the column with the names of the systems.
@@ -41,8 +38,6 @@ private:
     double pixelOf(VirtualTime moment) const;
     /// All bars of a line: 0 for the cuts, then one for each system.
     std::vector<Bar> barsOf(int line, const Theme& theme) const;
-    void paintName(QPainter& p, int line, const QString& name) const;
-    void paintBar(QPainter& p, int line, const Bar& bar) const;
 
     ComparedMomentPtr m_moment;
 };

@@ -1,0 +1,34 @@
+// Converts between the positions of a BandIndex and widget coordinates, and finds the mark or bar at a point.
+#pragma once
+
+#include <QRectF>
+#include <cmath>
+
+#include "app/ui/style/type.h"
+#include "app/views/history/timeline/band_index.h"
+
+namespace qs::app {
+
+struct BandGeometry {
+    const BandIndex& band;
+    QSize size;
+    double left = 0;  ///< The position at the left edge of the widget.
+    VirtualTime end;  ///< The newest time in the trace.
+
+    double toView(double position) const { return (position - left) * typeScale(); }
+    double toPosition(double x) const { return x / typeScale() + left; }
+    /// Returns the vertical center of the marks.
+    double marksY() const { return size.height() * 0.24; }
+    /// Returns the row of the leader bars.
+    QRectF barRow() const { return {QPointF(0, std::round(size.height() * 0.52)), QSizeF(size.width(), scaled(20))}; }
+    /// Ballots and lock holders may overlap, so they use two thin rows instead. `lane` is 0 or 1.
+    QRectF thinRow(int lane) const;
+    /// Returns the right end of the bar.
+    double endOf(const Reign& reign) const;
+    /// Returns the reign whose bar is at the point, or null.
+    const Reign* reignAt(QPointF point) const;
+    /// Returns the mark nearest to `x`, or null if none is close.
+    const BandStop* markAt(double x) const;
+};
+
+}  // namespace qs::app

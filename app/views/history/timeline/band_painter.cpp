@@ -1,0 +1,272 @@
+#include "app/views/history/timeline/band_painter.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "app/model/store/text.h"
+#include "app/ui/style/icons.h"
+#include "app/ui/style/type.h"
+#include "app/ui/style/value_mark.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int Symbol = 22;     ///< diameter of the symbol of a fault
+constexpr int Diamond = 7;     ///< half the width of the symbol of a decision
+constexpr int FoldWidth = 74;  ///< room of a fold with its length
+
+/// The fill of an area whose frame has the colour `line`: the same hue, close to the surface.
+QColor fillOf(const QColor& line, const Theme& theme) {
+    return theme.isDark() ? QColor::fromHslF(line.hslHueF(), 0.38F, 0.16F)
+                          : QColor::fromHslF(line.hslHueF(), 0.7F, 0.94F);
+}
+
+bool isMending(const BandStop& stop) {
+    return stop.kind == BandStop::Kind::Mended ||
+           (stop.kind == BandStop::Kind::Client && stop.clientFault == BandStop::ClientFault::Mended);
+}
+
+Icon iconOf(BandStop::ClientFault fault) {
+    using enum BandStop::ClientFault;
+    return fault == Delayed ? Icon::Slow : fault == Frozen ? Icon::Freeze : fault == Dead ? Icon::Fault : Icon::Split;
+}
+
+Icon iconOf(const BandStop& stop) {
+    if (stop.kind == BandStop::Kind::Stranded) return Icon::Warning;
+    if (stop.kind == BandStop::Kind::Refused || stop.kind == BandStop::Kind::Unknown) return Icon::Close;
+    if (isMending(stop)) return Icon::Heal;
+    if (stop.kind == BandStop::Kind::Client) return iconOf(stop.clientFault);
+    if (stop.kind == BandStop::Kind::Expired) return Icon::Clock;
+    switch (stop.fault) {
+        case FaultKind::Cut:
+            return Icon::Split;
+        case FaultKind::Dead:
+            return Icon::Fault;
+        case FaultKind::Frozen:
+            return Icon::Freeze;
+        case FaultKind::Disk:
+            return Icon::Disk;
+        case FaultKind::Clock:
+            return Icon::Clock;
+        case FaultKind::Hold:
+        case FaultKind::Delay:
+        case FaultKind::Clog:
+        case FaultKind::Slow:
+            break;
+    }
+    return Icon::Slow;
+}
+
+}  // namespace
+
+BandPainter::BandPainter(const TraceIndex& index, const BandGeometry& geometry, const BandText& text,
+                         const Theme& theme, const QColor& background)
+    : m_index(index),
+      m_band(geometry.band),
+      m_geometry(geometry),
+      m_text(text),
+      m_theme(theme),
+      m_background(background) {
+    const auto& stops = m_band.stops();
+    for (std::size_t i = stops.size() - 1; i-- > 0;) {
+        const double next = m_geometry.toView(stops[i + 1].x);
+        if (next < 0) break;
+        const VirtualTime quiet = m_band.quietAfter(i);
+        // A fold before the held position would flicker while the playhead moves.
+        if (quiet < BandIndex::Quiet || stops[i + 1].kind == BandStop::Kind::Held) continue;
+        const double right = next - scaled(14);
+        m_folds.push_back({right - scaled(FoldWidth), right, quiet});
+    }
+}
+
+void BandPainter::paint(QPainter& p, const std::vector<HolderBar>& holders) const {
+    p.setRenderHint(QPainter::Antialiasing);
+    p.setFont(typeFont(Type::Small));
+    if (m_band.reigns().back().ballot) {
+        paintBallots(p);
+    } else if (!holders.empty()) {
+        paintHolders(p, holders);
+    } else {
+        paintReigns(p);
+    }
+    paintMarks(p);
+    paintPlayhead(p);
+}
+
+void BandPainter::paintReigns(QPainter& p) const {
+    const auto& reigns = m_band.reigns();
+    for (const Fold& each : m_folds)
+        paintFold(p, each);
+    auto gap = m_folds.begin();
+    double right = m_geometry.toView(m_band.length());
+    for (auto it = reigns.rbegin(); it != reigns.rend() && right > 0; ++it) {
+        const double left = m_geometry.toView(m_band.stops()[it->stop].x);
+        std::vector<QLineF> pieces;  // from right to left
+        for (; gap != m_folds.end() && gap->left > left; ++gap) {
+            pieces.emplace_back(gap->right, 0, right, 0);
+            right = gap->left;
+        }
+        pieces.emplace_back(left, 0, right, 0);
+        paintReign(p, *it, pieces);
+        right = left;
+    }
+}
+
+/// Each ballot has the color of the value that it proposes.
+void BandPainter::paintBallots(QPainter& p) const {
+    for (const Reign& reign : m_band.reigns()) {
+        if (!reign.ballot) continue;
+        const int number = m_index.live().paxos().numberOf(reign.value);
+        const bool isOpen = reign.value.index == 0;
+        paintThinBar(p, reign.lane, m_geometry.toView(m_band.stops()[reign.stop].x), m_geometry.endOf(reign),
+                     isOpen ? m_theme.following : valueColour(number, m_theme),
+                     isOpen ? m_theme.followingSoft : valueFill(number, m_theme),
+                     {m_text.reign(reign), spelt(reign.ballot)});
+    }
+    paintThinFolds(p);
+}
+
+void BandPainter::paintHolders(QPainter& p, const std::vector<HolderBar>& bars) const {
+    const QSizeF size = m_geometry.size;
+    const double first = std::clamp(m_geometry.toView(bars.front().left), 0.0, size.width());
+    p.save();
+    p.setClipRect(QRectF(0, 0, first, size.height()));
+    paintReigns(p);
+    p.setClipRect(QRectF(QPointF(first, 0), size));
+    for (const HolderBar& bar : bars)
+        paintThinBar(p, bar.lane, m_geometry.toView(bar.left), m_geometry.toView(bar.right),
+                     bar.isWrong ? m_theme.looking : m_theme.good,
+                     bar.isWrong ? fillOf(m_theme.looking, m_theme) : m_theme.goodSoft, {bar.words, bar.who});
+    paintThinFolds(p);
+    p.restore();
+}
+
+void BandPainter::paintThinBar(QPainter& p, int lane, double left, double right, const QColor& color,
+                               const QColor& fill, const QStringList& labels) const {
+    if (right < 0 || left > m_geometry.size.width()) return;
+    const QRectF row = m_geometry.thinRow(lane);
+    const QRectF bar =
+        paintBar(p, {left, row.top(), std::max(4.5, right - left), row.height()}, {color, fill, false, 1.3});
+    std::vector<QRectF> areas{bar.adjusted(std::max(0.0, -bar.left()), 0, 0, 0)};  // The parts between the folds.
+    for (const Fold& fold : m_folds) {
+        if (fold.left >= bar.right() || fold.right <= areas.front().left()) continue;
+        QRectF before = areas.front();
+        before.setRight(fold.left);
+        areas.front().setLeft(fold.right);
+        areas.insert(areas.begin(), before);
+    }
+    for (QRectF& area : areas)
+        area.adjust(scaled(6), 0, -2, 0);
+    paintBarLabel(p, labels, areas);
+}
+
+void BandPainter::paintThinFolds(QPainter& p) const {
+    const double top = m_geometry.thinRow(0).top() - 1;
+    for (const Fold& fold : m_folds) {
+        p.fillRect(QRectF(QPointF(fold.left, top), QPointF(fold.right, m_geometry.thinRow(1).bottom() + 1)),
+                   m_background);
+        paintFold(p, fold);
+    }
+}
+
+/// `pieces` are the parts of the bar between the folds, from right to left.
+void BandPainter::paintReign(QPainter& p, const Reign& reign, const std::vector<QLineF>& pieces) const {
+    const bool isLeaderless = m_index.live().isLeaderless();
+    const QColor color = isLeaderless ? m_theme.following : reign.leader ? m_theme.leading : m_theme.looking;
+    const BarStyle style{color, fillOf(color, m_theme), !reign.leader && !isLeaderless};
+    const QRectF row = m_geometry.barRow();
+    std::vector<QRectF> areas;
+    for (auto piece = pieces.rbegin(); piece != pieces.rend(); ++piece) {
+        if (piece->x2() < 0.75 || piece->x1() > m_geometry.size.width() - 0.75) continue;
+        const QRectF bar = paintBar(p, {piece->x1(), row.top(), piece->dx(), row.height()}, style);
+        if (bar.isNull()) continue;
+        areas.push_back(bar.adjusted(std::max(0.0, -bar.left()) + scaled(8), 0, -4, 0));
+        if (p.hasClipping()) areas.back() &= p.clipBoundingRect();
+    }
+    const QString label = m_text.reign(reign);
+    paintBarLabel(p, {label, reign.leader ? tr("node %1").arg(spelt(reign.leader)) : label}, areas);
+}
+
+void BandPainter::paintFold(QPainter& p, const Fold& fold) const {
+    const QRectF bar = m_geometry.barRow();
+    const QRectF gap(fold.left, bar.top(), fold.right - fold.left, bar.height());
+    p.setPen(QPen(m_theme.muted, 1.5));
+    for (const int x : {8, 14})
+        p.drawLine(QPointF(gap.left() + scaled(x), gap.bottom()), QPointF(gap.left() + scaled(x + 6), gap.top()));
+    const auto seconds = fold.duration.ms() / 1000;
+    p.setPen(m_theme.muted);
+    p.drawText(gap.adjusted(scaled(24), 0, 0, 0), Qt::AlignCenter,
+               seconds < 120 ? tr("%1 s").arg(seconds) : tr("%1 min").arg(seconds / 60));
+}
+
+void BandPainter::paintMarks(QPainter& p) const {
+    const auto& stops = m_band.stops();
+    const double half = scaled(Symbol) / 2.0;
+    double limit = m_geometry.toView(m_band.length()) - half;  // A label must end before the next symbol.
+    double last = std::numeric_limits<double>::max();
+    bool newest = true;
+    for (auto stop = stops.rbegin(); stop != stops.rend(); ++stop) {
+        if (!stop->isMark()) continue;
+        const double x = m_geometry.toView(stop->x);
+        if (x < half) break;         // A partly visible mark would have a clipped label.
+        if (last - x < 1) continue;  // Only the newest of simultaneous marks is painted.
+        last = x;
+        p.setFont(typeFont(Type::Small, newest));
+        const QFontMetricsF metrics(p.font());
+        const double from = x + (stop->kind == BandStop::Kind::Decided ? scaled(Diamond) : half) + scaled(5);
+        const bool isBrief = metrics.horizontalAdvance(m_text.mark(*stop)) > limit - from;
+        const QString words = metrics.elidedText(m_text.mark(*stop, isBrief), Qt::ElideMiddle, limit - from);
+        if (x < m_geometry.size.width() + half) {
+            paintSymbol(p, *stop, x);
+            p.setPen(newest ? m_theme.text : m_theme.muted);
+            if (limit - from > scaled(24))
+                p.drawText(QRectF(from, m_geometry.marksY() - half, limit - from + 1, 2 * half), Qt::AlignVCenter,
+                           words);
+        }
+        limit = x - half - scaled(4);
+        newest = false;
+    }
+}
+
+void BandPainter::paintSymbol(QPainter& p, const BandStop& stop, double x) const {
+    const bool good = stop.kind == BandStop::Kind::Decided || isMending(stop);
+    const QColor colour = good ? m_theme.good : stop.kind == BandStop::Kind::Unknown ? m_theme.looking : m_theme.bad;
+    const QPointF middle(x, m_geometry.marksY());
+    p.setPen(QPen(colour, 1.5));
+    p.drawLine(middle, QPointF(x, m_geometry.barRow().top()));
+    if (stop.kind == BandStop::Kind::Decided) {
+        const double r = scaled(Diamond);
+        p.setPen(Qt::NoPen);
+        p.setBrush(colour);
+        p.drawPolygon(QPolygonF{middle + QPointF(0, -r), middle + QPointF(r, 0), middle + QPointF(0, r),
+                                middle + QPointF(-r, 0)});
+        return;
+    }
+    const double r = scaled(Symbol) / 2.0;
+    p.setBrush(fillOf(colour, m_theme));
+    p.drawEllipse(middle, r, r);
+    const double side = scaled(14);
+    paintIcon(p, iconOf(stop), QRectF(middle.x() - side / 2, middle.y() - side / 2, side, side), colour);
+}
+
+/// While history is displayed, a thin line also marks the live position.
+void BandPainter::paintPlayhead(QPainter& p) const {
+    const double bottom = m_geometry.barRow().bottom() + scaled(7);
+    const double present = m_geometry.toView(m_band.length());
+    if (!m_index.isLive()) {
+        p.setPen(QPen(m_theme.edge, 1));
+        p.drawLine(QPointF(present, 4), QPointF(present, bottom));
+    }
+    const double x = m_index.isLive()
+                         ? present
+                         : m_geometry.toView(m_band.placeOf(m_index.now(), m_geometry.end, m_index.shown().seq()));
+    const double wing = scaled(7);
+    p.setPen(QPen(m_theme.accent, 2));
+    p.drawLine(QPointF(x, 4), QPointF(x, bottom));
+    p.setPen(Qt::NoPen);
+    p.setBrush(m_theme.accent);
+    p.drawPolygon(QPolygonF{QPointF(x - wing, 4), QPointF(x + wing, 4), QPointF(x, 4 + wing * 1.15)});
+}
+
+}  // namespace qs::app

@@ -1,0 +1,50 @@
+// Paints one frame of the time band.
+#pragma once
+
+#include "app/ui/style/theme.h"
+#include "app/ui/widgets/time_strip.h"
+#include "app/views/history/timeline/band_geometry.h"
+#include "app/views/history/timeline/band_text.h"
+#include "app/views/history/timeline/holder_bars.h"
+
+namespace qs::app {
+
+class BandPainter {
+    Q_DECLARE_TR_FUNCTIONS(BandPainter)
+public:
+    BandPainter(const TraceIndex& index, const BandGeometry& geometry, const BandText& text, const Theme& theme,
+                const QColor& background);
+
+    /// Lock holders, if there are any, replace the leader bars from the first holder on.
+    void paint(QPainter& p, const std::vector<HolderBar>& holders) const;
+
+private:
+    /// A gap in the bars that represents an idle period.
+    struct Fold {
+        double left = 0;
+        double right = 0;
+        VirtualTime duration;
+    };
+
+    void paintReigns(QPainter& p) const;
+    void paintReign(QPainter& p, const Reign& reign, const std::vector<QLineF>& pieces) const;
+    void paintBallots(QPainter& p) const;
+    void paintHolders(QPainter& p, const std::vector<HolderBar>& bars) const;
+    void paintThinBar(QPainter& p, int lane, double left, double right, const QColor& color, const QColor& fill,
+                      const QStringList& labels) const;
+    void paintThinFolds(QPainter& p) const;
+    void paintFold(QPainter& p, const Fold& fold) const;
+    void paintMarks(QPainter& p) const;
+    void paintSymbol(QPainter& p, const BandStop& stop, double x) const;
+    void paintPlayhead(QPainter& p) const;
+
+    const TraceIndex& m_index;
+    const BandIndex& m_band;
+    const BandGeometry m_geometry;
+    const BandText m_text;
+    const Theme m_theme;
+    const QColor m_background;
+    std::vector<Fold> m_folds;  ///< The visible folds, from right to left.
+};
+
+}  // namespace qs::app

@@ -1,0 +1,31 @@
+// The labels of the time band's marks and bars.
+#pragma once
+
+#include <QCoreApplication>
+
+#include "app/model/clients/client_facts.h"
+#include "app/model/history/trace_index.h"
+#include "app/views/history/timeline/band_index.h"
+
+namespace qs::app {
+
+class BandText {
+    Q_DECLARE_TR_FUNCTIONS(BandText)
+public:
+    /// `clients` provides the current names of clients, and may be null.
+    BandText(const TraceIndex& index, const ClientFacts* clients) : m_index(index), m_clients(clients) {}
+
+    QString mark(const BandStop& stop, bool isBrief = false) const;
+    QString reign(const Reign& reign) const;
+
+private:
+    QString decision(const BandStop& stop) const;
+    QString fault(const BandStop& stop, bool isBrief) const;
+    QString clientFault(const BandStop& stop, bool isBrief) const;
+    QString expiry(const BandStop& stop, bool isBrief) const;
+
+    const TraceIndex& m_index;
+    const ClientFacts* m_clients;
+};
+
+}  // namespace qs::app
