@@ -1,7 +1,6 @@
 #include "app/views/playback/time_controls.h"
 
 #include <QAction>
-#include <QEvent>
 #include <QGridLayout>
 #include <QLocale>
 #include <QMenu>
@@ -19,41 +18,25 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int PauseWidth = 112;
 constexpr int StepWidth = 88;
 constexpr int PaceWidth = 100;  ///< the widest pace has an arrow beside it
-constexpr int Gap = 8;
 
 }  // namespace
 
 TimeControls::TimeControls(const TraceIndex& index, const LiveFacts& live, const Transport& transport, QWidget* parent)
-    : QWidget(parent),
+    : PlaybackControls(u"time"_s, transport.pauseAction(), parent),
       m_index(index),
       m_live(live),
-      m_pause(makeButton(transport.pauseAction())),
-      m_step(makeButton(transport.stepAction())),
-      m_time(new Label(this)),
+      m_step(addButton(u"timeStep"_s, transport.stepAction(), 1)),
       m_pace(new QToolButton(this)),
       m_paces(transport.paceMenu()) {
-    m_pause->setObjectName(u"timePause"_s);
-    m_step->setObjectName(u"timeStep"_s);
-    m_time->setObjectName(u"timeShown"_s);
-    m_time->setAlignment(Qt::AlignCenter);
-    m_time->setAccessibleName(tr("Virtual time"));
     m_pace->setObjectName(u"timePace"_s);
     m_pace->setAutoRaise(true);
     m_pace->setPopupMode(QToolButton::InstantPopup);
     m_pace->setMenu(transport.paceMenu());
     m_pace->setFocusPolicy(Qt::TabFocus);
-    auto* grid = new QGridLayout(this);
-    grid->setContentsMargins(0, 0, 0, 0);
-    grid->setHorizontalSpacing(Gap);
-    grid->setVerticalSpacing(4);
-    grid->addWidget(m_pause, 0, 0);
-    grid->addWidget(m_step, 0, 1);
-    grid->addWidget(m_time, 1, 0);
-    grid->addWidget(m_pace, 1, 1);
-    dress();
+    m_grid->addWidget(m_pace, 1, 1);
+    TimeControls::updateSizes();
     connect(&m_live, &LiveFacts::timeChanged, this, &TimeControls::refreshPace);
     connect(m_pace, &QToolButton::clicked, transport.realTimeAction(), &QAction::trigger);
     m_second.setSingleShot(true);
@@ -67,26 +50,9 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveFacts& live, const
     refreshPace();
 }
 
-QPushButton* TimeControls::makeButton(QAction* action) {
-    auto* button = new QPushButton(this);
-    button->setFocusPolicy(Qt::TabFocus);
-    const auto refresh = [button, action] {
-        button->setIcon(action->icon());
-        button->setText(action->iconText());
-        button->setToolTip(action->toolTip());
-        button->setEnabled(action->isEnabled());
-    };
-    connect(action, &QAction::changed, button, refresh);
-    connect(button, &QPushButton::clicked, action, &QAction::trigger);
-    refresh();
-    return button;
-}
-
-void TimeControls::dress() {
-    m_pause->setFixedWidth(scaled(PauseWidth));
+void TimeControls::updateSizes() {
+    PlaybackControls::updateSizes();
     m_step->setFixedWidth(scaled(StepWidth));
-    m_time->setFont(typeFont(Type::Table, true));
-    m_time->setFixedWidth(scaled(PauseWidth));
     m_pace->setFixedWidth(scaled(PaceWidth));
 }
 
@@ -128,15 +94,9 @@ void TimeControls::refreshTimeSoon() {
 /// Shows tenths while time runs, because more could not be read, and thousandths while it stands.
 void TimeControls::refreshTime() {
     const bool stands = m_live.pace().paused || !m_index.isLive();
-    const double seconds = static_cast<double>(m_index.now().us) / 1e6;
     m_isOld = false;
-    m_time->setText(tr("%1 s").arg(seconds, 0, 'f', stands ? 3 : 1));
-    m_time->setToolTip(m_live.isRealTime() ? tr("Since the servers were started") : tr("Virtual time of the ensemble"));
-}
-
-void TimeControls::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) dress();
+    showTime(m_index.now().us, stands ? 3 : 1);
+    clock().setToolTip(m_live.isRealTime() ? tr("Since the servers were started") : tr("Virtual time of the ensemble"));
 }
 
 }  // namespace qs::app

@@ -4,28 +4,24 @@
 #pragma once
 
 #include <QTimer>
-#include <QWidget>
 
+#include "app/ui/frame/playback_controls.h"
 #include "app/views/playback/transport.h"
 
-class QLabel;
 class QMenu;
-class QPushButton;
 class QToolButton;
 
 namespace qs::app {
 
-class TimeControls : public QWidget {
+class TimeControls : public PlaybackControls {
     Q_OBJECT
 public:
     TimeControls(const TraceIndex& index, const LiveFacts& live, const Transport& transport, QWidget* parent = nullptr);
 
 protected:
-    void changeEvent(QEvent* event) override;
+    void updateSizes() override;
 
 private:
-    QPushButton* makeButton(QAction* action);
-    void dress();
     void refreshPace();
     void refreshTime();
     void refreshTimeSoon();
@@ -33,9 +29,7 @@ private:
 
     const TraceIndex& m_index;
     const LiveFacts& m_live;
-    QPushButton* m_pause;
     QPushButton* m_step;
-    QLabel* m_time;
     QToolButton* m_pace;
     QMenu* const m_paces;
     QTimer m_second;       ///< runs for a second after each change of the time shown

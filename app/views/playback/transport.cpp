@@ -54,14 +54,13 @@ Transport::Transport(const TraceIndex& index, ViewState& state, LiveFacts& live,
       m_live(live),
       m_window(window),
       m_past(new PastPlayer(index, state, live, this)),
-      m_pause(new QAction(this)),
+      m_pause(new PauseAction(this)),
       m_stepEvent(new QAction(lineIcon(Icon::StepEvent), tr("Step &event"), this)),
       m_stepMessage(new QAction(lineIcon(Icon::StepMessage), tr("&Step"), this)),
       m_record(new QAction(lineIcon(Icon::Record), tr("Reco&rd"), this)),
       m_untilMenu(new QMenu(tr("Run &until"), &window)),
       m_paceMenu(new QMenu(tr("Pa&ce"), &window)) {
     m_pause->setObjectName(u"transportPause"_s);
-    m_pause->setShortcut(Qt::Key_Space);
     m_stepEvent->setObjectName(u"transportStepEvent"_s);
     m_stepEvent->setShortcut(Qt::Key_F10);
     m_stepEvent->setToolTip(tr("Pauses; then handles the next event (F10)"));
@@ -95,7 +94,7 @@ Transport::Transport(const TraceIndex& index, ViewState& state, LiveFacts& live,
     connect(&m_live, &LiveFacts::nextSentenceAsked, this, &Transport::goToNextSentence);
     connect(&m_index, &TraceIndex::updated, this, &Transport::stopAtSentence);
     connect(&m_index, &TraceIndex::momentChanged, this, &Transport::followMoment);
-    connect(&m_index, &TraceIndex::momentChanged, this, &Transport::refreshTip);
+    connect(&m_index, &TraceIndex::momentChanged, this, &Transport::refreshPause);
     refresh();
 }
 
@@ -337,28 +336,21 @@ void Transport::changeSpeed(int direction) {
     choose(chosen);
 }
 
-void Transport::refreshTip() {
+void Transport::refreshPause() {
     const bool paused = pace().paused && !m_past->isPlaying();
-    const QString goesOn = m_index.isLive() ? tr("Lets virtual time run (Space)")
-                                            : tr("Plays the run on from this moment, up to the present (Space)");
-    m_pause->setToolTip(isRealTime() ? tr("Server processes run in real time, which cannot stand still")
-                        : paused     ? goesOn
-                                     : tr("Stops virtual time (Space)"));
+    QString tip;
+    if (paused && !m_index.isLive()) tip = tr("Plays the run on from this moment, up to the present (Space)");
+    if (isRealTime()) tip = tr("Server processes run in real time, which cannot stand still");
+    m_pause->showPaused(paused, tip);
 }
 
 void Transport::refresh() {
-    const bool paused = pace().paused && !m_past->isPlaying();
     const bool runs = !isRealTime() && m_live.failure().isEmpty();
-    m_pause->setText(paused ? tr("&Continue") : tr("&Pause"));
-    m_pause->setIconText(paused ? tr("Continue") : tr("Pause"));
-    refreshTip();
-    // Each new icon paints the button again.
-    if (std::exchange(m_shownPaused, paused) != paused)
-        m_pause->setIcon(lineIcon(paused ? Icon::Continue : Icon::Pause));
+    refreshPause();
     m_record->setChecked(m_live.isRecording());
     m_record->setText(m_live.isRecording() ? tr("Save &recording...") : tr("Reco&rd"));
     for (QAction* action :
-         {m_pause, m_stepEvent, m_stepMessage, m_record, m_untilMenu->menuAction(), m_paceMenu->menuAction()})
+         {pauseAction(), m_stepEvent, m_stepMessage, m_record, m_untilMenu->menuAction(), m_paceMenu->menuAction()})
         action->setEnabled(runs);
     for (QMenu* menu : {m_untilMenu, m_paceMenu})
         for (QAction* action : menu->actions())

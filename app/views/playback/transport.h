@@ -9,11 +9,10 @@
 #include "app/common/run_goal.h"
 #include "app/model/history/trace_index.h"
 #include "app/model/run/live_facts.h"
+#include "app/ui/frame/playback_controls.h"
 #include "engine/trace/command/command.h"
 
-class QAction;
 class QMenu;
-class QWidget;
 
 namespace qs::app {
 
@@ -90,7 +89,7 @@ private:
     bool returnToPresent();
     void askForGoal();
     void stepByHand();
-    void refreshTip();
+    void refreshPause();
     void refresh();
 
     const TraceIndex& m_index;
@@ -98,7 +97,7 @@ private:
     LiveFacts& m_live;
     QWidget& m_window;
     PastPlayer* m_past;
-    QAction* m_pause;
+    PauseAction* m_pause;
     QAction* m_stepEvent;
     QAction* m_stepMessage;
     QAction* m_record;
@@ -106,12 +105,11 @@ private:
     QMenu* m_paceMenu;
     QAction* m_realTime = nullptr;
     QAction* m_stops = nullptr;
-    std::optional<bool> m_shownPaused;  ///< state that the icon of m_pause shows
-    quint64 m_newestSentence = 0;       ///< last value of newestSentence()
-    std::optional<Pace> m_afterGoal;    ///< pace at which the run goes on after its goal; none: it stays paused
-    bool m_toGoal = false;              ///< the run goes on until it meets a goal, whatever is said on the way
-    bool m_stopsOnce = false;           ///< the run stops at the next sentence alone, not at each
-    bool m_waits = false;               ///< the run is paused only while the past is shown
+    quint64 m_newestSentence = 0;     ///< last value of newestSentence()
+    std::optional<Pace> m_afterGoal;  ///< pace at which the run goes on after its goal; none: it stays paused
+    bool m_toGoal = false;            ///< the run goes on until it meets a goal, whatever is said on the way
+    bool m_stopsOnce = false;         ///< the run stops at the next sentence alone, not at each
+    bool m_waits = false;             ///< the run is paused only while the past is shown
 };
 
 /// The speed as text: "1x", "1/20x", "2x"; "0x" for a paused run.

@@ -2,14 +2,14 @@
 
 #include <QAction>
 #include <QActionGroup>
-#include <QGridLayout>
+#include <QBoxLayout>
 #include <QMenu>
 #include <QPainter>
-#include <QPushButton>
 #include <algorithm>
 #include <span>
 
 #include "app/model/store/command_sink.h"
+#include "app/ui/frame/playback_controls.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/style/type.h"
@@ -34,7 +34,6 @@ constexpr std::size_t MostLost = 4;  ///< lost writes that are listed
 constexpr int ConclusionHeight = 28;
 constexpr int RoomForNotes = 680;  ///< least height of a window in which the meters have their details
 constexpr int RoomForTime = 640;   ///< least height of a window on stage that has the row of the time
-constexpr int PauseWidth = 112;
 constexpr int TimeMargin = 16;
 constexpr int BandGap = 24;  ///< between the buttons of the time and the band
 
@@ -51,14 +50,14 @@ ComparePage::ComparePage(ComparedRun& run, LiveFacts& live, QWidget* parent)
     : QWidget(parent),
       m_live(live),
       m_run(run),
-      m_pause(new QAction(this)),
+      m_pause(new PauseAction(this)),
       m_why(new QAction(lineIcon(Icon::Cause), tr("Why?"), this)),
       m_present(new QAction(lineIcon(Icon::Forward), tr("Return"), this)),
       m_panes(panesOf(run.thread.plan(), this)),  // before the buttons, as the Tab key goes to them from the pictures
       m_conclusion(new ElidedLabel(this)),
       m_sentence(new SentenceBar({nullptr, nullptr, m_why, m_present}, this)),
       m_row(new CompareRow(run.thread.plan().load, this)),
-      m_now(new Label(this)),
+      m_playback(new PlaybackControls(u"compare"_s, m_pause, this)),
       m_band(new CompareBand(this)),
       m_time(makeTime()) {
     setObjectName(u"comparePage"_s);
@@ -157,30 +156,13 @@ QWidget* ComparePage::makeTime() {
     auto* out = new QWidget(this);
     out->setBackgroundRole(QPalette::Base);
     out->setAutoFillBackground(true);
-    auto* pause = new QPushButton(out);
-    pause->setObjectName(u"comparePause"_s);
-    pause->setFocusPolicy(Qt::TabFocus);
-    m_pause->setShortcut(Qt::Key_Space);
     addAction(m_pause);
-    connect(m_pause, &QAction::changed, pause, [this, pause] {
-        pause->setText(m_pause->text());
-        pause->setIcon(m_pause->icon());
-        pause->setToolTip(m_pause->toolTip());
-        pause->setEnabled(m_pause->isEnabled());
-    });
-    connect(pause, &QPushButton::clicked, m_pause, &QAction::trigger);
-    m_now->setObjectName(u"compareNow"_s);
-    m_now->setAlignment(Qt::AlignCenter);
-    m_now->setAccessibleName(tr("Virtual time"));
-    m_now->setToolTip(tr("Virtual time, the same for both systems"));
-    auto* grid = new QGridLayout(out);
-    grid->setContentsMargins(TimeMargin, 3, 0, 3);
-    grid->setHorizontalSpacing(BandGap);
-    grid->setVerticalSpacing(4);
-    grid->addWidget(pause, 0, 0);
-    grid->addWidget(m_now, 1, 0);
-    grid->addWidget(m_band, 0, 1, 2, 1);
-    grid->setColumnStretch(1, 1);
+    m_playback->clock().setToolTip(tr("Virtual time, the same for both systems"));
+    auto* row = new QHBoxLayout(out);
+    row->setContentsMargins(TimeMargin, 3, 0, 3);
+    row->setSpacing(BandGap);
+    row->addWidget(m_playback);
+    row->addWidget(m_band, 1);
     return out;
 }
 
@@ -194,9 +176,6 @@ void ComparePage::setHeights() {
     m_sentence->setFixedHeight(scaled(isLow ? SentenceBar::LowHeight : SentenceBar::Height));
     m_row->setFixedHeight(scaled(isLow ? ButtonRow::LowHeight : ButtonRow::Height));
     m_time->setFixedHeight(scaled(isLow ? WindowFrame::LowTimeHeight : WindowFrame::TimeHeight));
-    m_time->findChild<QPushButton*>()->setFixedWidth(scaled(PauseWidth));
-    m_now->setFont(typeFont(Type::Table, true));
-    m_now->setFixedWidth(scaled(PauseWidth));
 }
 
 void ComparePage::setOnStage(bool on) {
@@ -342,9 +321,7 @@ void ComparePage::refresh() {
     const bool isPaused = m_run.isPaused;
     m_row->refresh(m_shown.get(), m_run.hasBegun);
     if (m_time->isHidden() && isPaused && m_run.hasBegun) m_row->setWords(tr("Time stands. Space lets it run."));
-    m_pause->setText(isPaused ? tr("Continue") : tr("Pause"));
-    m_pause->setIcon(lineIcon(isPaused ? Icon::Continue : Icon::Pause));
-    m_pause->setToolTip(isPaused ? tr("Lets virtual time run (Space)") : tr("Stops virtual time (Space)"));
+    m_pause->showPaused(isPaused);
     m_pause->setEnabled(isVisible() && m_run.hasBegun && m_shown && !m_shown->isOver);
     m_why->setEnabled(m_latest && std::ranges::any_of(m_latest->systems, [](const ComparedSystem& system) {
                           return !system.breach.empty() || !system.lost.empty();
@@ -361,7 +338,7 @@ void ComparePage::refresh() {
                      tr("%1 goes through the same run", "a system").arg(systemCalled(m_run.thread.plan().systems[i]))),
                  {}});
     m_sentence->say(sentenceOf(*m_shown, m_run.hasBegun, m_shown->now == m_eventAt ? m_event : QString()));
-    m_now->setText(tr("%1 s").arg(static_cast<double>(m_shown->now.us) / 1e6, 0, 'f', 1));
+    m_playback->showTime(m_shown->now.us, 1);
 }
 
 void ComparePage::showEvent(QShowEvent* event) {

@@ -18,6 +18,8 @@ namespace qs::app {
 
 class CompareBand;
 class ComparePane;
+class PauseAction;
+class PlaybackControls;
 class SentenceBar;
 
 class ComparePage : public QWidget {
@@ -90,14 +92,14 @@ private:
     VirtualTime m_eventAt = VirtualTime::never();
     QString m_event;  ///< what happened at m_eventAt
     bool m_isOnStage = false;
-    QAction* m_pause;
+    PauseAction* m_pause;
     QAction* m_why;
     QAction* m_present;
     std::vector<ComparePane*> m_panes;
     QLabel* m_conclusion;
     SentenceBar* m_sentence;
     CompareRow* m_row;
-    QLabel* m_now;
+    PlaybackControls* m_playback;
     CompareBand* m_band;
     QWidget* m_time;
     QTimer m_looks;

@@ -1,0 +1,50 @@
+// The playback controls that every workspace shows to the left of its time strip: a pause button above a clock.
+#pragma once
+
+#include <QAction>
+#include <QWidget>
+#include <optional>
+
+class QGridLayout;
+class QLabel;
+class QPushButton;
+
+namespace qs::app {
+
+/// The action that pauses and resumes virtual time. Its shortcut is Space.
+class PauseAction : public QAction {
+    Q_OBJECT
+public:
+    explicit PauseAction(QObject* parent) : QAction(parent) { setShortcut(Qt::Key_Space); }
+
+    /// Updates the text, the icon and the tooltip. An empty `toolTip` selects the default for the state.
+    void showPaused(bool paused, const QString& toolTip = {});
+
+private:
+    std::optional<bool> m_paused;
+};
+
+class PlaybackControls : public QWidget {
+    Q_OBJECT
+public:
+    /// `name` is the prefix of the object names of the button and the clock.
+    PlaybackControls(const QString& name, QAction* pause, QWidget* parent = nullptr);
+
+    QLabel& clock() { return *m_clock; }
+    void showTime(std::int64_t timeUs, int decimals);
+
+protected:
+    /// Adds a button that mirrors the action to the top row.
+    QPushButton* addButton(const QString& name, QAction* action, int column);
+    /// Sets the fixed widths, which depend on the font size.
+    virtual void updateSizes();
+    void changeEvent(QEvent* event) override;
+
+    QGridLayout* const m_grid;
+
+private:
+    QPushButton* m_pause;
+    QLabel* m_clock;
+};
+
+}  // namespace qs::app
