@@ -61,6 +61,20 @@ void LogGrid::setTheme(const Theme& theme) {
     remeasure();
 }
 
+void LogGrid::paintEvent(QPaintEvent*) {
+    const GridPainter painter = gridPainter();
+    QPainter p(viewport());
+    painter.paintColumns(p, m_glyphs);
+    if (const auto current = currentCell()) painter.paintCurrent(p, *current, hasFocus());
+    painter.paintGutter(p, m_state.selectedNode());
+    painter.paintLegend(p, m_legend);
+    if (!m_ledger.columns().empty()) return;
+    p.setPen(m_theme.muted);
+    constexpr int Margin = 8;
+    p.drawText(geometryNow().body().adjusted(Margin, 0, -Margin, 0), Qt::AlignCenter | Qt::TextWordWrap,
+               tr("No transaction yet. Each one will be a column here."));
+}
+
 // --- Sizes and scrolling -------------------------------------------------------------------------------------------
 
 GridGeometry LogGrid::geometryNow() const {
@@ -105,7 +119,7 @@ void LogGrid::layOutLegend() {
         const auto step = static_cast<EntryStep>(i + static_cast<int>(EntryStep::Written));
         widest = std::max(widest, metrics.horizontalAdvance(GridWords::step(step)));
     }
-    const int pitch = LegendShapeWidth + widest + LegendGap;
+    const int pitch = GridPainter::LegendShapeWidth + widest + LegendGap;
     const int inLine = std::clamp((viewport()->width() - 2 * LegendMargin + LegendGap) / pitch, 1, Steps);
     const int lines = (Steps + inLine - 1) / inLine;
     const int columns = (Steps + lines - 1) / lines;

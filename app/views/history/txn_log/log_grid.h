@@ -9,7 +9,7 @@
 #include "app/model/store/view_state.h"
 #include "app/ui/style/theme.h"
 #include "app/views/history/txn_log/cell_glyphs.h"
-#include "app/views/history/txn_log/grid_geometry.h"
+#include "app/views/history/txn_log/grid_painter.h"
 #include "app/views/history/txn_log/log_ledger.h"
 
 class QMenu;
@@ -29,15 +29,7 @@ public:
     /// Makes the cells wider (+1) or narrower (-1). The content at pixel `x` of the viewport keeps its place, unless
     /// follows() is true: then the newest transaction stays in view.
     void zoomBy(int steps, int x);
-    /// The visible columns of an epoch, and their heading: "epoch 2", or "2" if they are narrow, or nothing. The
-    /// heading of the last epoch may be wider than its columns.
-    struct EpochHead {
-        Epoch epoch;
-        QRect place;
-        QString words;
-        bool known = false;  ///< at the shown moment, its first visible transaction existed
-    };
-    std::vector<EpochHead> epochHeads() const;
+    std::vector<EpochHead> epochHeads() const { return gridPainter().epochHeads(); }
     /// The cell that the keyboard acts on; none until a cell is chosen.
     std::optional<GridCell> currentCell() const;
 
@@ -59,8 +51,6 @@ protected:
     void focusOutEvent(QFocusEvent* event) override;
 
 private:
-    static constexpr int LegendShapeWidth = 18;
-
     void onUpdated();
     void onMomentChanged();
     void followState();
@@ -76,18 +66,9 @@ private:
     /// Seq of the last record, up to the shown moment, that changed the cell's transaction on its replica; 0: none. The
     /// commit concerns all replicas and does not count.
     std::uint64_t recordOf(GridCell cell) const;
-    /// Whether the transaction opens a session: its column is quieter than that of a write.
-    bool isQuiet(trace::TxnRef txn) const { return opensSession(txn, m_index.tables()); }
     trace::TxnRef txnAt(std::size_t column) const { return m_ledger.columns()[column]; }
     std::uint64_t shownSeq() const { return m_index.shown().seq(); }
-    void paintHead(QPainter& p, const GridGeometry& grid) const;
-    void paintEpochs(QPainter& p, const GridGeometry& grid) const;
-    void paintRows(QPainter& p, const GridGeometry& grid) const;
-    void paintCells(QPainter& p, const GridGeometry& grid);
-    void paintMarks(QPainter& p, const GridGeometry& grid) const;
-    void paintGutter(QPainter& p, const GridGeometry& grid) const;
-    void paintCorner(QPainter& p, const GridGeometry& grid) const;
-    void paintLegend(QPainter& p, const GridGeometry& grid) const;
+    GridPainter gridPainter() const { return {m_index, m_ledger, geometryNow(), m_theme, font()}; }
 
     const TraceIndex& m_index;
     ViewState& m_state;

@@ -1,0 +1,57 @@
+// Paints one frame of the log grid.
+#pragma once
+
+#include <QCoreApplication>
+#include <QPainter>
+
+#include "app/model/history/trace_index.h"
+#include "app/views/history/txn_log/cell_glyphs.h"
+#include "app/views/history/txn_log/grid_geometry.h"
+
+namespace qs::app {
+
+/// The visible columns of an epoch.
+struct EpochHead {
+    Epoch epoch;
+    QRect place;
+    QString words;       ///< "epoch 2", "2" or empty, whichever fits. The last heading may extend past its columns.
+    bool known = false;  ///< Whether the first visible transaction existed at the displayed time.
+};
+
+class GridPainter {
+    Q_DECLARE_TR_FUNCTIONS(GridPainter)
+public:
+    static constexpr int LegendShapeWidth = 18;
+
+    GridPainter(const TraceIndex& index, const LogLedger& ledger, const GridGeometry& grid, const Theme& theme,
+                const QFont& font)
+        : m_index(index), m_ledger(ledger), m_grid(grid), m_theme(theme), m_font(font) {}
+
+    std::vector<EpochHead> epochHeads() const;
+    /// Paints the background, the column headers and the cells, and leaves the painter clipped to the cells.
+    void paintColumns(QPainter& p, CellGlyphs& glyphs) const;
+    /// Frames the current cell and shades its column.
+    void paintCurrent(QPainter& p, GridCell current, bool hasFocus) const;
+    /// Paints the row headers.
+    void paintGutter(QPainter& p, NodeId selected) const;
+    /// `items` holds the rectangle of each step from Written on, relative to the footer.
+    void paintLegend(QPainter& p, const std::vector<QRect>& items) const;
+
+private:
+    /// Session creation is painted fainter than a write.
+    bool isQuiet(trace::TxnRef txn) const { return opensSession(txn, m_index.tables()); }
+    trace::TxnRef txnAt(std::size_t column) const { return m_ledger.columns()[column]; }
+    void paintRows(QPainter& p) const;
+    void paintEpochs(QPainter& p) const;
+    void paintHead(QPainter& p) const;
+    void paintCells(QPainter& p, CellGlyphs& glyphs) const;
+    void paintCorner(QPainter& p) const;
+
+    const TraceIndex& m_index;
+    const LogLedger& m_ledger;
+    const GridGeometry m_grid;
+    const Theme& m_theme;
+    const QFont m_font;
+};
+
+}  // namespace qs::app
