@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QLineF>
+#include <QTransform>
 #include <optional>
 #include <utility>
 
@@ -23,6 +24,8 @@ struct Camera {
 
     QPointF toView(QPointF scene) const { return scene * scale + shift; }
     QPointF toScene(QPointF view) const { return (view - shift) / scale; }
+    QRectF toScene(const QRectF& view) const { return {toScene(view.topLeft()), toScene(view.bottomRight())}; }
+    QTransform transform() const { return {scale, 0, 0, scale, shift.x(), shift.y()}; }
     /// The camera with its scale multiplied by `factor`, within the limits. The scene point at `view` keeps its place.
     Camera zoomed(qreal factor, QPointF view) const;
     bool operator==(const Camera&) const = default;

@@ -1,21 +1,25 @@
 #include "app/views/topology/topology_canvas.h"
 
-#include <QHelpEvent>
+#include <QAction>
+#include <QApplication>
+#include <QClipboard>
+#include <QMessageBox>
 #include <QPainter>
-#include <QToolTip>
 #include <algorithm>
 #include <cmath>
 #include <utility>
 
+#include "app/common/save_file.h"
 #include "app/model/run/arrival.h"
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/file_dialog.h"
 #include "app/views/topology/paxos_layout.h"
-#include "app/views/topology/paxos_painter.h"
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/scene_words.h"
-#include "engine/trace/command/command.h"
 
 namespace qs::app {
+
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -29,93 +33,127 @@ constexpr int GlideMs = 300;
 /// With reduced motion, virtual time between two paintings that differ in the remaining time of the timers alone.
 constexpr VirtualTime CalmStep = VirtualTime::ofMs(250);
 
-/// Whether as many faults have a label in both scenes, link by link.
-bool sameFaultLabels(const Scene& a, const Scene& b) {
-    return std::ranges::equal(
-        a.links, b.links, {}, [](const LinkItem& link) { return link.faults.size(); },
-        [](const LinkItem& link) { return link.faults.size(); });
+QImage imageOf(QWidget& widget) {
+    QImage image(widget.size() * widget.devicePixelRatioF(), QImage::Format_RGB32);
+    image.setDevicePixelRatio(widget.devicePixelRatioF());
+    widget.render(&image, {}, {}, QWidget::DrawWindowBackground);
+    return image;
 }
 
-QString withNote(const QString& words, const QString& note) {
-    return note.isEmpty() ? words : words + QLatin1Char('\n') + note;
+/// Returns the client whose symbol is at a point of the scene, or null.
+const ClientView* clientAt(const Scene& scene, const Layout& layout, const TraceIndex& index, QPointF point) {
+    for (const NodeItem& node : scene.nodes) {
+        for (std::size_t i = 0; i < std::min(node.clients.size(), MaxSatellites); ++i) {
+            const QPointF d = satellitePoint(layout, node, i) - point;
+            if (std::hypot(d.x(), d.y()) > 8) continue;
+            const auto it = index.clients().find(node.clients[i].connection);
+            return it == index.clients().end() ? nullptr : &it->second;
+        }
+    }
+    return nullptr;
+}
+
+/// Returns the proposal whose pie chart is at a point of the scene, or null.
+const ProposalView* proposalAt(const Scene& scene, const Layout& layout, const TraceIndex& index, QPointF point) {
+    for (std::size_t i = 0; i < scene.pies.size(); ++i) {
+        const QPointF d = piePoint(layout, scene.pies, i) - point;
+        if (std::hypot(d.x(), d.y()) > pieRadius(layout) + 2) continue;
+        for (const ProposalView& p : index.proposals())
+            if (p.txn == scene.pies[i].txn) return &p;
+    }
+    return nullptr;
 }
 
 }  // namespace
 
 TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, CommandSink& sink, QWidget* parent)
-    : QWidget(parent), m_index(index), m_state(state), m_sink(sink), m_flights(index, state) {
+    : QWidget(parent),
+      m_index(index),
+      m_state(state),
+      m_clocks(index, state),
+      m_flights(index, state),
+      m_commands(index, state, sink),
+      m_input(*this, index, state, m_commands) {
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setAttribute(Qt::WA_OpaquePaintEvent);
     setAccessibleName(tr("Topology"));
     setAccessibleDescription(tr("Nodes and links. Left and Right choose a node, Up and Down one of its links."));
-    m_focus = {index.nodes().begin()->first, {}};
     m_glide.setStartValue(0.0);
     m_glide.setEndValue(1.0);
     m_glide.setDuration(GlideMs);
     m_glide.setEasingCurve(QEasingCurve::InOutCubic);
     connect(&m_glide, &QVariantAnimation::valueChanged, this, [this](const QVariant& done) {
         m_layout = between(m_from, m_to, done.toReal());
-        resetPictures();
+        m_cache.invalidate();
+        update();
     });
-    connect(&m_retell, &QTimer::timeout, this, &TopologyCanvas::retell);
-    addActions();
     addViewActions();
-    addCopyActions();
-    connect(&index, &TraceIndex::updated, this, &TopologyCanvas::onUpdated);
-    connect(&index, &TraceIndex::momentChanged, this, &TopologyCanvas::onMomentChanged);
-    connect(&state, &ViewState::changed, this, &TopologyCanvas::onSelected);
+    connect(&index, &TraceIndex::updated, this, [this] {
+        m_moment = std::max(m_moment, m_index.now());
+        m_isSceneStale = true;
+        repaintChanges(true);
+    });
+    connect(&index, &TraceIndex::momentChanged, this, [this] {
+        m_moment = m_index.now();
+        invalidateScene();
+    });
+    connect(&m_input, &TopologyInput::changed, this, &TopologyCanvas::invalidateScene);
     connect(&state, &ViewState::filterChanged, this, qOverload<>(&QWidget::update));
     relayout();
+}
+
+void TopologyCanvas::addViewActions() {
+    const auto addZoom = [this](const QString& text, const QList<QKeySequence>& keys, auto zoom) {
+        m_viewActions << addAction(text, this, zoom);
+        m_viewActions.last()->setShortcuts(keys);
+        m_viewActions.last()->setShortcutContext(Qt::WidgetShortcut);
+    };
+    addZoom(tr("Zoom &in"), {Qt::Key_Plus, Qt::Key_Equal}, [this] { zoomBy(1, rect().center()); });
+    addZoom(tr("Zoom &out"), {Qt::Key_Minus}, [this] { zoomBy(-1, rect().center()); });
+    addZoom(tr("&Whole picture"), {Qt::Key_0}, [this] { setCamera({m_fit, {}}); });
+    m_viewActions << new QAction(this);
+    m_viewActions.last()->setSeparator(true);
+    const auto addExport = [this](const QString& text, const QString& name, const QString& keys, auto slot) {
+        auto* action = new QAction(text, this);
+        action->setObjectName(name);
+        action->setShortcut(keys);
+        connect(action, &QAction::triggered, this, slot);
+        m_viewActions << action;
+    };
+    addExport(tr("Copy as &text"), u"copyAsText"_s, u"Ctrl+Shift+C"_s, [this] {
+        QApplication::clipboard()->setText(SceneWords::all(m_index, m_requests ? *m_requests : RequestLedger()));
+    });
+    addExport(tr("Copy &picture"), u"copyPicture"_s, u"Ctrl+Alt+C"_s,
+              [this] { QApplication::clipboard()->setImage(imageOf(*this)); });
+    addExport(tr("Sa&ve picture..."), u"savePicture"_s, u"Ctrl+Alt+S"_s, [this] {
+        const QImage image = imageOf(*this);
+        const QString file = FileDialog(this, tr("Save picture"), tr("Pictures (*.png)"), u"quorumscope.png"_s).ask();
+        if (file.isEmpty()) return;
+        const QString problem = saveFile(file, [&image](QIODevice& out) { image.save(&out, "PNG"); });
+        if (!problem.isEmpty()) QMessageBox::warning(this, tr("Not saved"), problem);
+    });
 }
 
 // --- Shown state ---------------------------------------------------------------------------------------------------
 
 void TopologyCanvas::setTheme(const Theme& theme) {
     m_theme = theme;
-    m_flights.reset(m_theme, font(), devicePixelRatioF(), m_camera.scale);
-    resetPictures();
+    resetCaches();
 }
 
 void TopologyCanvas::setMoment(VirtualTime moment) {
     if (moment == m_moment) return;
     m_moment = moment;
-    if (!m_index.clogs().empty()) m_sceneIsOld = true;  // their remaining time stands beside the links
-    if (!isVisible()) return;
-    refreshScene();
-    if (moves() || m_wanted != m_rendered) {
-        update();
-    } else {
-        updateClocks();
-    }
-}
-
-/// Whether a message has moved since the last painting.
-bool TopologyCanvas::moves() const {
-    return !m_reducedMotion && std::min(m_painted, m_moment) < m_traffic.until;
-}
-
-/// Repaints what changes with time alone: the age of a cut, and the arcs of timers.
-void TopologyCanvas::updateClocks() {
-    const auto repaint = [this](const QRectF& scene) {
-        update(QRectF(m_camera.toView(scene.topLeft()), scene.size() * m_camera.scale).toAlignedRect());
-    };
-    if (cutAge() != m_paintedAge)
-        for (const QRectF& gap : gapsOf(m_layout))
-            repaint(ageBox(gap, m_layout.scale));
-    if (m_reducedMotion && m_moment >= m_painted && m_moment - m_painted < CalmStep) return;
-    const qreal r = m_layout.nodeRadius;
-    for (const auto& [id, node] : m_index.nodes())
-        if (m_timed.contains(id) || !arcsOf(node).empty())
-            repaint(QRectF(m_layout.centres.at(id) - QPointF(r, r), QSizeF(2 * r, 2 * r)));
+    if (!m_index.clogs().empty()) m_isSceneStale = true;  // The label of a clogged link shows the remaining time.
+    repaintChanges(false);
 }
 
 void TopologyCanvas::setPaused(bool stands, bool byUser) {
     if (stands == m_paused && (stands && byUser) == m_pausedByUser) return;
     m_paused = stands;
     m_pausedByUser = stands && byUser;
-    m_sceneIsOld = true;
-    update();
+    invalidateScene();
 }
 
 void TopologyCanvas::setByHand(bool on, bool marksNext) {
@@ -129,38 +167,12 @@ void TopologyCanvas::setReducedMotion(bool reduced) {
     update();
 }
 
-void TopologyCanvas::setNotes(std::map<NodeId, QString> notes) {
-    m_notes = std::move(notes);
+void TopologyCanvas::setCovered(const QRectF& box) {
+    if (std::exchange(m_covered, box) != box) update();
 }
 
 void TopologyCanvas::setSpotlight(bool on) {
     m_spotlight = on;
-    update();
-}
-
-/// Moves the focus to a node that was selected in another view, so that keyboard commands act on it.
-void TopologyCanvas::onSelected() {
-    if (const NodeId chosen = m_state.selectedNode()) m_focus = {chosen, {}};
-    m_sceneIsOld = true;
-    update();
-}
-
-/// A hidden canvas folds nothing; it paints the present when it is shown.
-void TopologyCanvas::onUpdated() {
-    m_moment = std::max(m_moment, m_index.now());
-    m_sceneIsOld = true;
-    if (!isVisible()) return;
-    refreshScene(true);
-    if (moves() || m_traffic != m_paintedTraffic || m_wanted != m_rendered) {
-        update();
-    } else {
-        updateClocks();
-    }
-}
-
-void TopologyCanvas::onMomentChanged() {
-    m_moment = m_index.now();
-    m_sceneIsOld = true;
     update();
 }
 
@@ -172,33 +184,28 @@ void TopologyCanvas::relayout() {
     const qreal fit = std::clamp(std::floor(room * Steps) / Steps, 1.0, MostFit);
     m_camera = {m_camera.scale * fit / m_fit, m_camera.shift};
     m_fit = fit;
-    m_sceneIsOld = true;  // its cards need new places
-    place(false);
-    update();
+    m_isSceneStale = true;  // its cards need new places
+    placeNodes(false);
 }
 
 /// Places the nodes for the present size and sides. `glide`: they move there in view.
-void TopologyCanvas::place(bool glide) {
+void TopologyCanvas::placeNodes(bool glide) {
     m_glide.stop();
+    const QSizeF area = QSizeF(size()) / m_fit;
     const trace::Setting& setting = m_index.setting();
-    m_to = setting.protocol == Protocol::Paxos ? paxosLayoutOf(setting.paxos, room(), typeScale())
-                                               : layoutOf(setting.membership, m_sides, room(), typeScale());
+    m_to = setting.protocol == Protocol::Paxos ? paxosLayoutOf(setting.paxos, area, typeScale())
+                                               : layoutOf(setting.membership, m_sides, area, typeScale());
     m_from = glide ? m_layout : m_to;
-    m_layout = m_from;
-    if (glide) m_layout = between(m_from, m_to, 0);
-    m_flights.reset(m_theme, font(), devicePixelRatioF(), m_camera.scale);
-    m_links = {};
-    m_still = {};
-    m_cards.clear();
-    m_carded = {};
+    m_layout = glide ? between(m_from, m_to, 0) : m_to;
+    m_cards.reset();
+    resetCaches();
     if (glide) m_glide.start();
 }
 
 void TopologyCanvas::setCamera(const Camera& camera) {
-    const bool scaled = camera.scale != m_camera.scale;
-    m_camera = camera;
-    if (scaled) m_flights.reset(m_theme, font(), devicePixelRatioF(), m_camera.scale);
-    resetPictures();
+    if (std::exchange(m_camera, camera).scale != camera.scale) resetCaches();
+    m_cache.invalidate();
+    update();
 }
 
 void TopologyCanvas::zoomBy(qreal steps, QPointF around) {
@@ -216,179 +223,66 @@ void TopologyCanvas::changeEvent(QEvent* event) {
 
 // --- Painting ------------------------------------------------------------------------------------------------------
 
-void TopologyCanvas::resetPictures() {
-    m_links = {};
-    m_still = {};
+void TopologyCanvas::resetCaches() {
+    m_flights.reset(m_theme, font(), devicePixelRatioF(), m_camera.scale);
+    m_cache.invalidate();
     update();
 }
 
-/// Computes the scene again if it is old. `glide`: nodes may move in view if the ensemble splits or heals.
+void TopologyCanvas::invalidateScene() {
+    m_isSceneStale = true;
+    update();
+}
+
+/// Recomputes the scene if it is stale. If `glide` is true, a partition or heal animates the nodes.
 void TopologyCanvas::refreshScene(bool glide) {
-    if (!m_sceneIsOld) return;
-    m_sceneIsOld = false;
-    const SceneFocus focus{m_focus, m_focusShown && hasFocus(), m_hovered, m_pausedByUser && m_index.isLive()};
-    m_wanted = m_requests ? sceneOf(m_index, m_state, focus, *m_requests) : sceneOf(m_index, m_state, focus);
-    m_traffic = m_flights.traffic(m_wanted.passages);
-    // The words for cuts and the labels of faults need the space of cards.
-    if (m_wanted.reach.has_value() != m_rendered.reach.has_value() || !sameFaultLabels(m_wanted, m_rendered)) {
-        m_cards.clear();
-        m_carded = {};
-    }
-    if (m_wanted.islands != m_rendered.islands) m_carded = {};  // there may be more space: see settleCards()
+    if (!std::exchange(m_isSceneStale, false)) return;
+    const SceneFocus focus{m_input.focused(), m_input.isFocusVisible() && hasFocus(), m_input.hovered(),
+                           m_pausedByUser && m_index.isLive()};
+    m_scene = m_requests ? sceneOf(m_index, m_state, focus, *m_requests) : sceneOf(m_index, m_state, focus);
+    m_traffic = m_flights.traffic(m_scene.passages);
     std::vector<NodeSet> sides;
-    for (const IslandItem& island : m_wanted.islands)
+    for (const IslandItem& island : m_scene.islands)
         sides.push_back(island.nodes);
     if (sides != m_sides) {
         m_sides = std::move(sides);
-        const bool ran = std::any_of(m_rendered.nodes.begin(), m_rendered.nodes.end(), [](auto& n) { return n.alive; });
-        place(glide && ran && !m_reducedMotion);
+        placeNodes(glide && !m_reducedMotion && std::ranges::any_of(m_cache.scene().nodes, &NodeItem::alive));
     }
-    settleCards();
-    keepSymbols();
+    m_cards.place(m_scene, m_cache.scene(), m_to, QRectF({}, QSizeF(size()) / m_fit), m_index.shown().isLeaderless());
 }
 
-QString TopologyCanvas::noteOf(NodeId node) const {
-    const auto note = m_notes.find(node);
-    return note != m_notes.end() && m_index.isLive() && m_index.node(node).alive ? note->second : QString();
-}
-
-void TopologyCanvas::openScene(QPainter& p) const {
-    p.translate(m_camera.shift);
-    p.scale(m_camera.scale, m_camera.scale);
-}
-
-/// Updates the cached images. Links change seldom and cost most to paint, so they have an image of their own below that
-/// of the nodes.
-void TopologyCanvas::renderStill() {
-    refreshScene();
-    const bool anew = m_links.isNull();
-    if (anew) {
-        m_links = QPixmap((QSizeF(size()) * devicePixelRatioF()).toSize());
-        m_links.setDevicePixelRatio(devicePixelRatioF());
-        m_still = QPixmap(m_links.size());
-        m_still.setDevicePixelRatio(devicePixelRatioF());
-    }
-    const bool linksChanged = anew || m_wanted.links != m_rendered.links || m_wanted.focused != m_rendered.focused ||
-                              m_wanted.islands != m_rendered.islands || m_wanted.reach != m_rendered.reach;
-    if (linksChanged) {
-        m_links.fill(m_theme.surface);
-        QPainter p(&m_links);
-        openScene(p);
-        paintIslands(p, m_wanted, m_layout, m_theme);
-        paintLinks(p, m_wanted, m_layout, m_theme);
-    }
-    if (linksChanged || m_wanted != m_rendered) {
-        const QRect whole(m_camera.toScene({}).toPoint(), (QSizeF(size()) / m_camera.scale).toSize());
-        const bool isAll = linksChanged || m_wanted.paxos;
-        const QRegion changed = isAll ? QRegion(whole.adjusted(-2, -2, 2, 2)) : changedPart();
-        QPainter p(&m_still);
-        openScene(p);
-        p.setClipRegion(changed);
-        p.resetTransform();
-        p.drawPixmap(0, 0, m_links);
-        openScene(p);
-        if (m_wanted.paxos) {
-            m_taken = paintPaxos(p, m_wanted, m_layout, m_theme);
-            paintLinkFaults(p, m_wanted, m_layout, m_theme);
-        } else {
-            paintNodesAndCards(p, changed);
-        }
-    }
-    m_rendered = m_wanted;
-    m_renderedCards = m_cards;
-}
-
-void TopologyCanvas::paintNodesAndCards(QPainter& p, const QRegion& changed) {
-    paintTies(p, m_wanted.cards, m_cards, m_layout, m_theme);
-    paintNodes(p, m_wanted, m_layout, m_theme, changed);
-    paintPies(p, m_wanted, m_layout, m_theme);
-    paintLinkFaults(p, m_wanted, m_layout, m_theme);
-    paintCards(p, m_wanted.cards, m_cards, m_layout, m_theme);
-    m_taken = takenBoxes(m_wanted, m_layout);
-    m_ties.clear();
-    for (const auto& [node, place] : m_cards) {
-        m_taken.push_back(place);
-        m_ties.emplace_back(m_layout.centres.at(node), place.center());
-    }
-}
-
-/// The region of the scene where nodes or proposals differ from the rendered ones. Requires: the links are unchanged.
-QRegion TopologyCanvas::changedPart() const {
-    QRegion out;
-    const auto add = [&out](const QRectF& box) {
-        if (!box.isEmpty()) out += box.toAlignedRect();
-    };
-    for (std::size_t i = 0; i < m_wanted.nodes.size(); ++i) {
-        const NodeItem& is = m_wanted.nodes[i];
-        const NodeItem& was = m_rendered.nodes[i];
-        const bool focus = m_wanted.focus != m_rendered.focus && (is.id == m_wanted.focus || is.id == m_rendered.focus);
-        if (is == was && !focus) continue;
-        add(nodeBox(was, m_layout));
-        add(nodeBox(is, m_layout));
-    }
-    if (m_wanted.cards != m_rendered.cards) {
-        for (const CardPlaces* places : {&m_renderedCards, &m_cards})
-            for (const auto& [node, place] : *places)
-                add(cardBox(place, m_layout.centres.at(node)));
-    }
-    if (m_wanted.pies != m_rendered.pies) {
-        for (const std::vector<PieItem>* pies : {&m_rendered.pies, &m_wanted.pies})
-            for (const QRectF& box : pieBoxes(m_layout, *pies))
-                add(box);
-    }
-    return out;
-}
-
-/// Age of the cut between the islands; empty if there are none.
-QString TopologyCanvas::cutAge() const {
-    return m_sides.empty() ? QString() : SceneWords::age(m_moment - m_index.shown().cutAt());
-}
-
-/// The timers that the picture shows: all of the selected node, and the one that ends an election.
-std::vector<TimerArc> TopologyCanvas::arcsOf(const NodeView& node) const {
-    if (m_wanted.paxos) return {};  // the tool tip names them
-    std::vector<TimerArc> arcs = timerArcs(node, m_moment);
-    if (node.id != m_state.selectedNode())
-        std::erase_if(arcs, [](const TimerArc& arc) { return arc.kind != TimerKind::FinalizeWait; });
-    return arcs;
-}
-
-void TopologyCanvas::paintClocks(QPainter& p) {
-    p.save();
-    openScene(p);
-    p.setRenderHint(QPainter::Antialiasing);
-    m_paintedAge = cutAge();
-    paintAge(p, m_paintedAge, m_layout, m_theme);
-    m_timed.clear();
-    for (const auto& [id, node] : m_index.nodes()) {
-        const std::vector<TimerArc> arcs = arcsOf(node);
-        if (!arcs.empty()) m_timed.insert(id);
-        paintTimerArcs(p, arcs, m_layout.centres.at(id), m_layout.nodeRadius, m_theme);
-    }
-    p.restore();
+/// Schedules a repaint of whatever has changed since the last frame. A hidden canvas catches up when it is shown.
+void TopologyCanvas::repaintChanges(bool glide) {
+    if (!isVisible()) return;
+    refreshScene(glide);
+    const bool messagesMoved = !m_reducedMotion && std::min(m_paintedMoment, m_moment) < m_traffic.until;
+    if (messagesMoved || m_traffic != m_paintedTraffic || m_scene != m_cache.scene()) return update();
+    const bool skipsTimers = m_reducedMotion && m_moment >= m_paintedMoment && m_moment - m_paintedMoment < CalmStep;
+    for (const QRectF& box : m_clocks.dirtyBoxes(m_scene, m_layout, m_moment, !skipsTimers))
+        update(m_camera.transform().mapRect(box).toAlignedRect());
 }
 
 FlightLayer::Look TopologyCanvas::flightLook() const {
-    const QRectF covered(m_camera.toScene(m_covered.topLeft()), m_camera.toScene(m_covered.bottomRight()));
-    return {m_wanted, m_layout, m_camera,        m_moment, m_taken,
-            covered,  m_ties,   markedMessage(), stands(), m_reducedMotion};
-}
-
-/// The selected message. While the messages of Paxos are delivered by hand, the one that comes next.
-quint64 TopologyCanvas::markedMessage() const {
-    const quint64 selected = m_state.selectedRecord();
-    if (!m_byHand || !m_marksNext || !m_wanted.paxos || !m_index.isLive()) return selected;
-    const FlightView* next = nextByHand(m_index.live(), selected);
-    return next ? next->sent : selected;
+    // While Paxos messages are delivered manually, the next message is marked instead of the selected one.
+    quint64 marked = m_state.selectedRecord();
+    if (m_byHand && m_marksNext && m_scene.paxos && m_index.isLive())
+        if (const FlightView* next = nextByHand(m_index.live(), marked)) marked = next->sent;
+    const bool isStopped = m_paused || !m_index.isLive();
+    return {m_scene,        m_layout, m_camera,  m_moment,       m_cache.taken(), m_camera.toScene(m_covered),
+            m_cache.ties(), marked,   isStopped, m_reducedMotion};
 }
 
 void TopologyCanvas::paintEvent(QPaintEvent*) {
-    renderStill();
+    refreshScene();
     QPainter p(this);
-    p.drawPixmap(0, 0, m_still);
-    paintClocks(p);
+    p.drawPixmap(0, 0, m_cache.render(m_scene, m_cards, m_layout, m_camera, m_theme, *this));
+    m_cards.markPainted(m_scene.cards);
+    p.save();
+    p.setTransform(m_camera.transform(), true);
+    m_clocks.paint(p, m_scene, m_layout, m_moment, m_theme);
+    p.restore();
     m_flights.paint(p, flightLook());
-    m_painted = m_moment;
+    m_paintedMoment = m_moment;
     m_paintedTraffic = m_traffic;
     if (m_spotlight) paintSpotlight(p, rect(), spot(), m_theme);
 }
@@ -398,74 +292,66 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
 Spot TopologyCanvas::spot() const {
     const qreal node = m_layout.nodeRadius * m_camera.scale * NodeSpot;
     if (const auto message = m_flights.pointOf(m_state.selectedRecord(), flightLook())) return {*message, node / 2};
-    if (m_focus.second) return {pointOf(m_focus, 0.5), node};
-    return {pointOf(m_focus.first), node};
+    return {focusedItem().second ? pointOf(focusedItem(), 0.5) : pointOf(focusedNode()), node};
 }
 
 // --- Items at a point ----------------------------------------------------------------------------------------------
 
-const ProposalView* TopologyCanvas::proposalAt(QPointF scene) const {
-    for (std::size_t i = 0; i < m_rendered.pies.size(); ++i) {
-        const QPointF d = piePoint(m_layout, m_rendered.pies, i) - scene;
-        if (std::hypot(d.x(), d.y()) > pieRadius(m_layout) + 2) continue;
-        for (const ProposalView& p : m_index.proposals())
-            if (p.txn == m_rendered.pies[i].txn) return &p;
-    }
-    return nullptr;
-}
-
-/// A card stands for its node, so that a click on it keeps it open.
 TopologyCanvas::Hit TopologyCanvas::hitAt(QPointF point) const {
     const QPointF scene = m_camera.toScene(point);
     Hit hit;
-    if (const ClientCard* card = cardAt(scene)) {
-        hit.node = card->node;
+    if ((hit.card = m_cards.at(scene))) {
+        hit.node = hit.card->node;  // A click on a card selects its node, which keeps the card open.
         return hit;
     }
     if ((hit.flight = m_flights.at(scene, flightLook()))) return hit;
-    if ((hit.client = clientAt(scene))) return hit;
-    if ((hit.proposal = proposalAt(scene))) return hit;
+    if ((hit.client = clientAt(m_cache.scene(), m_layout, m_index, scene))) return hit;
+    if ((hit.proposal = proposalAt(m_cache.scene(), m_layout, m_index, scene))) return hit;
     if ((hit.node = nodeAt(m_layout, scene))) return hit;
     hit.link = linkAt(m_layout, scene);
     if (hit.link && !mayTalk(hit.link->first, hit.link->second, m_index.setting().paxos)) hit.link.reset();
     return hit;
 }
 
+std::optional<ChosenClient> TopologyCanvas::clientOf(const Hit& hit) const {
+    if (const ClientCard* card = hit.card)
+        return ChosenClient{card->name, card->symbol.outside ? card->symbol.connection : ConnectionId()};
+    const ClientView* client = hit.client;
+    if (!client || !m_requests) return {};
+    if (client->outside) return ChosenClient{m_requests->outsideName(client->session), client->connection};
+    const std::string& name = m_requests->clientOf(client->session);
+    return name.empty() ? std::nullopt : std::optional(ChosenClient{name, {}});
+}
+
+QString TopologyCanvas::explain(DirectedLink item) const {
+    return item.second ? SceneWords::explain(item, m_index)
+                       : SceneWords::explain(m_index.node(item.first), m_index, m_moment);
+}
+
 QString TopologyCanvas::explain(QPointF point) const {
-    if (const ClientCard* card = cardAt(m_camera.toScene(point)))
-        return QStringList{card->client, card->request, card->answer}.join(QLatin1Char('\n')).trimmed();
     const Hit hit = hitAt(point);
+    if (hit.card) return QStringList{hit.card->client, hit.card->request, hit.card->answer}.join(u'\n').trimmed();
     if (hit.flight) return SceneWords::explain(*hit.flight, m_index, m_moment, m_byHand);
     static const RequestLedger Nothing;
     if (hit.client) return SceneWords::explain(*hit.client, m_requests ? *m_requests : Nothing);
     if (hit.proposal) return SceneWords::explain(*hit.proposal, m_index);
-    if (hit.node) return withNote(SceneWords::explain(m_index.node(*hit.node), m_index, m_moment), noteOf(*hit.node));
-    if (hit.link) return SceneWords::explain(*hit.link, m_index);
-    return explainGround(m_camera.toScene(point));
+    if (!hit.item()) return explainBackground(m_camera.toScene(point));
+    const auto note = hit.node ? m_notes.find(*hit.node) : m_notes.end();
+    const bool hasNote =
+        note != m_notes.end() && !note->second.isEmpty() && m_index.isLive() && m_index.node(*hit.node).alive;
+    return explain(*hit.item()) + (hasNote ? u'\n' + note->second : QString());
 }
 
 /// Text for the title of an island, or for the cut between two.
-QString TopologyCanvas::explainGround(QPointF scene) const {
-    for (std::size_t i = 0; i < m_rendered.islands.size(); ++i) {
+QString TopologyCanvas::explainBackground(QPointF scene) const {
+    for (std::size_t i = 0; i < m_cache.scene().islands.size(); ++i) {
         QRectF title = m_layout.islands[i].box;
         title.setHeight(IslandTitleHeight * m_layout.scale);
-        if (title.contains(scene)) return SceneWords::explain(m_rendered.islands[i].state);
+        if (title.contains(scene)) return SceneWords::explain(m_cache.scene().islands[i].state);
     }
     for (const QRectF& gap : gapsOf(m_layout))
-        if (gap.contains(scene)) return SceneWords::cut(cutAge());
+        if (gap.contains(scene)) return SceneWords::cut(m_clocks.partitionAge(m_scene, m_moment));
     return {};
-}
-
-bool TopologyCanvas::event(QEvent* event) {
-    if (event->type() != QEvent::ToolTip) return QWidget::event(event);
-    const auto* help = static_cast<QHelpEvent*>(event);
-    const QString text = explain(help->pos());
-    if (text.isEmpty()) {
-        QToolTip::hideText();
-    } else {
-        QToolTip::showText(help->globalPos(), text, this);
-    }
-    return true;
 }
 
 }  // namespace qs::app

@@ -1,6 +1,6 @@
-// The actions and context menus of the topology canvas: commands for nodes and links, and the view actions.
+#include "app/views/topology/topology_commands.h"
+
 #include <QAction>
-#include <QContextMenuEvent>
 #include <QMenu>
 #include <algorithm>
 
@@ -8,7 +8,6 @@
 #include "app/model/text/paxos_words.h"
 #include "app/ui/style/icons.h"
 #include "app/views/topology/fault_acts.h"
-#include "app/views/topology/topology_canvas.h"
 
 namespace qs::app {
 
@@ -22,63 +21,54 @@ command::Cut cutOf(DirectedLink link, bool bothWays) {
 
 }  // namespace
 
-QAction* TopologyCanvas::addCommandAction(const QString& text, const QKeySequence& keys,
-                                          void (TopologyCanvas::*act)()) {
-    auto* action = new QAction(text, this);
-    action->setShortcut(keys);
-    action->setShortcutContext(Qt::WidgetShortcut);
-    connect(action, &QAction::triggered, this, act);
-    addAction(action);
-    return action;
+void TopologyCommands::addShortcuts(QWidget& widget, const std::function<DirectedLink()>& focused) const {
+    const auto add = [&](const QString& text, const QKeySequence& keys, const char* syntax, auto commandFor) {
+        QAction* action = widget.addAction(text, keys, &widget,
+                                           [this, focused, commandFor] { m_sink.submit(commandFor(focused())); });
+        action->setShortcutContext(Qt::WidgetShortcut);
+        action->setToolTip(QString::fromLatin1(syntax));
+    };
+    // A link is cut or healed in its own direction. For a node, both directions of all its links are.
+    const auto peers = [](DirectedLink item) {
+        return item.second ? command::only(item.second) : command::Selection{NodeSelector::all()};
+    };
+    add(tr("Crash"), Qt::CTRL | Qt::Key_K, "kill N",
+        [](DirectedLink item) { return command::Kill{command::only(item.first)}; });
+    add(tr("Restart"), Qt::CTRL | Qt::SHIFT | Qt::Key_K, "restart N",
+        [](DirectedLink item) { return command::Restart{command::only(item.first)}; });
+    add(tr("Cut"), Qt::CTRL | Qt::Key_X, "cut A->B", [peers](DirectedLink item) {
+        return command::Cut{command::only(item.first), peers(item), !item.second};
+    });
+    add(tr("Heal"), Qt::CTRL | Qt::Key_H, "heal A->B", [peers](DirectedLink item) {
+        return command::Heal{command::only(item.first), peers(item), !item.second};
+    });
 }
 
-void TopologyCanvas::addActions() {
-    addCommandAction(tr("Crash"), QKeySequence(Qt::CTRL | Qt::Key_K), &TopologyCanvas::killFocused)
-        ->setToolTip(QStringLiteral("kill N"));
-    addCommandAction(tr("Restart"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_K), &TopologyCanvas::restartFocused)
-        ->setToolTip(QStringLiteral("restart N"));
-    addCommandAction(tr("Cut"), QKeySequence(Qt::CTRL | Qt::Key_X), &TopologyCanvas::cutFocused)
-        ->setToolTip(QStringLiteral("cut A->B"));
-    addCommandAction(tr("Heal"), QKeySequence(Qt::CTRL | Qt::Key_H), &TopologyCanvas::healFocused)
-        ->setToolTip(QStringLiteral("heal A->B"));
+void TopologyCommands::deliver(const FlightView& message) const {
+    const command::Command arrival = arrivalOf(message.from, message.message, message.sent);
+    if (m_sink.whyNot(arrival).isEmpty()) m_sink.submit(arrival);
 }
 
-void TopologyCanvas::killFocused() {
-    submit(command::Kill{command::only(m_focus.first)});
-}
-void TopologyCanvas::restartFocused() {
-    submit(command::Restart{command::only(m_focus.first)});
-}
-
-/// Cuts the focused link in its own direction only, or all links of the focused node in both directions.
-void TopologyCanvas::cutFocused() {
-    if (m_focus.second) {
-        submit(cutOf(m_focus, false));
-    } else {
-        submit(command::Cut{command::only(m_focus.first), {NodeSelector::all()}, true});
-    }
+void TopologyCommands::fillClientMenu(QMenu& menu, const ChosenClient& client) const {
+    menu.setToolTipsVisible(true);
+    const QString name = QString::fromStdString(client.name);
+    addMenuTitle(menu, client.outside ? name : tr("Client %1").arg(name));
+    clientActions(menu, client);
 }
 
-void TopologyCanvas::healFocused() {
-    if (m_focus.second) {
-        submit(command::Heal{command::only(m_focus.first), command::only(m_focus.second), false});
-    } else {
-        submit(command::Heal{command::only(m_focus.first), {NodeSelector::all()}, true});
-    }
-}
-
-QAction* TopologyCanvas::offer(QMenu& menu, const QString& text, const command::Command& command, bool possible) {
+QAction* TopologyCommands::offer(QMenu& menu, const QString& text, const command::Command& command,
+                                 bool possible) const {
     QAction* action = menu.addAction(text);
     const QString whyNot = m_sink.whyNot(command);
-    // A command names the nodes of Paxos by numbers, which nobody sees in its picture.
+    // Commands identify nodes by number, but the Paxos view shows only their names.
     const bool hasNumbers = m_index.setting().protocol != Protocol::Paxos;
     action->setToolTip(!whyNot.isEmpty() ? whyNot : hasNumbers ? commandText(command) : QString());
     action->setEnabled(possible && whyNot.isEmpty());
-    connect(action, &QAction::triggered, this, [this, command] { submit(command); });
+    QObject::connect(action, &QAction::triggered, action, [this, command] { m_sink.submit(command); });
     return action;
 }
 
-void TopologyCanvas::fillMenu(QMenu& menu, DirectedLink item) {
+void TopologyCommands::fillMenu(QMenu& menu, DirectedLink item) const {
     menu.setToolTipsVisible(true);
     if (item.second) {
         addMenuTitle(
@@ -88,16 +78,16 @@ void TopologyCanvas::fillMenu(QMenu& menu, DirectedLink item) {
     }
     addMenuTitle(menu, tr("Node %1").arg(nameOf(item.first, m_index.tables())));
     const NodeView& node = m_index.node(item.first);
-    if (m_clientMenu) {
+    if (nodeActions) {
         const auto before = menu.actions().size();
-        m_clientMenu(menu, node.id);
+        nodeActions(menu, node.id);
         if (menu.actions().size() > before) menu.addSeparator();
     }
     for (const FaultAct& act : faultActsOf(node, m_index.shown()))
         offer(menu, act.text, act.command, act.isPossible)->setIcon(lineIcon(act.icon));
     menu.addSeparator();
     if (m_index.setting().protocol != Protocol::Paxos) {
-        menu.addAction(lineIcon(Icon::Logs), tr("Show its log"), this, [this, id = node.id] {
+        menu.addAction(lineIcon(Icon::Logs), tr("Show its log"), &menu, [this, id = node.id] {
             m_state.selectNode(id);
             emit m_state.panelAsked(QStringLiteral("logs"));
         });
@@ -105,8 +95,7 @@ void TopologyCanvas::fillMenu(QMenu& menu, DirectedLink item) {
     fillMoreFaults(*menu.addMenu(tr("More faults")), node);
 }
 
-/// The acts on one message of Paxos, which counts on no message to arrive, or to arrive once.
-void TopologyCanvas::fillMessageMenu(QMenu& menu, const FlightView& message) {
+void TopologyCommands::fillMessageMenu(QMenu& menu, const FlightView& message) const {
     menu.setToolTipsVisible(true);
     addMenuTitle(menu, QStringLiteral("%1, %2 → %3")
                            .arg(labelOf(message), nameOf(message.from, m_index.tables()),
@@ -117,7 +106,7 @@ void TopologyCanvas::fillMessageMenu(QMenu& menu, const FlightView& message) {
     offer(menu, tr("Let it come twice"), command::Duplicate{arrival.messages}, true);
 }
 
-void TopologyCanvas::fillMoreFaults(QMenu& menu, const NodeView& node) {
+void TopologyCommands::fillMoreFaults(QMenu& menu, const NodeView& node) const {
     menu.setToolTipsVisible(true);
     const command::Selection it = command::only(node.id);
     offer(menu, tr("Cut its power"), command::PowerOff{it}, node.alive);
@@ -129,8 +118,9 @@ void TopologyCanvas::fillMoreFaults(QMenu& menu, const NodeView& node) {
     offer(menu, tr("Heal all its links"), command::Heal{it, {NodeSelector::all()}, true}, cut);
 }
 
-void TopologyCanvas::fillLinkMenu(QMenu& menu, DirectedLink link) {
-    const auto [a, b] = link;
+void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
+    const NodeId a = link.first;
+    const NodeId b = link.second;
     const QString from = nameOf(a, m_index.tables());
     const QString to = nameOf(b, m_index.tables());
     const bool there = m_index.linkCut(a, b);
@@ -142,14 +132,6 @@ void TopologyCanvas::fillLinkMenu(QMenu& menu, DirectedLink link) {
     offer(menu, tr("Heal %1 ↔ %2").arg(from, to), command::Heal{command::only(a), command::only(b), true},
           there || back);
     menu.addSeparator();
-    fillMessagesMenu(menu, link);
-}
-
-void TopologyCanvas::fillMessagesMenu(QMenu& menu, DirectedLink link) {
-    const NodeId a = link.first;
-    const NodeId b = link.second;
-    const QString from = nameOf(a, m_index.tables());
-    const QString to = nameOf(b, m_index.tables());
     command::MessageSelector messages;
     messages.from = command::only(a);
     messages.to = command::only(b);
@@ -172,7 +154,7 @@ void TopologyCanvas::fillMessagesMenu(QMenu& menu, DirectedLink link) {
     offer(menu, tr("Break the connection"), command::Reset{command::only(a), command::only(b), true}, true);
 }
 
-void TopologyCanvas::fillDiskMenu(QMenu& menu, const NodeView& node) {
+void TopologyCommands::fillDiskMenu(QMenu& menu, const NodeView& node) const {
     using What = command::DiskFault::What;
     menu.setToolTipsVisible(true);
     const auto fault = [&](const QString& text, What what, bool possible, std::uint32_t number = 0) {
@@ -187,47 +169,6 @@ void TopologyCanvas::fillDiskMenu(QMenu& menu, const NodeView& node) {
     fault(tr("Syncs lie"), What::Lying, !node.disk.has(trace::DiskState::Lying));
     fault(tr("New, empty disk"), What::Wipe, !node.alive);
     fault(tr("A bit of the log flips"), What::Rot, !node.alive);
-}
-
-// --- The view ------------------------------------------------------------------------------------------------------
-
-void TopologyCanvas::addViewActions() {
-    const auto addZoom = [&](const QString& text, const QList<QKeySequence>& keys, auto act) {
-        auto* action = new QAction(text, this);
-        action->setShortcuts(keys);
-        action->setShortcutContext(Qt::WidgetShortcut);
-        connect(action, &QAction::triggered, this, act);
-        addAction(action);
-        m_viewActions << action;
-    };
-    const auto middle = [this] { return QPointF(rect().center()); };
-    addZoom(tr("Zoom &in"), {QKeySequence(Qt::Key_Plus), QKeySequence(Qt::Key_Equal)},
-            [this, middle] { zoomBy(1, middle()); });
-    addZoom(tr("Zoom &out"), {QKeySequence(Qt::Key_Minus)}, [this, middle] { zoomBy(-1, middle()); });
-    addZoom(tr("&Whole picture"), {QKeySequence(Qt::Key_0)}, [this] { setCamera(home()); });
-}
-
-void TopologyCanvas::contextMenuEvent(QContextMenuEvent* event) {
-    const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
-    const Hit hit = byKey ? Hit{} : hitAt(event->pos());
-    auto* menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
-    const auto client = byKey || !m_clientActs ? std::nullopt : chosenAt(event->pos());
-    if (client) {
-        menu->setToolTipsVisible(true);
-        const QString name = QString::fromStdString(client->name);
-        addMenuTitle(*menu, client->outside ? name : tr("Client %1").arg(name));
-        m_clientActs(*menu, *client);
-    } else if (hit.flight && m_wanted.paxos) {
-        fillMessageMenu(*menu, *hit.flight);
-    } else if (byKey || hit.node || hit.link) {
-        if (hit.node) focusOn({*hit.node, {}});
-        if (hit.link) focusOn(*hit.link);
-        fillMenu(*menu, m_focus);
-    } else {
-        menu->addActions(viewActions());
-    }
-    menu->popup(byKey ? mapToGlobal(pointOf(m_focus.first).toPoint()) : event->globalPos());
 }
 
 }  // namespace qs::app

@@ -1,0 +1,102 @@
+#include "app/views/topology/card_layer.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/views/topology/scene_painter.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Returns the boxes that no card may cover: nodes, their labels and clients, and the space for future proposals.
+std::vector<QRectF> cardObstacles(const Scene& scene, const Layout& layout, NodeSet withCards, bool isLeaderless) {
+    Scene reserved;
+    reserved.nodes = scene.nodes;
+    reserved.reach = scene.reach;
+    for (std::size_t i = 0; i < layout.islands.size(); ++i) {
+        const IslandState state = scene.islands.empty() ? IslandState::CanWrite : scene.islands[i].state;
+        const NodeSet& members = layout.islands[i].nodes;
+        const auto leader = std::ranges::find_if(scene.nodes, [&members](const NodeItem& node) {
+            return members.contains(node.id) && node.alive && node.role == trace::Role::Leading;
+        });
+        const bool isLed = leader != scene.nodes.end();
+        const bool mayBeLed =
+            state == IslandState::CanWrite || state == IslandState::Electing || state == IslandState::LostLeader;
+        if (isLeaderless || (!isLed && !mayBeLed)) continue;  // This side makes no proposals.
+        reserved.pies.emplace_back();
+        reserved.pies.back().leader = isLed ? leader->id : members.nodes().front();
+    }
+    std::vector<QRectF> taken = labelBoxes(reserved, layout);
+    for (const NodeItem& node : scene.nodes) {
+        const qreal r = layout.nodeRadius;
+        taken.emplace_back(layout.centres.at(node.id) - QPointF(r, 1.5 * r),
+                           QSizeF(2 * r, 2.5 * r));                         // With the crown.
+        if (withCards.contains(node.id) && node.clients.empty()) continue;  // The only client has the card.
+        NodeItem withClients = node;
+        withClients.clients.resize(
+            std::clamp(node.clients.size(), std::size_t{1}, MaxSatellites));  // A client may connect later.
+        for (std::size_t i = 0; i < withClients.clients.size(); ++i)
+            taken.emplace_back(satellitePoint(layout, withClients, i) - QPointF(8, 8), QSizeF(16, 16));
+    }
+    return taken;
+}
+
+}  // namespace
+
+void CardLayer::reset() {
+    m_places.clear();
+    m_attempted = {};
+}
+
+void CardLayer::place(Scene& scene, const Scene& painted, const Layout& layout, const QRectF& area, bool isLeaderless) {
+    // The labels of cuts and link faults take precedence over cards.
+    const auto faults = [](const LinkItem& link) { return link.faults.size(); };
+    if (scene.reach.has_value() != painted.reach.has_value() ||
+        !std::ranges::equal(scene.links, painted.links, {}, faults, faults))
+        reset();
+    if (scene.islands != painted.islands) m_attempted = {};  // Space reserved for proposals may have become free.
+    NodeSet nodes;
+    for (const ClientCard& card : scene.cards)
+        nodes.insert(card.node);
+    if (std::exchange(m_attempted, nodes) != nodes) {
+        const std::vector<QRectF> obstacles = cardObstacles(scene, layout, nodes, isLeaderless);
+        std::vector<QRectF> withFaults = linkFaultBoxes(scene, layout);
+        withFaults.insert(withFaults.end(), obstacles.begin(), obstacles.end());
+        placeCards(m_places, scene.cards, layout, area, withFaults);
+        placeCards(m_places, scene.cards, layout, area, obstacles);  // The remaining cards may cover fault labels.
+    }
+    for (const ClientCard& card : scene.cards) {
+        if (m_places.contains(card.node)) continue;
+        const auto node = std::ranges::find(scene.nodes, card.node, &NodeItem::id);
+        if (node != scene.nodes.end()) node->clients.push_back(card.symbol);
+    }
+}
+
+std::vector<QRectF> CardLayer::dirtyBoxes(const std::vector<ClientCard>& cards, const Layout& layout) const {
+    std::vector<QRectF> boxes;
+    if (cards == m_paintedCards) return boxes;
+    for (const CardPlaces* places : {&m_paintedPlaces, &m_places})
+        for (const auto& [node, place] : *places)
+            boxes.push_back(cardBox(place, layout.centres.at(node)));
+    return boxes;
+}
+
+void CardLayer::markPainted(const std::vector<ClientCard>& cards) {
+    m_paintedCards = cards;
+    m_paintedPlaces = m_places;
+}
+
+const ClientCard* CardLayer::at(QPointF point) const {
+    for (const ClientCard& card : m_paintedCards) {
+        const auto place = m_paintedPlaces.find(card.node);
+        if (place != m_paintedPlaces.end() && place->second.contains(point)) return &card;
+    }
+    return nullptr;
+}
+
+bool CardLayer::intersects(const QRectF& box) const {
+    return std::ranges::any_of(m_paintedPlaces, [&box](const auto& card) { return card.second.intersects(box); });
+}
+
+}  // namespace qs::app

@@ -1,0 +1,46 @@
+#include "app/views/topology/clock_layer.h"
+
+#include "app/views/topology/scene_painter.h"
+#include "app/views/topology/scene_words.h"
+
+namespace qs::app {
+
+QString ClockLayer::partitionAge(const Scene& scene, VirtualTime now) const {
+    return scene.islands.empty() ? QString() : SceneWords::age(now - m_index.shown().cutAt());
+}
+
+/// The selected node shows all its timers. Other nodes show only the timer that ends an election.
+std::vector<TimerArc> ClockLayer::visibleArcs(const Scene& scene, const NodeView& node, VirtualTime now) const {
+    if (scene.paxos) return {};  // The tooltip lists them.
+    std::vector<TimerArc> arcs = timerArcs(node, now);
+    if (node.id != m_state.selectedNode())
+        std::erase_if(arcs, [](const TimerArc& arc) { return arc.kind != TimerKind::FinalizeWait; });
+    return arcs;
+}
+
+void ClockLayer::paint(QPainter& p, const Scene& scene, const Layout& layout, VirtualTime now, const Theme& theme) {
+    p.setRenderHint(QPainter::Antialiasing);
+    m_paintedAge = partitionAge(scene, now);
+    paintAge(p, m_paintedAge, layout, theme);
+    m_paintedTimers.clear();
+    for (const auto& [id, node] : m_index.nodes()) {
+        const std::vector<TimerArc> arcs = visibleArcs(scene, node, now);
+        if (!arcs.empty()) m_paintedTimers.insert(id);
+        paintTimerArcs(p, arcs, layout.centres.at(id), layout.nodeRadius, theme);
+    }
+}
+
+std::vector<QRectF> ClockLayer::dirtyBoxes(const Scene& scene, const Layout& layout, VirtualTime now,
+                                           bool withTimers) const {
+    std::vector<QRectF> boxes;
+    if (partitionAge(scene, now) != m_paintedAge)
+        for (const QRectF& gap : gapsOf(layout))
+            boxes.push_back(ageBox(gap, layout.scale));
+    const qreal r = layout.nodeRadius;
+    for (const auto& [id, node] : m_index.nodes())
+        if (withTimers && (m_paintedTimers.contains(id) || !visibleArcs(scene, node, now).empty()))
+            boxes.emplace_back(layout.centres.at(id) - QPointF(r, r), QSizeF(2 * r, 2 * r));
+    return boxes;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,29 @@
+// Paints the parts of the topology canvas that change with time alone: the timer arcs and the age of a partition.
+#pragma once
+
+#include "app/views/topology/scene.h"
+#include "app/views/topology/timer_arcs.h"
+
+namespace qs::app {
+
+class ClockLayer {
+public:
+    ClockLayer(const TraceIndex& index, const ViewState& state) : m_index(index), m_state(state) {}
+
+    /// Paints in scene coordinates.
+    void paint(QPainter& p, const Scene& scene, const Layout& layout, VirtualTime now, const Theme& theme);
+    /// Returns the boxes, in scene coordinates, that must be repainted to show the time `now`.
+    std::vector<QRectF> dirtyBoxes(const Scene& scene, const Layout& layout, VirtualTime now, bool withTimers) const;
+    /// Returns the age of the partition as text, or an empty string if there is no partition.
+    QString partitionAge(const Scene& scene, VirtualTime now) const;
+
+private:
+    std::vector<TimerArc> visibleArcs(const Scene& scene, const NodeView& node, VirtualTime now) const;
+
+    const TraceIndex& m_index;
+    const ViewState& m_state;
+    QString m_paintedAge;
+    NodeSet m_paintedTimers;  ///< The nodes that have arcs on the screen.
+};
+
+}  // namespace qs::app

@@ -1,0 +1,82 @@
+#include "app/views/topology/scene_cache.h"
+
+#include "app/views/topology/paxos_painter.h"
+#include "app/views/topology/scene_painter.h"
+
+namespace qs::app {
+
+const QPixmap& SceneCache::render(const Scene& scene, const CardLayer& cards, const Layout& layout,
+                                  const Camera& camera, const Theme& theme, const QPaintDevice& device) {
+    const bool isInvalid = m_links.isNull();
+    const QSizeF size(device.width(), device.height());
+    if (isInvalid) {
+        m_links = QPixmap((size * device.devicePixelRatioF()).toSize());
+        m_links.setDevicePixelRatio(device.devicePixelRatioF());
+        m_pixmap = QPixmap(m_links.size());
+        m_pixmap.setDevicePixelRatio(device.devicePixelRatioF());
+    }
+    const bool linksChanged = isInvalid || scene.links != m_scene.links || scene.focused != m_scene.focused ||
+                              scene.islands != m_scene.islands || scene.reach != m_scene.reach;
+    if (linksChanged) {
+        m_links.fill(theme.surface);
+        QPainter p(&m_links);
+        p.setTransform(camera.transform());
+        paintIslands(p, scene, layout, theme);
+        paintLinks(p, scene, layout, theme);
+    }
+    if (linksChanged || scene != m_scene) {
+        const QRect whole(camera.toScene(QPointF()).toPoint(), (size / camera.scale).toSize());
+        const bool isAll = linksChanged || scene.paxos;
+        const QRegion changed = isAll ? QRegion(whole.adjusted(-2, -2, 2, 2)) : dirtyRegion(scene, cards, layout);
+        QPainter p(&m_pixmap);
+        p.setTransform(camera.transform());
+        p.setClipRegion(changed);
+        p.resetTransform();
+        p.drawPixmap(0, 0, m_links);
+        p.setTransform(camera.transform());
+        if (scene.paxos) {
+            m_taken = paintPaxos(p, scene, layout, theme);
+            paintLinkFaults(p, scene, layout, theme);
+        } else {
+            paintTies(p, scene.cards, cards.places(), layout, theme);
+            paintNodes(p, scene, layout, theme, changed);
+            paintPies(p, scene, layout, theme);
+            paintLinkFaults(p, scene, layout, theme);
+            paintCards(p, scene.cards, cards.places(), layout, theme);
+            m_taken = takenBoxes(scene, layout);
+            m_ties.clear();
+            for (const auto& [node, place] : cards.places()) {
+                m_taken.push_back(place);
+                m_ties.emplace_back(layout.centres.at(node), place.center());
+            }
+        }
+    }
+    m_scene = scene;
+    return m_pixmap;
+}
+
+/// Returns the region in which nodes, cards or proposals differ from the cached scene. The links must be unchanged.
+QRegion SceneCache::dirtyRegion(const Scene& scene, const CardLayer& cards, const Layout& layout) const {
+    QRegion out;
+    const auto add = [&out](const QRectF& box) {
+        if (!box.isEmpty()) out += box.toAlignedRect();
+    };
+    for (std::size_t i = 0; i < scene.nodes.size(); ++i) {
+        const NodeItem& is = scene.nodes[i];
+        const NodeItem& was = m_scene.nodes[i];
+        const bool focus = scene.focus != m_scene.focus && (is.id == scene.focus || is.id == m_scene.focus);
+        if (is == was && !focus) continue;
+        add(nodeBox(was, layout));
+        add(nodeBox(is, layout));
+    }
+    for (const QRectF& box : cards.dirtyBoxes(scene.cards, layout))
+        add(box);
+    if (scene.pies != m_scene.pies) {
+        for (const std::vector<PieItem>* pies : {&m_scene.pies, &scene.pies})
+            for (const QRectF& box : pieBoxes(layout, *pies))
+                add(box);
+    }
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,37 @@
+// Caches the parts of the topology canvas that do not move, and repaints only what changed between two scenes. Links
+// change rarely and are the most expensive to paint, so they have a separate pixmap below the nodes.
+#pragma once
+
+#include <QPixmap>
+
+#include "app/ui/style/theme.h"
+#include "app/views/topology/card_layer.h"
+
+namespace qs::app {
+
+class SceneCache {
+public:
+    /// Call this when the layout, the camera, the theme or the size changes.
+    void invalidate() { m_links = {}; }
+    /// Returns a pixmap of the scene in the size and resolution of `device`.
+    const QPixmap& render(const Scene& scene, const CardLayer& cards, const Layout& layout, const Camera& camera,
+                          const Theme& theme, const QPaintDevice& device);
+
+    /// Returns the scene that was rendered last.
+    const Scene& scene() const { return m_scene; }
+    /// Returns the boxes that message labels must not cover, in scene coordinates.
+    const std::vector<QRectF>& taken() const { return m_taken; }
+    /// Returns the lines between nodes and client cards, in scene coordinates.
+    const std::vector<QLineF>& ties() const { return m_ties; }
+
+private:
+    QRegion dirtyRegion(const Scene& scene, const CardLayer& cards, const Layout& layout) const;
+
+    Scene m_scene;
+    QPixmap m_links;   ///< The background, the partition areas and the links. Null if the cache is invalid.
+    QPixmap m_pixmap;  ///< m_links, overlaid with nodes, proposals, link faults and cards.
+    std::vector<QRectF> m_taken;
+    std::vector<QLineF> m_ties;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,50 @@
+// The commands that the topology canvas offers for nodes, links, messages and clients, as context menus and shortcuts.
+#pragma once
+
+#include <QCoreApplication>
+#include <functional>
+
+#include "app/model/clients/placed_clients.h"
+#include "app/model/history/trace_index.h"
+#include "app/model/store/command_sink.h"
+#include "app/model/store/view_state.h"
+#include "app/views/topology/geometry.h"
+
+class QAction;
+class QMenu;
+class QWidget;
+
+namespace qs::app {
+
+/// An item is a link, or a node if the link's second end is none.
+class TopologyCommands {
+    Q_DECLARE_TR_FUNCTIONS(TopologyCommands)
+public:
+    TopologyCommands(const TraceIndex& index, ViewState& state, CommandSink& sink)
+        : m_index(index), m_state(state), m_sink(sink) {}
+
+    /// Adds shortcuts to the widget that crash, restart, cut or heal the item returned by `focused`.
+    void addShortcuts(QWidget& widget, const std::function<DirectedLink()>& focused) const;
+    void fillMenu(QMenu& menu, DirectedLink item) const;
+    /// Only for Paxos, which tolerates the loss and duplication of any message.
+    void fillMessageMenu(QMenu& menu, const FlightView& message) const;
+    /// Requires `clientActions`.
+    void fillClientMenu(QMenu& menu, const ChosenClient& client) const;
+    /// Delivers the message now, if the backend allows that.
+    void deliver(const FlightView& message) const;
+
+    std::function<void(QMenu&, NodeId)> nodeActions;  ///< Adds client requests to a node's menu. Optional.
+    std::function<void(QMenu&, const ChosenClient&)> clientActions;  ///< Fills a client's menu. Optional.
+
+private:
+    void fillMoreFaults(QMenu& menu, const NodeView& node) const;
+    void fillLinkMenu(QMenu& menu, DirectedLink link) const;
+    void fillDiskMenu(QMenu& menu, const NodeView& node) const;
+    QAction* offer(QMenu& menu, const QString& text, const command::Command& command, bool possible) const;
+
+    const TraceIndex& m_index;
+    ViewState& m_state;
+    CommandSink& m_sink;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,78 @@
+// The input controller of the topology canvas. It turns mouse and keyboard events into selection, focus, camera
+// movements, tooltips and context menus.
+#pragma once
+
+#include <QDeadlineTimer>
+#include <QTimer>
+#include <optional>
+
+#include "app/views/topology/topology_commands.h"
+
+class QContextMenuEvent;
+class QKeyEvent;
+class QMouseEvent;
+
+namespace qs::app {
+
+class TopologyCanvas;
+
+/// An item is a link, or a node if the link's second end is none.
+class TopologyInput : public QObject {
+    Q_OBJECT
+public:
+    /// Installs the controller as an event filter on the canvas.
+    TopologyInput(TopologyCanvas& canvas, const TraceIndex& index, ViewState& state, const TopologyCommands& commands);
+
+    /// Returns the item on which keyboard commands act.
+    DirectedLink focused() const { return m_focused; }
+    /// Returns whether the focus was moved with the keyboard, and must therefore be drawn.
+    bool isFocusVisible() const { return m_isFocusVisible; }
+    /// Returns the item under the mouse. Both ends are none if there is no such item.
+    DirectedLink hovered() const { return m_hovered; }
+
+signals:
+    /// The focus, the hovered item or the selection has changed.
+    void changed();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    struct Drag {
+        QPointF origin;  ///< The mouse position when the button was pressed.
+        QPointF shift;   ///< Camera::shift when the button was pressed.
+        bool moved = false;
+    };
+    /// The tooltip that the Enter key opens.
+    struct KeyboardTip {
+        QPoint position;
+        QString text;
+        QDeadlineTimer deadline;
+    };
+
+    void mousePress(const QMouseEvent& event);
+    void mouseMove(QPointF position);
+    /// Returns whether the key was handled.
+    bool keyPress(const QKeyEvent& event);
+    void openMenu(const QContextMenuEvent& event);
+    void setFocused(DirectedLink item);
+    void setHovered(DirectedLink item);
+    void clearSelection();
+    /// Moves the focus among the nodes if `direction` is horizontal, otherwise among the links of the focused node.
+    void moveFocus(QPoint direction);
+    void openTip();
+    void refreshTip();
+
+    TopologyCanvas& m_canvas;
+    const TraceIndex& m_index;
+    ViewState& m_state;
+    const TopologyCommands& m_commands;
+    DirectedLink m_focused;
+    DirectedLink m_hovered;
+    bool m_isFocusVisible = false;
+    std::optional<Drag> m_drag;
+    KeyboardTip m_tip;
+    QTimer m_tipTimer;  ///< Runs while m_tip is open.
+};
+
+}  // namespace qs::app
