@@ -5,8 +5,8 @@
 
 namespace qs::app {
 
-std::unique_ptr<Ensemble> makeEnsemble(const World& world) {
-    using Made = std::unique_ptr<Ensemble>;
+std::unique_ptr<Backend> makeBackend(const World& world) {
+    using Made = std::unique_ptr<Backend>;
     return std::visit(overload{
                           [](const LabEnsembleOptions& lab) -> Made { return std::make_unique<LabEnsemble>(lab); },
                           [](const LocalEnsembleOptions& local) -> Made {
@@ -15,6 +15,10 @@ std::unique_ptr<Ensemble> makeEnsemble(const World& world) {
                           },
                       },
                       world);
+}
+
+Capabilities capabilitiesOf(const World& world) {
+    return std::visit([](const auto& options) { return capabilitiesOf(options); }, world);
 }
 
 trace::Setting settingOf(const World& world) {

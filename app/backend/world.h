@@ -11,7 +11,8 @@ namespace qs::app {
 
 using World = std::variant<LabEnsembleOptions, LocalEnsembleOptions>;
 
-std::unique_ptr<Ensemble> makeEnsemble(const World& world);
+std::unique_ptr<Backend> makeBackend(const World& world);
+Capabilities capabilitiesOf(const World& world);
 /// The members and time limits of an ensemble in this world. Checks and views need them to read its trace.
 trace::Setting settingOf(const World& world);
 /// The address of this computer at which clients connect.

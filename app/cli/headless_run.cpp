@@ -35,11 +35,6 @@ constexpr const char* Help =
 constexpr int StartPatienceMs = 30'000;
 constexpr int TakenUpPatienceMs = 5'000;  ///< for servers that were running before
 
-bool isKeptByAnother(const World& world) {
-    const auto* local = std::get_if<LocalEnsembleOptions>(&world);
-    return local && local->keepRunning;
-}
-
 /// Writes to standard output. Returns 0 on success, or the errno value. EINTR means that SIGINT or SIGTERM arrived
 /// while standard output was full.
 int writeAll(const QByteArray& bytes) {
@@ -62,13 +57,13 @@ int writeAll(const QByteArray& bytes) {
 HeadlessRun::HeadlessRun(const World& world, std::unique_ptr<TraceFile> trace, bool keep,
                          const std::optional<scenario::Scenario>& play)
     : m_trace(std::move(trace)),
-      m_ensemble(makeEnsemble(world)),
+      m_ensemble(makeBackend(world)),
       m_desk(m_ensemble),
       m_play(play),
       m_input(STDIN_FILENO),
       m_host(hostFor(listenOf(world))),
       m_warning(warningAbout(listenOf(world))),
-      m_takesUp(isKeptByAnother(world)),
+      m_takesUp(capabilitiesOf(world).runsInBackground),
       m_isLeaderless(settingOf(world).protocol == Protocol::Eventual) {
     connectEnsemble();
     if (keep) {
@@ -102,10 +97,10 @@ void HeadlessRun::connectInput() {
 void HeadlessRun::playWith(const World& world) {
     m_input.setEnabled(false);
     const auto end = [this](const scenario::Report& report) { endPlay(report); };
-    connect(&m_ensemble.ensemble(), &Ensemble::scenarioEnded, this, end);
-    if (!std::holds_alternative<LocalEnsembleOptions>(world)) return;
+    connect(&m_ensemble.backend(), &Backend::scenarioEnded, this, end);
+    if (capabilitiesOf(world).playsScenarios) return;
     m_serverPlay = std::make_unique<ServerPlay>(*m_play, settingOf(world), m_desk, end);
-    connect(&m_ensemble.ensemble(), &Ensemble::clientAnswered, this,
+    connect(&m_ensemble.backend(), &Backend::clientAnswered, this,
             [this](const client::NamedAnswer& answer) { m_serverPlay->take(answer); });
 }
 
@@ -123,19 +118,19 @@ void HeadlessRun::endPlay(const scenario::Report& report) {
 HeadlessRun::~HeadlessRun() = default;
 
 void HeadlessRun::connectEnsemble() {
-    Ensemble* ensemble = &m_ensemble.ensemble();
-    connect(ensemble, &Ensemble::endpointsChanged, this, &HeadlessRun::onEndpoints);
-    connect(ensemble, &Ensemble::leaderChanged, this, [this](NodeId leader) {
+    Backend* ensemble = &m_ensemble.backend();
+    connect(ensemble, &Backend::endpointsChanged, this, &HeadlessRun::onEndpoints);
+    connect(ensemble, &Backend::leaderChanged, this, [this](NodeId leader) {
         if (leader) serve();
     });
-    connect(ensemble, &Ensemble::batchReady, this, &HeadlessRun::onBatch);
-    connect(ensemble, &Ensemble::logged, this,
+    connect(ensemble, &Backend::batchReady, this, &HeadlessRun::onBatch);
+    connect(ensemble, &Backend::logged, this,
             [](const Text& line) { printDiagnostic(QString::fromStdString(line.english)); });
-    connect(ensemble, &Ensemble::portsBusy, this, [this](const Text& text) {
+    connect(ensemble, &Backend::portsBusy, this, [this](const Text& text) {
         printDiagnostic(QStringLiteral("quorumscope: ") + QString::fromStdString(text.english));
         finish(2);
     });
-    connect(ensemble, &Ensemble::failed, this, [this](const Text& text) {
+    connect(ensemble, &Backend::failed, this, [this](const Text& text) {
         if (m_finished) return;
         printDiagnostic(QStringLiteral("quorumscope: the ensemble ended: ") + QString::fromStdString(text.english));
         QTimer::singleShot(0, this, [this] { finish(1); });  // after the answer to the command that broke the ensemble
@@ -187,7 +182,7 @@ void HeadlessRun::handle(const QByteArray& text) {
         finish(0);
     } else if (text == "end") {
         answer(true, QStringLiteral("end"));
-        m_ensemble.end();
+        m_ensemble.call(&DaemonControl::end);
         finish(0);
     } else if (text == "help") {
         answer(true, QString::fromUtf8(Help));
@@ -233,7 +228,7 @@ void HeadlessRun::serve() {
 }
 
 void HeadlessRun::onBatch(const trace::BatchPtr& batch) {
-    m_ensemble.ensemble().acknowledge();
+    m_ensemble.backend().acknowledge();
     for (const trace::Finding& finding : batch->findings) {
         printDiagnostic(QStringLiteral("check %1 violated at record %2: %3")
                             .arg(QString::fromStdString(finding.check))

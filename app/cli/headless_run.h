@@ -7,7 +7,7 @@
 #include <QQueue>
 #include <memory>
 
-#include "app/backend/api/ensemble_handle.h"
+#include "app/backend/api/backend_handle.h"
 #include "app/backend/daemon/kept_server.h"
 #include "app/backend/world.h"
 #include "app/cli/line_input.h"
@@ -60,7 +60,7 @@ private:
     void finish(int status);
 
     std::unique_ptr<TraceFile> m_trace;
-    EnsembleHandle m_ensemble;
+    BackendHandle m_ensemble;
     EnsembleDesk m_desk;
     std::unique_ptr<KeptServer> m_kept;  ///< accepts windows; null: windows cannot connect
     const std::optional<scenario::Scenario> m_play;

@@ -6,7 +6,6 @@
 
 #include "engine/base/phrases.h"
 
-#include "app/backend/local/local_limits.h"
 #include "app/backend/net/listen_address.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/model/store/text.h"
@@ -35,7 +34,7 @@ BegunWith begunWith(const World& world) {
 }  // namespace
 
 QString EnsembleSink::whyNot(const command::Command& command) const {
-    const Text why = m_local ? localRefusal(command) : Text();
+    const Text why = m_handle.backend().unsupportedReason(command);
     if (why.empty()) return {};
     QString words = inWindowLanguage(why);
     words[0] = words[0].toUpper();  // the reason stands alone, as a sentence
@@ -44,8 +43,8 @@ QString EnsembleSink::whyNot(const command::Command& command) const {
 
 LiveSession::LiveSession(const World& world, ProgramWindow& screen, ThemeChoice& theme, LanguageChoice& language,
                          Reopen reopen, Begin begins, std::optional<quint16> port)
-    : m_handle(makeEnsemble(world)),
-      m_sink(m_handle, world),
+    : m_handle(makeBackend(world)),
+      m_sink(m_handle),
       m_run(settingOf(world)),
       m_facts(factsOf(world)),
       m_begunWith(begunWith(world)),
@@ -145,9 +144,9 @@ void LiveSession::openWindow() {
     connect(&m_window->frame(), &WindowFrame::opened, this, [this](const Workspace& workspace) {
         if (!workspace.showsEnsemble || m_started) return;
         start();
-        m_handle.setPace(m_live.pace());  // the user may have chosen another one on the start page
+        m_handle.call(&TimeControl::setPace, m_live.pace());  // the user may have chosen another one on the start page
     });
-    connect(m_window.get(), &MainWindow::endAsked, this, [this] { m_handle.end(); });
+    connect(m_window.get(), &MainWindow::endAsked, this, [this] { m_handle.call(&DaemonControl::end); });
     connect(m_window.get(), &MainWindow::closed, this, [this] {
         saveLayout();
         QApplication::quit();
@@ -173,12 +172,12 @@ void LiveSession::showFailure(const Text& why) {
 }
 
 void LiveSession::connectUp() {
-    Ensemble& ensemble = m_handle.ensemble();
-    connect(&ensemble, &Ensemble::batchReady, this, [this](const trace::BatchPtr& batch) {
+    Backend& backend = m_handle.backend();
+    connect(&backend, &Backend::batchReady, this, [this](const trace::BatchPtr& batch) {
         m_batches.push_back(batch);
         m_nextBatch.start();
     });
-    connect(&ensemble, &Ensemble::paceChanged, this, [this](double speed, const Text& why) {
+    connect(&backend, &Backend::paceChanged, this, [this](double speed, const Text& why) {
         m_clock.setSpeed(speed, wallUs());
         Speed now = m_live.speed();
         now.inForce = speed;
@@ -186,81 +185,84 @@ void LiveSession::connectUp() {
         m_live.setSpeed(now);
         showMoment();
     });
-    connect(&ensemble, &Ensemble::outsideWaits, this, [this](bool waits) {
+    connect(&backend, &Backend::outsideWaits, this, [this](bool waits) {
         m_live.setOutsideWaits(waits);
         if (waits)
             emit m_live.noticed(MainWindow::tr(
                 "A program outside waits for its answer, because time is slow. A click on the pace brings real time."));
     });
-    connect(&ensemble, &Ensemble::commandAnswered, this, [this](const QString& command, bool ok, const Text& text) {
+    connect(&backend, &Backend::commandAnswered, this, [this](const QString& command, bool ok, const Text& text) {
         const QString words = inWindowLanguage(text);
         m_live.answer(command, ok, words);
         if (ok) m_run.noteCommand(command.toStdString());
         if (!ok) emit m_live.noticed(MainWindow::tr("Not done: %1").arg(words));
     });
-    connect(&ensemble, &Ensemble::logged, this, [this](const Text& line) {
+    connect(&backend, &Backend::logged, this, [this](const Text& line) {
         const QString words = inWindowLanguage(line);
         m_live.tell(words);
         if (line.phrase != Phrase::ClientAnswer)  // the trace tells of those answers, too
             emit m_live.noticed(words);
     });
-    connect(&ensemble, &Ensemble::takenOver, this,
+    connect(&backend, &Backend::takenOver, this,
             [this] { emit m_live.noticed(MainWindow::tr("You play now: the scenario has ended.")); });
-    connect(&ensemble, &Ensemble::rateMeasured, this, [this](double records, double realTime) {
+    connect(&backend, &Backend::rateMeasured, this, [this](double records, double realTime) {
         Speed now = m_live.speed();
         now.records = records;
         now.realTime = realTime;
         m_live.setSpeed(now);
     });
-    connect(&ensemble, &Ensemble::leaderChanged, this, [this](NodeId leader) {
+    connect(&backend, &Backend::leaderChanged, this, [this](NodeId leader) {
         if (leader) m_window->files().rememberServers();
     });
-    connect(&ensemble, &Ensemble::usageMeasured, &m_live, &LiveFacts::setUsage);
-    connect(&ensemble, &Ensemble::goalReached, this, &LiveSession::stopAt);
-    connect(&ensemble, &Ensemble::runReported, this, [this](const QString& text) {
+    connect(&backend, &Backend::usageMeasured, &m_live, &LiveFacts::setUsage);
+    connect(&backend, &Backend::goalReached, this, &LiveSession::stopAt);
+    connect(&backend, &Backend::runReported, this, [this](const QString& text) {
         if (m_nextTry) return beginNextTry(text);
         if (m_takesBack) return takeBack(text);
         m_window->files().save(text);
     });
     connect(&m_live, &LiveFacts::moveBackAsked, this, [this] {
-        if (!std::exchange(m_takesBack, true)) m_handle.reportRun({});
+        if (!std::exchange(m_takesBack, true)) m_handle.call(&RunRecorder::reportRun, {});
     });
-    connect(&ensemble, &Ensemble::failed, this, &LiveSession::showFailure);
-    connect(&ensemble, &Ensemble::portsBusy, this, &LiveSession::showFailure);
-    connect(&ensemble, &Ensemble::lessonMoved, this, [this](const LessonPlace& place) {
+    connect(&backend, &Backend::failed, this, &LiveSession::showFailure);
+    connect(&backend, &Backend::portsBusy, this, &LiveSession::showFailure);
+    connect(&backend, &Backend::lessonMoved, this, [this](const LessonPlace& place) {
         if (m_facts.lesson) m_facts.lesson->setPlace(place);
     });
-    connect(&ensemble, &Ensemble::endpointsChanged, &m_live, &LiveFacts::setEndpoints);
-    connect(&ensemble, &Ensemble::clientsChanged, &m_live, &LiveFacts::setClients);
+    connect(&backend, &Backend::endpointsChanged, &m_live, &LiveFacts::setEndpoints);
+    connect(&backend, &Backend::clientsChanged, &m_live, &LiveFacts::setClients);
 }
 
 void LiveSession::connectDown() {
     const Transport& time = m_window->transport();
-    connect(&time, &Transport::paceChosen, this, [this](const Pace& pace) { m_handle.setPace(pace); });
-    connect(&time, &Transport::stepEventAsked, this, [this] { m_handle.stepEvent(); });
-    connect(&time, &Transport::stepMessageAsked, this, [this] { m_handle.stepMessage(); });
-    connect(&time, &Transport::goalChosen, this, [this](const RunGoal& goal) { m_handle.runUntil(goal); });
+    connect(&time, &Transport::paceChosen, this,
+            [this](const Pace& pace) { m_handle.call(&TimeControl::setPace, pace); });
+    connect(&time, &Transport::stepEventAsked, this, [this] { m_handle.call(&TimeControl::stepEvent); });
+    connect(&time, &Transport::stepMessageAsked, this, [this] { m_handle.call(&TimeControl::stepMessage); });
+    connect(&time, &Transport::goalChosen, this,
+            [this](const RunGoal& goal) { m_handle.call(&TimeControl::runUntil, goal); });
     connect(&time, &Transport::recordingAsked, this, &LiveSession::record);
-    connect(&m_live, &LiveFacts::sayAsked, m_window.get(), [this](const QString& what) { m_handle.say(what); });
+    connect(&m_live, &LiveFacts::sayAsked, m_window.get(),
+            [this](const QString& what) { m_handle.call(&RunRecorder::say, what); });
     if (const LessonFacts* lesson = m_facts.lesson.get()) {
-        const auto goOn = [this](void (EnsembleHandle::*act)()) {
+        const auto goOn = [this](void (LessonControl::*act)()) {
             if (m_live.pace().paused) m_window->transport().setPaused(false);
-            (m_handle.*act)();
+            m_handle.call(act);
         };
-        connect(lesson, &LessonFacts::goOnAsked, m_window.get(), [goOn] { goOn(&EnsembleHandle::goOnInLesson); });
-        connect(lesson, &LessonFacts::taskAsked, m_window.get(), [goOn] { goOn(&EnsembleHandle::doTask); });
+        connect(lesson, &LessonFacts::goOnAsked, m_window.get(), [goOn] { goOn(&LessonControl::goOnInLesson); });
+        connect(lesson, &LessonFacts::taskAsked, m_window.get(), [goOn] { goOn(&LessonControl::doTask); });
     }
     const RunFiles& files = m_window->files();
     connect(&files, &RunFiles::windowAsked, this, [this] { m_screen.openAnother(); });
-    connect(&files, &RunFiles::textAsked, this, [this] { m_handle.reportRun(m_facts.title); });
+    connect(&files, &RunFiles::textAsked, this, [this] { m_handle.call(&RunRecorder::reportRun, m_facts.title); });
     // Queued, because the receiver may delete the window, and with it `files`, which emits this signal.
     connect(&files, &RunFiles::openAsked, this, &LiveSession::leaveFor, Qt::QueuedConnection);
 }
 
 /// Asks for the run before recording is switched off, because setRecording(false) forgets where the recording began.
 void LiveSession::record(bool on) {
-    if (!on) m_handle.reportRun(m_facts.title);
-    m_handle.setRecording(on);
+    if (!on) m_handle.call(&RunRecorder::reportRun, m_facts.title);
+    m_handle.call(&RunRecorder::setRecording, on);
 }
 
 /// The next try of a challenge can be taken back, so it needs the moves of this one.
@@ -270,7 +272,7 @@ void LiveSession::leaveFor(const Opening& what) {
     if (!next || !isTry) return m_reopen(what);
     const bool isAsked = m_nextTry.has_value();
     m_nextTry = *next;
-    if (!isAsked) m_handle.reportRun({});
+    if (!isAsked) m_handle.call(&RunRecorder::reportRun, {});
 }
 
 void LiveSession::beginNextTry(const QString& run) {
@@ -304,9 +306,10 @@ void LiveSession::takeBatch() {
     } else {
         m_nextBatch.start();
     }
-    m_handle.ensemble().acknowledge();
+    m_handle.backend().acknowledge();
     m_window->feed(*batch);
-    if (m_live.pace().stopsAtSentences && !batch->records.empty()) m_handle.goOnAfter(batch->records.back().seq);
+    if (m_live.pace().stopsAtSentences && !batch->records.empty())
+        m_handle.call(&TimeControl::goOnAfter, batch->records.back().seq);
     m_clock.batchArrived(batch->upTo, wallUs());
     showMoment();
 }

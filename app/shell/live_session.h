@@ -10,7 +10,7 @@
 #include <memory>
 #include <optional>
 
-#include "app/backend/api/ensemble_handle.h"
+#include "app/backend/api/backend_handle.h"
 #include "app/backend/world.h"
 #include "app/model/run/live_facts.h"
 #include "app/model/run/run.h"
@@ -30,14 +30,12 @@ class ThemeChoice;
 /// Forwards the commands of the window to the ensemble, as commands of the user.
 class EnsembleSink : public CommandSink {
 public:
-    EnsembleSink(EnsembleHandle& handle, const World& world)
-        : m_handle(handle), m_local(std::holds_alternative<LocalEnsembleOptions>(world)) {}
+    explicit EnsembleSink(BackendHandle& handle) : m_handle(handle) {}
     void submit(const command::Command& command) override { m_handle.execute(command, trace::CommandSource::User); }
     QString whyNot(const command::Command& command) const override;
 
 private:
-    EnsembleHandle& m_handle;
-    bool m_local;
+    BackendHandle& m_handle;
 };
 
 class LiveSession : public QObject {
@@ -84,7 +82,7 @@ private:
     /// Opens the challenge again, as it stood before the last move. `run`: the run as a scenario.
     void takeBack(const QString& run);
 
-    EnsembleHandle m_handle;
+    BackendHandle m_handle;
     EnsembleSink m_sink;
     Run m_run;
     LiveFacts m_live;

@@ -43,7 +43,7 @@ LabEnsembleOptions labOptions(const Options& options) {
 /// After server processes the next start shows the start page, as the first one does: an empty Lab at their ports would
 /// look as if their data were lost.
 void noteForNextStart(const World& world) {
-    QSettings().setValue(u"window/started"_s, !std::holds_alternative<LocalEnsembleOptions>(world));
+    QSettings().setValue(u"window/started"_s, capabilitiesOf(world).inMemory);
 }
 
 /// Theme and language of the windows. Later choices are saved; values from the command line apply to this start only.

@@ -83,8 +83,8 @@ MainWindow::MainWindow(const WindowFacts& facts, const Context& context, ThemeCh
     setMinimumSize(LeastSize.boundedTo(roomOnScreen(*this)));
     resize(UsualSize.boundedTo(roomOnScreen(*this)));
     m_timeline->setClients(m_run.clients);
-    m_live.setRealTime(facts.isRealTime());
-    m_files->setOver(facts.isRealTime());
+    m_live.setCapabilities(facts.capabilities);
+    m_files->setOver(!facts.capabilities.savesRuns);
     if (facts.lesson) m_files->setIsLesson();
     if (facts.challenge.kind != Challenge::Kind::None) m_files->setIsTry();
     new EnterPresses(this);

@@ -9,7 +9,7 @@
 #include <functional>
 #include <set>
 
-#include "app/backend/api/ensemble.h"
+#include "app/backend/api/backend.h"
 #include "app/model/run/run.h"
 #include "app/shell/file_reading.h"
 #include "app/shell/opening.h"

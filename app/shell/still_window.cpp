@@ -19,7 +19,8 @@ StillWindow::StillWindow(const PlayedScenario& played, const Setting& setting)
     : m_language(setting.language), m_run(played.setting) {
     m_theme.choose(setting.theme);
     const QString folder = setting.logs.empty() ? QString() : QFileInfo(setting.logs.begin()->second).path();
-    WindowFacts facts{played.name, played.seed, folder, setting.logs, false, played.question};
+    const Capabilities capabilities = setting.logs.empty() ? SimulatorCapabilities : Capabilities{.serverLogs = true};
+    WindowFacts facts{played.name, played.seed, folder, setting.logs, capabilities, played.question};
     if (!played.pages.empty())
         facts.lesson = std::make_shared<LessonFacts>(Lesson{setting.scenario, played.name, played.pages});
     m_window = std::make_unique<MainWindow>(facts, Context{m_run, m_sink, m_live}, m_theme, m_language);

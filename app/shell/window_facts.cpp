@@ -25,23 +25,24 @@ std::shared_ptr<LessonFacts> lessonOf(const LabEnsembleOptions& lab) {
 }  // namespace
 
 QString WindowFacts::badge() const {
-    if (kept) return MainWindow::tr("Local, kept running - %1").arg(folder);
-    return isRealTime() ? MainWindow::tr("Local - %1").arg(folder) : MainWindow::tr("Lab - seed %1").arg(seed);
+    if (capabilities.runsInBackground) return MainWindow::tr("Local, kept running - %1").arg(folder);
+    return capabilities.inMemory ? MainWindow::tr("Lab - seed %1").arg(seed) : MainWindow::tr("Local - %1").arg(folder);
 }
 
 WindowFacts factsOf(const World& world) {
-    WindowFacts out = std::visit(
-        overload{
-            [](const LabEnsembleOptions& lab) {
-                const auto title = lab.scenario ? titleOf(*lab.scenario, lab.repeat) : BilingualText{};
-                const auto question = lab.scenario ? lab.scenario->question : BilingualText{};
-                return WindowFacts{title, configOf(lab).seed, {}, {}, false, question, lab.challenge, lessonOf(lab)};
-            },
-            [](const LocalEnsembleOptions& local) {
-                return WindowFacts{{}, 0, folderOf(local), logsOf(local), local.keepRunning};
-            },
-        },
-        world);
+    WindowFacts out =
+        std::visit(overload{
+                       [](const LabEnsembleOptions& lab) {
+                           const auto title = lab.scenario ? titleOf(*lab.scenario, lab.repeat) : BilingualText{};
+                           const auto question = lab.scenario ? lab.scenario->question : BilingualText{};
+                           return WindowFacts{title,    configOf(lab).seed, {},           {}, capabilitiesOf(lab),
+                                              question, lab.challenge,      lessonOf(lab)};
+                       },
+                       [](const LocalEnsembleOptions& local) {
+                           return WindowFacts{{}, 0, folderOf(local), logsOf(local), capabilitiesOf(local)};
+                       },
+                   },
+                   world);
     out.listen = listenOf(world);
     return out;
 }

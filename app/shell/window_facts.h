@@ -16,14 +16,13 @@ struct WindowFacts {
     quint64 seed = 0;                ///< seed of the simulation; 0 for server processes
     QString folder;                  ///< folder of the servers' zoo.cfg files; empty for a Lab (the simulation)
     std::map<NodeId, QString> logs;  ///< log file of each server process
-    bool kept = false;               ///< the server processes continue after the window has closed
-    BilingualText question = {};     ///< question that the scenario answers; may be empty
-    Challenge challenge = {};        ///< game that the user plays with the ensemble
+    Capabilities capabilities = SimulatorCapabilities;
+    BilingualText question = {};                   ///< question that the scenario answers; may be empty
+    Challenge challenge = {};                      ///< game that the user plays with the ensemble
     std::shared_ptr<LessonFacts> lesson = {};      ///< the lesson that the run plays; null: it plays none
     QHostAddress listen{QHostAddress::LocalHost};  ///< address of this computer at which programs outside connect
     /// The comparison, which outlives this ensemble.
     std::shared_ptr<KeptComparison> comparison = std::make_shared<KeptComparison>();
-    bool isRealTime() const { return !folder.isEmpty(); }
     /// Kind of the ensemble with its seed or folder, like "Lab - seed 1", in the language of the window.
     QString badge() const;
 };

@@ -126,7 +126,7 @@ void MainWindow::makeEditMenu() {
 void MainWindow::followHistory(QAction& undo, QAction& redo) {
     // A key that is pressed by habit must not end a real process.
     const auto take = [this](void (FaultHistory::*step)(), bool kills, const QString& words) {
-        if (!kills || !m_facts.isRealTime()) return (m_history->*step)();
+        if (!kills || m_facts.capabilities.inMemory) return (m_history->*step)();
         auto* box = new QMessageBox(QMessageBox::Question, tr("Crash servers?"), words, QMessageBox::Cancel, this);
         box->setObjectName(u"crashAgain"_s);
         box->setAttribute(Qt::WA_DeleteOnClose);
@@ -178,7 +178,7 @@ void MainWindow::addLeaderCommands(QMenu& menu) {
     QAction* atAck = menu.addAction(tr("Crash the leader at its next &ack"), m_luck, &Luck::killLeaderAtNextAck);
     QAction* votes = menu.addAction(tr("W&ithhold the best candidate's votes"), m_luck, &Luck::withholdBestVote);
     for (QAction* action : {atAck, votes})
-        action->setVisible(!m_facts.isRealTime());
+        action->setVisible(m_facts.capabilities.timeControl);
     addCommand(menu, tr("F&reeze the leader"), {}, command::Freeze{{NodeSelector::leader()}});
 }
 
@@ -198,7 +198,7 @@ void MainWindow::makeEnsembleMenu() {
     addCommand(menu, tr("Restart all crashe&d nodes"), QKeySequence(u"Ctrl+Shift+R"_s),
                command::Restart{{NodeSelector::all()}});
     addCommand(menu, tr("&Heal all links"), QKeySequence(u"Ctrl+Shift+H"_s), command::HealAll{});
-    if (!m_facts.kept) return;
+    if (!m_facts.capabilities.runsInBackground) return;
     menu.addSeparator();
     menu.addAction(tr("E&nd the servers..."), this, &MainWindow::askToEnd)->setObjectName(u"endServers"_s);
 }

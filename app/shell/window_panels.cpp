@@ -54,7 +54,9 @@ QList<Panel> MainWindow::makePanels() {
         connect(panel, &ZnodePanel::said, &m_live, &LiveFacts::noticed);
         connect(&m_live, &LiveFacts::refreshAsked, panel, &ZnodePanel::refreshNow);
         connect(&m_live, &LiveFacts::answered, panel, &ZnodePanel::takeVerdict);
-        const auto followPace = [this, panel] { panel->setPaused(m_live.pace().paused && !m_live.isRealTime()); };
+        const auto followPace = [this, panel] {
+            panel->setPaused(m_live.pace().paused && m_live.capabilities().timeControl);
+        };
         connect(&m_live, &LiveFacts::timeChanged, panel, followPace);
         followPace();
         connect(panel, &ZnodePanel::wanted, this, [this, &column] {
@@ -143,7 +145,7 @@ QList<Panel> MainWindow::makePanels() {
             if (panel.name == u"znodes"_s || panel.name == u"logs"_s)
                 panel.whyNot = tr("Each node of an AP store has data of its own. A client can read them.");
     }
-    if (m_facts.isRealTime()) {
+    if (m_facts.capabilities.serverLogs) {
         panels.append({u"serverLogs"_s, tr("Server logs"), Icon::ServerLogs,
                        tr("What did a server write into its log?"),
                        [this, &state] { return dressed(new ServerLogPanel(m_facts.logs, state), m_live); }});

@@ -30,8 +30,8 @@ QString WorldChip::bug() const {
 WorldChip::WorldChip(const WindowFacts& facts, const Run& run, RunFiles& files) : m_facts(facts), m_run(run) {
     setObjectName(u"worldChip"_s);
     const int nodes = run.index.membership().all().size();
-    setText(facts.isRealTime() ? tr("Servers: ZAB, %n node(s)", nullptr, nodes)
-                               : tr("Lab: ZAB, %n node(s)", nullptr, nodes));
+    setText(facts.capabilities.inMemory ? tr("Lab: ZAB, %n node(s)", nullptr, nodes)
+                                        : tr("Servers: ZAB, %n node(s)", nullptr, nodes));
     const PaxosRules& roles = run.index.setting().paxos;
     if (!roles.all().empty())
         setText(roles.proposers == roles.acceptors ? tr("Lab: Paxos, %n node(s)", nullptr, nodes)
@@ -58,10 +58,10 @@ WorldChip::WorldChip(const WindowFacts& facts, const Run& run, RunFiles& files) 
 bool WorldChip::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QToolButton::event(event);
     const TraceIndex& index = m_run.index;
-    const QString kind = m_facts.isRealTime()
-                             ? tr("The nodes are server processes on this computer and run in real time.")
-                             : tr("The nodes run in this process under virtual time. The same seed and the same "
-                                  "commands give the same run.");
+    const QString kind = m_facts.capabilities.timeControl
+                             ? tr("The nodes run in this process under virtual time. The same seed and the same "
+                                  "commands give the same run.")
+                             : tr("The nodes are server processes on this computer and run in real time.");
     const QString now = standingSentence(index);
     QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(),
                        QStringList{now, m_facts.badge(), kind, bug()}.join(u"\n\n"_s).trimmed(), this);

@@ -4,10 +4,10 @@
 
 namespace qs::app {
 
-EnsembleDesk::EnsembleDesk(EnsembleHandle& ensemble) : m_ensemble(ensemble) {
-    connect(&ensemble.ensemble(), &Ensemble::commandAnswered, this,
+EnsembleDesk::EnsembleDesk(BackendHandle& ensemble) : m_ensemble(ensemble) {
+    connect(&ensemble.backend(), &Backend::commandAnswered, this,
             [this](const QString&, bool ok, const Text& text) { answer(ok, text); });
-    connect(&ensemble.ensemble(), &Ensemble::statusReported, this,
+    connect(&ensemble.backend(), &Backend::statusReported, this,
             [this](const QString& text) { answer(true, text.toStdString()); });
 }
 
@@ -18,7 +18,7 @@ void EnsembleDesk::execute(const command::Command& command, trace::CommandSource
 
 void EnsembleDesk::reportStatus(Answered answered) {
     m_asked.enqueue(std::move(answered));
-    m_ensemble.reportStatus();
+    m_ensemble.call(&Backend::reportStatus);
 }
 
 void EnsembleDesk::answer(bool ok, const Text& text) {

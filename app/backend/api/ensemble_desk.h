@@ -6,14 +6,14 @@
 #include <QQueue>
 #include <functional>
 
-#include "app/backend/api/ensemble_handle.h"
+#include "app/backend/api/backend_handle.h"
 
 namespace qs::app {
 
 class EnsembleDesk : public QObject {
 public:
     /// Requires: `ensemble` outlives this object, and gets all its commands and status requests from this object.
-    explicit EnsembleDesk(EnsembleHandle& ensemble);
+    explicit EnsembleDesk(BackendHandle& ensemble);
 
     using Answered = std::function<void(bool ok, const Text& text)>;
     void execute(const command::Command& command, trace::CommandSource source, Answered answered);
@@ -22,7 +22,7 @@ public:
 private:
     void answer(bool ok, const Text& text);
 
-    EnsembleHandle& m_ensemble;
+    BackendHandle& m_ensemble;
     QQueue<Answered> m_asked;  ///< callers without an answer yet, in the order of their questions
 };
 

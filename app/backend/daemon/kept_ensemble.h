@@ -14,25 +14,19 @@
 
 namespace qs::app {
 
-class KeptEnsemble : public Ensemble {
+class KeptEnsemble : public Backend, public DaemonControl {
     Q_OBJECT
 public:
     explicit KeptEnsemble(const LocalEnsembleOptions& options);
     ~KeptEnsemble() override;
 
-public slots:
     void start() override;
     /// Disconnects; the ensemble goes on. After end(), waits up to 5 s for the end of the servers before it
     /// disconnects.
     void stop() override;
     void end() override;
     void execute(const qs::command::Command& command, qs::trace::CommandSource source) override;
-    void setPace(const qs::app::Pace&) override {}
-    void stepEvent() override {}
-    void stepMessage() override {}
-    void runUntil(const qs::app::RunGoal&) override {}
-    void reportRun(const BilingualText&) override { emit runReported(QString()); }
-    void setRecording(bool) override {}
+    Text unsupportedReason(const qs::command::Command& command) const override { return localRefusal(command); }
     void reportStatus() override;
 
 private:

@@ -31,26 +31,26 @@ bool isOurs(const QLocalSocket& socket) {
 
 }  // namespace
 
-KeptServer::KeptServer(const QString& folder, const trace::Setting& setting, EnsembleHandle& ensemble,
+KeptServer::KeptServer(const QString& folder, const trace::Setting& setting, BackendHandle& ensemble,
                        EnsembleDesk& desk, qint64 most)
     : m_folder(folder), m_desk(desk), m_spool(folder, setting, most) {
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
     connect(&m_server, &QLocalServer::newConnection, this, &KeptServer::accept);
     connect(&m_looking, &QTimer::timeout, this, &KeptServer::listenAgain);
-    const Ensemble* from = &ensemble.ensemble();
-    connect(from, &Ensemble::endpointsChanged, this, [this](const QList<Endpoint>& endpoints) {
+    const Backend* from = &ensemble.backend();
+    connect(from, &Backend::endpointsChanged, this, [this](const QList<Endpoint>& endpoints) {
         m_endpoints = {endpoints};
         tellAll(m_endpoints);
     });
-    connect(from, &Ensemble::leaderChanged, this, [this](NodeId leader) {
+    connect(from, &Backend::leaderChanged, this, [this](NodeId leader) {
         m_leader = {leader};
         tellAll(m_leader);
     });
-    connect(from, &Ensemble::rateMeasured, this, [this](double records, double) { tellAll(kept::Rate{records}); });
-    connect(from, &Ensemble::usageMeasured, this,
+    connect(from, &Backend::rateMeasured, this, [this](double records, double) { tellAll(kept::Rate{records}); });
+    connect(from, &Backend::usageMeasured, this,
             [this](const QList<ReplicaUsage>& usage) { tellAll(kept::Usage{usage}); });
-    connect(from, &Ensemble::logged, this, [this](const Text& line) { tellAll(kept::Line{line}); });
-    connect(from, &Ensemble::failed, this, [this](const Text& why) { tellAll(kept::Over{why}); });
+    connect(from, &Backend::logged, this, [this](const Text& line) { tellAll(kept::Line{line}); });
+    connect(from, &Backend::failed, this, [this](const Text& why) { tellAll(kept::Over{why}); });
 }
 
 KeptServer::~KeptServer() {

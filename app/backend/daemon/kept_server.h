@@ -24,7 +24,7 @@ public:
 
     /// `folder`: folderOf() the ensemble; the trace is stored there, too. `most`: longest trace to store, in bytes.
     /// Requires: `ensemble` and `desk` outlive this object.
-    KeptServer(const QString& folder, const trace::Setting& setting, EnsembleHandle& ensemble, EnsembleDesk& desk,
+    KeptServer(const QString& folder, const trace::Setting& setting, BackendHandle& ensemble, EnsembleDesk& desk,
                qint64 most = MostKept);
     ~KeptServer() override;
 

@@ -8,7 +8,7 @@
 #include <QString>
 #include <variant>
 
-#include "app/backend/api/ensemble.h"
+#include "app/backend/api/backend.h"
 #include "engine/base/result.h"
 
 namespace qs::app::kept {

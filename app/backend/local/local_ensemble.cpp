@@ -214,10 +214,6 @@ void LocalEnsemble::execute(const command::Command& command, trace::CommandSourc
                     });
 }
 
-void LocalEnsemble::reportRun(const BilingualText&) {
-    emit runReported(QString());
-}
-
 void LocalEnsemble::reportStatus() {
     m_responses.say([this] {
         emit statusReported(m_servers.empty() ? u"the ensemble does not run"_s

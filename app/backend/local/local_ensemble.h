@@ -10,8 +10,9 @@
 #include <optional>
 #include <variant>
 
-#include "app/backend/api/ensemble.h"
+#include "app/backend/api/backend.h"
 #include "app/backend/local/local_fault_target.h"
+#include "app/backend/local/local_limits.h"
 
 namespace qs::app {
 
@@ -44,24 +45,20 @@ std::map<NodeId, QString> logsOf(const LocalEnsembleOptions& options);
 /// The members and time limits of an ensemble with these options. Checks and views need them to read its trace. The
 /// initLimit and syncLimit are one tick longer than configured.
 trace::Setting settingOf(const LocalEnsembleOptions& options);
+inline Capabilities capabilitiesOf(const LocalEnsembleOptions& options) {
+    return {.serverLogs = true, .runsInBackground = options.keepRunning};
+}
 
-class LocalEnsemble : public Ensemble {
+class LocalEnsemble : public Backend {
     Q_OBJECT
 public:
     explicit LocalEnsemble(const LocalEnsembleOptions& options);
     ~LocalEnsemble() override;
 
-public slots:
     void start() override;
     void stop() override;
     void execute(const qs::command::Command& command, qs::trace::CommandSource source) override;
-    /// The next four functions do nothing: real time cannot be paused, stepped or run to a goal.
-    void setPace(const qs::app::Pace&) override {}
-    void stepEvent() override {}
-    void stepMessage() override {}
-    void runUntil(const qs::app::RunGoal&) override {}
-    void reportRun(const BilingualText& name) override;
-    void setRecording(bool) override {}
+    Text unsupportedReason(const qs::command::Command& command) const override { return localRefusal(command); }
     void reportStatus() override;
 
 private:

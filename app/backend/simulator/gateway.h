@@ -12,7 +12,7 @@
 #include <memory>
 #include <vector>
 
-#include "app/backend/api/ensemble.h"
+#include "app/backend/api/backend.h"
 #include "app/backend/net/peer_program.h"
 #include "app/backend/net/port_block.h"
 #include "app/backend/simulator/outside_connection.h"

@@ -15,7 +15,7 @@
 
 #include <span>
 
-#include "app/backend/api/ensemble.h"
+#include "app/backend/api/backend.h"
 
 namespace qs::app {
 

@@ -77,9 +77,9 @@ void LabEnsemble::start() {
 
 bool LabEnsemble::openPorts() {
     m_gateway = std::make_unique<Gateway>(lab().membership().all().size(), m_options.listen);
-    connect(m_gateway.get(), &Gateway::endpointsChanged, this, &Ensemble::endpointsChanged);
-    connect(m_gateway.get(), &Gateway::clientsChanged, this, &Ensemble::clientsChanged);
-    connect(m_gateway.get(), &Gateway::logged, this, &Ensemble::logged);
+    connect(m_gateway.get(), &Gateway::endpointsChanged, this, &Backend::endpointsChanged);
+    connect(m_gateway.get(), &Gateway::clientsChanged, this, &Backend::clientsChanged);
+    connect(m_gateway.get(), &Gateway::logged, this, &Backend::logged);
     connect(m_gateway.get(), &Gateway::commandsWaiting, this, &LabEnsemble::outsideWants);
     if (m_options.scenario) m_gateway->reserve(lastOutsideConnection(*m_options.scenario));
     const bool servesClients = lab().config().protocol != Protocol::Paxos;

@@ -1,5 +1,5 @@
 // The Lab as an ensemble: sim::Lab driven by a wall timer, judged by the checks, open to outside clients through the
-// gateway. Everything here runs on the ensemble's own thread (EnsembleHandle). lab_clock.h describes how time runs.
+// gateway. Everything here runs on the ensemble's own thread (BackendHandle). lab_clock.h describes how time runs.
 // An internal check that fails (QS_CHECK) ends this ensemble and nothing else.
 #pragma once
 
@@ -9,7 +9,7 @@
 #include <memory>
 #include <optional>
 
-#include "app/backend/api/ensemble.h"
+#include "app/backend/api/backend.h"
 #include "app/backend/net/program_names.h"
 #include "app/backend/simulator/gateway.h"
 #include "app/backend/simulator/lab_clock.h"
@@ -38,14 +38,16 @@ struct LabEnsembleOptions {
 const sim::LabConfig& configOf(const LabEnsembleOptions& options);
 /// The members and time limits of an ensemble with these options. Checks and views need them to read its trace.
 trace::Setting settingOf(const LabEnsembleOptions& options);
+inline Capabilities capabilitiesOf(const LabEnsembleOptions&) {
+    return SimulatorCapabilities;
+}
 
-class LabEnsemble : public Ensemble {
+class LabEnsemble : public Backend, public TimeControl, public LessonControl, public RunRecorder {
     Q_OBJECT
 public:
     explicit LabEnsemble(const LabEnsembleOptions& options);
     ~LabEnsemble() override;
 
-public slots:
     void start() override;
     void stop() override;
     void execute(const qs::command::Command& command, qs::trace::CommandSource source) override;

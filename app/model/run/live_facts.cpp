@@ -14,8 +14,8 @@ void LiveFacts::setSpeed(const Speed& speed) {
     if (std::exchange(m_speed, speed) != speed) emit timeChanged();
 }
 
-void LiveFacts::setRealTime(bool on) {
-    if (std::exchange(m_realTime, on) != on) emit timeChanged();
+void LiveFacts::setCapabilities(const Capabilities& capabilities) {
+    if (std::exchange(m_capabilities, capabilities) != capabilities) emit timeChanged();
 }
 
 void LiveFacts::setRecording(bool on) {

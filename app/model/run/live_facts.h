@@ -6,6 +6,7 @@
 #include <QObject>
 #include <deque>
 
+#include "app/common/capabilities.h"
 #include "app/common/challenge.h"
 #include "app/common/clients.h"
 #include "app/common/pace.h"
@@ -41,8 +42,7 @@ public:
 
     const Pace& pace() const { return m_pace; }
     const Speed& speed() const { return m_speed; }
-    /// True: the ensemble runs in real time, which can be neither paused nor repeated.
-    bool isRealTime() const { return m_realTime; }
+    const Capabilities& capabilities() const { return m_capabilities; }
     bool isRecording() const { return m_recording; }
     /// True: a program outside waits for its answer, because the pace is slow.
     bool outsideWaits() const { return m_outsideWaits; }
@@ -65,7 +65,7 @@ public:
 
     void setPace(const Pace& pace);
     void setSpeed(const Speed& speed);
-    void setRealTime(bool on);
+    void setCapabilities(const Capabilities& capabilities);
     void setRecording(bool on);
     void setOutsideWaits(bool waits);
     void setMoment(VirtualTime moment);
@@ -82,7 +82,7 @@ public:
     void answer(const QString& command, bool ok, const QString& text);
 
 signals:
-    void timeChanged();  ///< pace, speed, recording, outsideWaits()
+    void timeChanged();  ///< pace, speed, capabilities, recording, outsideWaits()
     void momentChanged();
     void outsideChanged();  ///< endpoints, clients
     void usageChanged();
@@ -112,7 +112,7 @@ signals:
 private:
     Pace m_pace;
     Speed m_speed;
-    bool m_realTime = false;
+    Capabilities m_capabilities = SimulatorCapabilities;
     bool m_recording = false;
     bool m_outsideWaits = false;
     VirtualTime m_moment;

@@ -101,7 +101,7 @@ void NodeInbox::onCurrentChanged(const QModelIndex& index) {
 void NodeInbox::refreshControls() {
     const bool byHand = m_live.pace().byHand;
     m_byHand->setChecked(byHand);
-    m_byHand->setEnabled(!m_live.isRealTime());
+    m_byHand->setEnabled(m_live.capabilities().timeControl);
     m_hint->setText(
         byHand ? tr("Time stands: no timer runs out. Choose a message and deliver it: it arrives, and only it.")
                : tr("Messages and timers take their course. Deliver one at once, or hold it."));

@@ -32,8 +32,8 @@ Luck::Luck(Transport& transport, CommandSink& sink, const TraceIndex& index, Liv
 
 /// True: the ensemble runs in real time, and the user was told so. An arrangement needs time that can pause.
 bool Luck::refuses() {
-    if (m_transport.isRealTime()) emit m_live.noticed(tr("Server processes run in real time: this takes a Lab."));
-    return m_transport.isRealTime();
+    if (!m_transport.controlsTime()) emit m_live.noticed(tr("Server processes run in real time: this takes a Lab."));
+    return !m_transport.controlsTime();
 }
 
 void Luck::killLeaderAtNextAck() {

@@ -130,7 +130,7 @@ void Narrator::refreshNow() {
 /// In the present, the run itself goes on to the next sentence.
 void Narrator::refreshForward() {
     const bool live = m_index.isLive();
-    m_forward->setEnabled(!live || (!m_live.isRealTime() && m_live.failure().isEmpty()));
+    m_forward->setEnabled(!live || (m_live.capabilities().timeControl && m_live.failure().isEmpty()));
     m_forward->setToolTip(
         live ? tr("Lets the run go on until there is something new to say, and pauses it there (Alt+Right)")
              : tr("Shows the moment of the next sentence; after the last one, the present (Alt+Right)"));

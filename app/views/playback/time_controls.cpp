@@ -59,13 +59,15 @@ void TimeControls::updateSizes() {
 void TimeControls::refreshPace() {
     const Speed& speed = m_live.speed();
     const bool waits = m_live.outsideWaits();
-    m_pace->setText(m_live.isRealTime() ? tr("real time") : waits ? tr("to real time") : paceText(m_live.pace()));
+    m_pace->setText(!m_live.capabilities().timeControl ? tr("real time")
+                    : waits                            ? tr("to real time")
+                                                       : paceText(m_live.pace()));
     offerRealTime(waits);
-    m_pace->setEnabled(!m_live.isRealTime());
+    m_pace->setEnabled(m_live.capabilities().timeControl);
     QStringList tip;
     if (waits)
         tip << tr("A program outside waits for its answer. A click lets time run as fast as it does for the program.");
-    if (!m_live.isRealTime()) {
+    if (m_live.capabilities().timeControl) {
         const QString now = speedText(speed.inForce);
         tip << (speed.why.phrase == Phrase{} ? now : tr("%1, %2").arg(now, inWindowLanguage(speed.why)));
     }
@@ -96,7 +98,8 @@ void TimeControls::refreshTime() {
     const bool stands = m_live.pace().paused || !m_index.isLive();
     m_isOld = false;
     showTime(m_index.now().us, stands ? 3 : 1);
-    clock().setToolTip(m_live.isRealTime() ? tr("Since the servers were started") : tr("Virtual time of the ensemble"));
+    clock().setToolTip(m_live.capabilities().timeControl ? tr("Virtual time of the ensemble")
+                                                         : tr("Since the servers were started"));
 }
 
 }  // namespace qs::app

@@ -79,7 +79,7 @@ Transport::Transport(const TraceIndex& index, ViewState& state, LiveFacts& live,
     connect(m_pause, &QAction::triggered, this, &Transport::toggle);
     connect(m_past, &PastPlayer::playingChanged, this, &Transport::refresh);
     connect(m_stepEvent, &QAction::triggered, this, [this] {
-        if (isRealTime() || returnToPresent()) return;
+        if (!controlsTime() || returnToPresent()) return;
         if (!pace().paused) return setPaused(true);
         emit stepEventAsked();
     });
@@ -178,7 +178,7 @@ void Transport::makePaceMenu() {
 
 void Transport::choose(const Pace& pace) {
     m_afterGoal.reset();
-    if (pace == m_live.pace() || isRealTime()) return;
+    if (pace == m_live.pace() || !controlsTime()) return;
     m_toGoal = false;
     m_live.setPace(pace);
     emit paceChosen(pace);
@@ -210,7 +210,7 @@ void Transport::toggle() {
 void Transport::followMoment() {
     if (m_index.isLive()) {
         if (std::exchange(m_waits, false)) setPaused(false);
-    } else if (!pace().paused && !m_toGoal && !isRealTime() && m_live.clients().isEmpty()) {
+    } else if (!pace().paused && !m_toGoal && controlsTime() && m_live.clients().isEmpty()) {
         Pace wanted = pace();
         wanted.paused = true;
         choose(wanted);
@@ -242,7 +242,7 @@ void Transport::setStops(bool on) {
 }
 
 void Transport::goToNextSentence() {
-    if (isRealTime()) return;
+    if (!controlsTime()) return;
     returnToPresent();
     Pace wanted = pace();
     m_stopsOnce = m_stopsOnce || !wanted.stopsAtSentences;
@@ -269,7 +269,7 @@ void Transport::stopAtSentence() {
 }
 
 void Transport::step() {
-    if (isRealTime() || returnToPresent()) return;
+    if (!controlsTime() || returnToPresent()) return;
     if (!pace().paused) return setPaused(true);
     if (pace().byHand && m_index.setting().protocol == Protocol::Paxos) return stepByHand();
     emit stepMessageAsked();
@@ -293,7 +293,7 @@ void Transport::showStopped() {
 
 void Transport::runUntil(const RunGoal& goal) {
     m_afterGoal.reset();
-    if (isRealTime()) return;
+    if (!controlsTime()) return;
     returnToPresent();
     Pace now = pace();
     now.paused = now.byHand = false;
@@ -303,7 +303,7 @@ void Transport::runUntil(const RunGoal& goal) {
 }
 
 void Transport::hurryTo(const RunGoal& goal) {
-    if (isRealTime()) return;
+    if (!controlsTime()) return;
     const Pace before = pace();
     runUntil(goal);
     m_afterGoal = before;
@@ -311,7 +311,7 @@ void Transport::hurryTo(const RunGoal& goal) {
 
 /// A pace that is set anew cancels the goal.
 void Transport::dropGoal() {
-    if (!pace().paused && !isRealTime()) emit paceChosen(pace());
+    if (!pace().paused && controlsTime()) emit paceChosen(pace());
 }
 
 void Transport::askForGoal() {
@@ -340,12 +340,12 @@ void Transport::refreshPause() {
     const bool paused = pace().paused && !m_past->isPlaying();
     QString tip;
     if (paused && !m_index.isLive()) tip = tr("Plays the run on from this moment, up to the present (Space)");
-    if (isRealTime()) tip = tr("Server processes run in real time, which cannot stand still");
+    if (!controlsTime()) tip = tr("Server processes run in real time, which cannot stand still");
     m_pause->showPaused(paused, tip);
 }
 
 void Transport::refresh() {
-    const bool runs = !isRealTime() && m_live.failure().isEmpty();
+    const bool runs = controlsTime() && m_live.failure().isEmpty();
     refreshPause();
     m_record->setChecked(m_live.isRecording());
     m_record->setText(m_live.isRecording() ? tr("Save &recording...") : tr("Reco&rd"));

@@ -25,7 +25,7 @@ public:
     Transport(const TraceIndex& index, ViewState& state, LiveFacts& live, QWidget& window);
 
     const Pace& pace() const { return m_live.pace(); }
-    bool isRealTime() const { return m_live.isRealTime(); }
+    bool controlsTime() const { return m_live.capabilities().timeControl; }
     QAction* pauseAction() const { return m_pause; }
     /// Pauses or, in a pause, goes to the next message.
     QAction* stepAction() const { return m_stepMessage; }

@@ -239,7 +239,7 @@ void RequestView::refresh() {
     m_model->refresh();
     if (m_model->rowCount() < rows) m_table->setCurrentIndex({});  // the chosen row may lie in the future now
     m_refreshing = false;
-    m_omitted->setVisible(m_context.live.isRealTime());
+    m_omitted->setVisible(!m_context.live.capabilities().tracesAllReads);
     showWhyEmpty();
 }
 

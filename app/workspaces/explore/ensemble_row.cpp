@@ -45,7 +45,7 @@ void EnsembleRow::finish() {
 }
 
 QString EnsembleRow::pastWords() const {
-    if (m_context.live.isRealTime()) return tr("This is the past. The servers run on.");
+    if (!m_context.live.capabilities().timeControl) return tr("This is the past. The servers run on.");
     return m_context.live.pace().paused ? tr("This is the past. The present waits for you.")
                                         : tr("This is the past. The present runs on.");
 }

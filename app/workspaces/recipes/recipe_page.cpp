@@ -342,7 +342,8 @@ void RecipePage::beginOnce() {
 /// Nothing is written unasked to servers whose data stays.
 bool RecipePage::canBegin() const {
     const TraceIndex& index = m_context.run.index;
-    return !m_context.live.isRealTime() && index.isLive() && !index.shown().recipes().group(m_shown->recipe) &&
+    return m_context.live.capabilities().inMemory && index.isLive() &&
+           !index.shown().recipes().group(m_shown->recipe) &&
            m_context.sink.whyNot(usualRun(m_shown->recipe)).isEmpty();
 }
 

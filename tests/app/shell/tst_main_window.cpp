@@ -700,6 +700,7 @@ private slots:
         m_run = std::make_unique<Run>(played->setting);
         WindowFacts servers;
         servers.folder = folder.path();
+        servers.capabilities = capabilitiesOf(LocalEnsembleOptions{});
         build(servers);
         m_window->feed(played->batch);
         entryOf(u"Ctrl+Z"_s)->trigger();
@@ -833,9 +834,12 @@ private slots:
     void overServerProcesses() {
         m_window.reset();
         m_live = std::make_unique<LiveFacts>();
-        m_window = std::make_unique<MainWindow>(
-            WindowFacts{{}, 0, u"/ensembles/one"_s, {{NodeId{1}, u"/ensembles/one/1/log"_s}}},
-            Context{*m_run, m_sink, *m_live}, *m_theme, *m_language);
+        m_window = std::make_unique<MainWindow>(WindowFacts{{},
+                                                            0,
+                                                            u"/ensembles/one"_s,
+                                                            {{NodeId{1}, u"/ensembles/one/1/log"_s}},
+                                                            capabilitiesOf(LocalEnsembleOptions{})},
+                                                Context{*m_run, m_sink, *m_live}, *m_theme, *m_language);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
         for (const QString& keys : {u"Space"_s, u"F10"_s, u"F11"_s, u"F7"_s, u"F9"_s, u"Ctrl+Up"_s})

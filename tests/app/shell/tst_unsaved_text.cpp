@@ -40,6 +40,7 @@ private slots:
         m_run = std::make_unique<Run>(lab.setting());
         WindowFacts facts;
         facts.folder = u"/servers"_s;
+        facts.capabilities = capabilitiesOf(LocalEnsembleOptions{});
         m_window = std::make_unique<MainWindow>(facts, Context{*m_run, m_sink, m_live}, m_theme, m_language);
         m_window->show();
         m_window->feed(lab.takeBatch());

@@ -26,7 +26,7 @@ QString english(const QVariant& text) {
 }
 
 /// An ensemble that answers every command and does nothing.
-class Idle : public Ensemble {
+class Idle : public Backend {
 public:
     void start() override {}
     void stop() override {}
@@ -35,12 +35,6 @@ public:
         emit commandAnswered(QString::fromStdString(command::format(command)), true,
                              "done: " + command::format(command));
     }
-    void setPace(const qs::app::Pace&) override {}
-    void stepEvent() override {}
-    void stepMessage() override {}
-    void runUntil(const RunGoal&) override {}
-    void reportRun(const BilingualText&) override {}
-    void setRecording(bool) override {}
     void reportStatus() override { emit statusReported(QStringLiteral("idle")); }
     std::atomic<int> executed = 0;
 };
@@ -49,7 +43,7 @@ public:
 class Watcher {
 public:
     explicit Watcher(const LocalEnsembleOptions& options) : ensemble(options) {
-        QObject::connect(&ensemble, &Ensemble::batchReady, &ensemble, [this](const trace::BatchPtr& batch) {
+        QObject::connect(&ensemble, &Backend::batchReady, &ensemble, [this](const trace::BatchPtr& batch) {
             ensemble.acknowledge();
             for (const trace::Record& record : batch->records)
                 records.push_back(record.seq);
@@ -72,13 +66,13 @@ class TstKeptServer : public QObject {
     QTemporaryDir m_folder;
     QTemporaryDir m_runtime;
     LocalEnsembleOptions m_options;
-    std::unique_ptr<EnsembleHandle> m_handle;
+    std::unique_ptr<BackendHandle> m_handle;
     std::unique_ptr<EnsembleDesk> m_desk;
     std::unique_ptr<KeptServer> m_server;
     std::unique_ptr<test::Batches> m_batches;
 
     void keep(qint64 most = KeptServer::MostKept) {
-        m_handle = std::make_unique<EnsembleHandle>(std::make_unique<Idle>());
+        m_handle = std::make_unique<BackendHandle>(std::make_unique<Idle>());
         m_desk = std::make_unique<EnsembleDesk>(*m_handle);
         m_server = std::make_unique<KeptServer>(m_folder.path(), settingOf(m_options), *m_handle, *m_desk, most);
         m_batches = std::make_unique<test::Batches>();
@@ -129,8 +123,8 @@ private slots:
         QLocalServer silent;
         QVERIFY(silent.listen(keptSocket(m_folder.path())));
         Watcher watcher(m_options);
-        QSignalSpy said(&watcher.ensemble, &Ensemble::logged);
-        QSignalSpy failed(&watcher.ensemble, &Ensemble::failed);
+        QSignalSpy said(&watcher.ensemble, &Backend::logged);
+        QSignalSpy failed(&watcher.ensemble, &Backend::failed);
         QVERIFY(said.wait(10'000));
         QVERIFY(english(said.first().first()).contains(QStringLiteral("is silent")));
         QCOMPARE(failed.count(), 0);
@@ -146,7 +140,7 @@ private slots:
             babbler.nextPendingConnection()->write(QByteArray(8, '\0'));
         });
         Watcher watcher(m_options);
-        QSignalSpy failed(&watcher.ensemble, &Ensemble::failed);
+        QSignalSpy failed(&watcher.ensemble, &Backend::failed);
         QVERIFY(failed.wait(10'000));
         QTest::qWait(200);
         QCOMPARE(failed.count(), 1);
@@ -184,9 +178,9 @@ private slots:
     void answersGoToWhoAsked() {
         Watcher first(m_options);
         Watcher second(m_options);
-        QSignalSpy ofFirst(&first.ensemble, &Ensemble::commandAnswered);
-        QSignalSpy ofSecond(&second.ensemble, &Ensemble::commandAnswered);
-        QSignalSpy status(&second.ensemble, &Ensemble::statusReported);
+        QSignalSpy ofFirst(&first.ensemble, &Backend::commandAnswered);
+        QSignalSpy ofSecond(&second.ensemble, &Backend::commandAnswered);
+        QSignalSpy status(&second.ensemble, &Backend::statusReported);
         happens(1);
         QTRY_COMPARE(first.records.size(), std::size_t{1});
         QTRY_COMPARE(second.records.size(), std::size_t{1});
@@ -205,8 +199,8 @@ private slots:
     /// The servers need the password, and the logs of the window must not have it.
     void aPasswordIsSentAndNotShown() {
         Watcher watcher(m_options);
-        QSignalSpy answered(&watcher.ensemble, &Ensemble::commandAnswered);
-        QSignalSpy given(&m_handle->ensemble(), &Ensemble::commandAnswered);
+        QSignalSpy answered(&watcher.ensemble, &Backend::commandAnswered);
+        QSignalSpy given(&m_handle->backend(), &Backend::commandAnswered);
         watcher.ensemble.execute(*command::parse("client a: auth digest a:secret"), trace::CommandSource::User);
         QTRY_COMPARE(answered.count(), 1);
         QTRY_COMPARE(given.count(), 1);
@@ -216,7 +210,7 @@ private slots:
     void whoLeftGetsNoAnswer() {
         auto first = std::make_unique<Watcher>(m_options);
         Watcher second(m_options);
-        QSignalSpy ofSecond(&second.ensemble, &Ensemble::commandAnswered);
+        QSignalSpy ofSecond(&second.ensemble, &Backend::commandAnswered);
         happens(1);
         QTRY_COMPARE(first->records.size(), std::size_t{1});
         QTRY_COMPARE(second.records.size(), std::size_t{1});
@@ -226,7 +220,7 @@ private slots:
         second.ensemble.execute(command::parse("kill 2").value(), trace::CommandSource::User);
         QTRY_COMPARE(ofSecond.size(), 1);
         QCOMPARE(english(ofSecond.at(0).at(2)), QStringLiteral("done: kill 2"));
-        QCOMPARE(static_cast<Idle&>(m_handle->ensemble()).executed.load(), 2);
+        QCOMPARE(static_cast<Idle&>(m_handle->backend()).executed.load(), 2);
     }
 
     /// A keeper that is about to end may accept a connection and close it. The next keeper gets the questions.
@@ -235,7 +229,7 @@ private slots:
         QLocalServer leaving;
         QVERIFY(leaving.listen(keptSocket(m_folder.path())));
         Watcher watcher(m_options);
-        QSignalSpy answered(&watcher.ensemble, &Ensemble::commandAnswered);
+        QSignalSpy answered(&watcher.ensemble, &Backend::commandAnswered);
         watcher.ensemble.execute(command::parse("kill 1").value(), trace::CommandSource::User);
         QVERIFY(leaving.waitForNewConnection(10'000));
         leaving.nextPendingConnection()->abort();
@@ -248,7 +242,7 @@ private slots:
     }
     void whoStopsAnswersWhatWasAsked() {
         Watcher watcher(m_options);
-        QSignalSpy answered(&watcher.ensemble, &Ensemble::commandAnswered);
+        QSignalSpy answered(&watcher.ensemble, &Backend::commandAnswered);
         happens(1);
         QTRY_COMPARE(watcher.records.size(), std::size_t{1});
         watcher.ensemble.execute(command::parse("kill 1").value(), trace::CommandSource::User);
@@ -261,7 +255,7 @@ private slots:
     void itEndsWhenAsked() {
         QSignalSpy asked(m_server.get(), &KeptServer::endAsked);
         Watcher watcher(m_options);
-        QSignalSpy ended(&watcher.ensemble, &Ensemble::failed);
+        QSignalSpy ended(&watcher.ensemble, &Backend::failed);
         happens(1);
         QTRY_COMPARE(watcher.records.size(), std::size_t{1});
         watcher.ensemble.end();
@@ -272,8 +266,8 @@ private slots:
     }
     void itsEndIsNoticed() {
         Watcher watcher(m_options);
-        QSignalSpy ended(&watcher.ensemble, &Ensemble::failed);
-        QSignalSpy answered(&watcher.ensemble, &Ensemble::commandAnswered);
+        QSignalSpy ended(&watcher.ensemble, &Backend::failed);
+        QSignalSpy answered(&watcher.ensemble, &Backend::commandAnswered);
         happens(1);
         QTRY_COMPARE(watcher.records.size(), std::size_t{1});
         m_server.reset();
@@ -289,15 +283,15 @@ private slots:
         m_server.reset();
         keep(20'000);
         Watcher watcher(m_options);
-        QSignalSpy said(&watcher.ensemble, &Ensemble::logged);
-        QSignalSpy status(&watcher.ensemble, &Ensemble::statusReported);
+        QSignalSpy said(&watcher.ensemble, &Backend::logged);
+        QSignalSpy status(&watcher.ensemble, &Backend::statusReported);
         happens(1);
         QTRY_COMPARE(watcher.records.size(), std::size_t{1});
         happens(10'000);
         QTRY_COMPARE(said.size(), 1);
         QVERIFY(english(said.at(0).at(0)).contains(QStringLiteral("is not shown")));
         Watcher late(m_options);
-        QSignalSpy saidLate(&late.ensemble, &Ensemble::logged);
+        QSignalSpy saidLate(&late.ensemble, &Backend::logged);
         QTRY_COMPARE(saidLate.size(), 1);
         happens(1);
         watcher.ensemble.reportStatus();
@@ -310,11 +304,11 @@ private slots:
     /// The last records, which explain the end of an ensemble, reach a window before the message about the end.
     void theLastRecordsArrive() {
         Watcher watcher(m_options);
-        QSignalSpy over(&watcher.ensemble, &Ensemble::failed);
+        QSignalSpy over(&watcher.ensemble, &Backend::failed);
         happens(1);
         QTRY_COMPARE(watcher.records.size(), std::size_t{1});
         happens(30'000);
-        emit m_handle->ensemble().failed("why");
+        emit m_handle->backend().failed("why");
         QTRY_COMPARE(over.size(), 1);
         QCOMPARE(english(over.at(0).at(0)), QStringLiteral("why"));
         QCOMPARE(watcher.records.size(), std::size_t{30'001});
@@ -331,7 +325,7 @@ private slots:
         LocalEnsembleOptions other = m_options;
         std::get<OwnServers>(other.servers).voters = 5;
         Watcher watcher(other);
-        QSignalSpy refused(&watcher.ensemble, &Ensemble::failed);
+        QSignalSpy refused(&watcher.ensemble, &Backend::failed);
         QTRY_COMPARE(refused.size(), 1);
         QVERIFY(english(refused.at(0).at(0)).contains(QStringLiteral("other members")));
     }

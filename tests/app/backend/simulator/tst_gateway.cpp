@@ -89,9 +89,9 @@ private slots:
             LabEnsemble ensemble(options);
             QStringList told;
             const auto tell = [&told](const Text& text) { told << QString::fromStdString(text.english); };
-            connect(&ensemble, &Ensemble::portsBusy, this, tell);
-            connect(&ensemble, &Ensemble::logged, this, tell);
-            QSignalSpy announced(&ensemble, &Ensemble::endpointsChanged);
+            connect(&ensemble, &Backend::portsBusy, this, tell);
+            connect(&ensemble, &Backend::logged, this, tell);
+            QSignalSpy announced(&ensemble, &Backend::endpointsChanged);
             ensemble.start();
             QVERIFY(announced.isEmpty());
             QCOMPARE(told.size(), 1);

@@ -9,7 +9,7 @@
 #include <QThread>
 #include <algorithm>
 
-#include "app/backend/api/ensemble_handle.h"
+#include "app/backend/api/backend_handle.h"
 #include "app/backend/simulator/lab_ensemble.h"
 #include "engine/trace/stream/stream_hash.h"
 
@@ -43,30 +43,29 @@ QString english(const Text& text) {
 class Consumer : public QObject {
 public:
     explicit Consumer(const LabEnsembleOptions& options) : handle(std::make_unique<LabEnsemble>(options)) {
-        Ensemble* ensemble = &handle.ensemble();
-        connect(ensemble, &Ensemble::batchReady, this, [this](const trace::BatchPtr& batch) {
+        Backend* ensemble = &handle.backend();
+        connect(ensemble, &Backend::batchReady, this, [this](const trace::BatchPtr& batch) {
             batches.push_back(batch);
             for (const trace::Saying& saying : batch->sayings)
                 sayings.append(QString::fromStdString(saying.words.text));
-            if (acknowledging) handle.ensemble().acknowledge();
+            if (acknowledging) handle.backend().acknowledge();
         });
-        connect(ensemble, &Ensemble::commandAnswered, this, [this](const QString& command, bool ok, const Text& text) {
+        connect(ensemble, &Backend::commandAnswered, this, [this](const QString& command, bool ok, const Text& text) {
             answers.append(command + (ok ? QStringLiteral(" ok ") : QStringLiteral(" error ")) + english(text));
         });
-        connect(ensemble, &Ensemble::leaderChanged, this, [this](NodeId now) { leader = now; });
-        connect(ensemble, &Ensemble::paceChanged, this,
-                [this](double, const Text& why) { paces.append(english(why)); });
-        connect(ensemble, &Ensemble::endpointsChanged, this, [this](const QList<Endpoint>& now) { endpoints = now; });
-        connect(ensemble, &Ensemble::clientsChanged, this, [this](const QList<OutsideClient>& now) { clients = now; });
-        connect(ensemble, &Ensemble::failed, this, [this](const Text& text) { failures.append(english(text)); });
-        connect(ensemble, &Ensemble::portsBusy, this, [this](const Text& text) { busy.append(english(text)); });
-        connect(ensemble, &Ensemble::logged, this, [this](const Text& line) { log.append(english(line)); });
-        connect(ensemble, &Ensemble::statusReported, this, [this](const QString& text) { statuses.append(text); });
-        connect(ensemble, &Ensemble::goalReached, this, [this](quint64 record) { goals.append(record); });
-        connect(ensemble, &Ensemble::runReported, this, [this](const QString& text) { runs.append(text); });
-        connect(ensemble, &Ensemble::rateMeasured, this, [this](double records, double) { rates.append(records); });
-        connect(ensemble, &Ensemble::lessonMoved, this, [this](const LessonPlace& now) { lesson = now; });
-        connect(ensemble, &Ensemble::outsideWaits, this, [this](bool on) { waits.append(on); });
+        connect(ensemble, &Backend::leaderChanged, this, [this](NodeId now) { leader = now; });
+        connect(ensemble, &Backend::paceChanged, this, [this](double, const Text& why) { paces.append(english(why)); });
+        connect(ensemble, &Backend::endpointsChanged, this, [this](const QList<Endpoint>& now) { endpoints = now; });
+        connect(ensemble, &Backend::clientsChanged, this, [this](const QList<OutsideClient>& now) { clients = now; });
+        connect(ensemble, &Backend::failed, this, [this](const Text& text) { failures.append(english(text)); });
+        connect(ensemble, &Backend::portsBusy, this, [this](const Text& text) { busy.append(english(text)); });
+        connect(ensemble, &Backend::logged, this, [this](const Text& line) { log.append(english(line)); });
+        connect(ensemble, &Backend::statusReported, this, [this](const QString& text) { statuses.append(text); });
+        connect(ensemble, &Backend::goalReached, this, [this](quint64 record) { goals.append(record); });
+        connect(ensemble, &Backend::runReported, this, [this](const QString& text) { runs.append(text); });
+        connect(ensemble, &Backend::rateMeasured, this, [this](double records, double) { rates.append(records); });
+        connect(ensemble, &Backend::lessonMoved, this, [this](const LessonPlace& now) { lesson = now; });
+        connect(ensemble, &Backend::outsideWaits, this, [this](bool on) { waits.append(on); });
         handle.start();
     }
 
@@ -113,11 +112,11 @@ public:
     /// Waits until the ensemble's thread has finished its current work, and receives everything that it has emitted.
     void catchUp() {
         QMetaObject::invokeMethod(
-            &handle.ensemble(), [] {}, Qt::BlockingQueuedConnection);
+            &handle.backend(), [] {}, Qt::BlockingQueuedConnection);
         QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);
     }
 
-    EnsembleHandle handle;
+    BackendHandle handle;
     std::vector<trace::BatchPtr> batches;
     bool acknowledging = true;
     QStringList answers;
@@ -168,16 +167,16 @@ private slots:
     void waitsForAConsumerThatIsBehind() {
         Consumer consumer(quick());
         consumer.acknowledging = false;
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > Ensemble::MaxWaiting, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > Backend::MaxWaiting, PatienceMs);
         consumer.catchUp();
         const std::size_t received = consumer.batches.size();
         QTest::qWait(300);
         QCOMPARE(consumer.batches.size(), received);
-        QVERIFY(received <= Ensemble::MaxWaiting + 2);
+        QVERIFY(received <= Backend::MaxWaiting + 2);
         const VirtualTime stood = consumer.upTo();
         consumer.acknowledging = true;
         for (std::size_t i = 0; i < received; ++i)
-            consumer.handle.ensemble().acknowledge();
+            consumer.handle.backend().acknowledge();
         QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > received + 1, PatienceMs);
         // The ensemble does not catch up on the 300 ms in which it waited. At 20x they would be 6 s of virtual time.
         QVERIFY(consumer.batches[received]->upTo - stood < VirtualTime::ofMs(3000));
@@ -190,7 +189,7 @@ private slots:
         QCOMPARE(consumer.batches.size(), std::size_t{1});
         QCOMPARE(consumer.upTo().us, std::int64_t{0});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.paces, QStringList{QStringLiteral("paused")}, PatienceMs);
-        consumer.handle.setPace(app::Pace{false, false, 2.0});
+        consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 2.0});
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("2x"), PatienceMs);
     }
@@ -199,13 +198,13 @@ private slots:
     void timeWaitsUntilTheNewsAreRead() {
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
-        connect(&consumer.handle.ensemble(), &Ensemble::batchReady, &consumer, [&](const trace::BatchPtr& batch) {
+        connect(&consumer.handle.backend(), &Backend::batchReady, &consumer, [&](const trace::BatchPtr& batch) {
             const bool crash = std::ranges::any_of(
                 batch->records, [](const auto& record) { return trace::as<trace::NodeKilled>(record) != nullptr; });
-            if (crash) consumer.handle.setPace(app::Pace{true, false, 20.0});
-            if (!batch->records.empty()) consumer.handle.goOnAfter(batch->records.back().seq);
+            if (crash) consumer.handle.call(&TimeControl::setPace, app::Pace{true, false, 20.0});
+            if (!batch->records.empty()) consumer.handle.call(&TimeControl::goOnAfter, batch->records.back().seq);
         });
-        consumer.handle.setPace(app::Pace{false, false, 20.0, false, true});
+        consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 20.0, false, true});
         const VirtualTime before = consumer.upTo();
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() - before > VirtualTime::ofMs(2000), PatienceMs);  // time goes on
         consumer.user("kill leader");
@@ -232,7 +231,7 @@ private slots:
         Consumer consumer(paused());
         QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, PatienceMs);
         for (std::size_t i = 2; i < 20; ++i) {
-            consumer.handle.stepEvent();
+            consumer.handle.call(&TimeControl::stepEvent);
             QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() >= i, PatienceMs);
         }
         QVERIFY(consumer.upTo() > VirtualTime{});
@@ -243,7 +242,7 @@ private slots:
         Consumer consumer(paused());
         QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, PatienceMs);
         for (std::size_t i = 2; i < 12; ++i) {
-            consumer.handle.stepMessage();
+            consumer.handle.call(&TimeControl::stepMessage);
             QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), i, PatienceMs);
             const auto& records = consumer.batches.back()->records;
             const auto delivered = std::count_if(records.begin(), records.end(), [](const trace::Record& record) {
@@ -258,14 +257,14 @@ private slots:
         Consumer consumer(paused());
         RunGoal settled;
         settled.moment = VirtualTime::ofMs(10'000);
-        consumer.handle.runUntil(settled);
+        consumer.handle.call(&TimeControl::runUntil, settled);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
-        consumer.handle.stepMessage();
+        consumer.handle.call(&TimeControl::stepMessage);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.log, QStringList{QStringLiteral("no message is under way")}, PatienceMs);
         consumer.catchUp();
         QCOMPARE(consumer.upTo().us, settled.moment.us);
         consumer.user("kill leader");
-        consumer.handle.stepMessage();  // the next message belongs to an election
+        consumer.handle.call(&TimeControl::stepMessage);  // the next message belongs to an election
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.moment, PatienceMs);
         QCOMPARE(consumer.log.size(), 1);
     }
@@ -288,12 +287,12 @@ private slots:
         RunGoal later;
         later.moment = VirtualTime::ofMs(45'000);
         if (scenario.contains("30s")) later.moment = VirtualTime::ofMs(10'000);
-        consumer.handle.runUntil(later);
+        consumer.handle.call(&TimeControl::runUntil, later);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
         for (int i = 0; i < 3; ++i) {
             const VirtualTime before = consumer.upTo();
-            consumer.handle.stepMessage();
-            consumer.handle.reportStatus();
+            consumer.handle.call(&TimeControl::stepMessage);
+            consumer.handle.call(&Backend::reportStatus);
             QTRY_COMPARE_WITH_TIMEOUT(consumer.statuses.size(), i + 1, PatienceMs);
             QVERIFY2(consumer.upTo() - before <= VirtualTime::ofMs(1000),
                      qPrintable(QString::number((consumer.upTo() - before).ms())));
@@ -308,14 +307,14 @@ private slots:
         Consumer consumer(options);
         RunGoal settled;
         settled.moment = VirtualTime::ofMs(10'000);
-        consumer.handle.runUntil(settled);
+        consumer.handle.call(&TimeControl::runUntil, settled);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
-        consumer.handle.setPace(app::Pace{true, true, 1.0, true});
+        consumer.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0, true});
         consumer.user("client x at all");
         consumer.user("client x: create /x");
         int delivered = 0;
         for (; delivered < 100; ++delivered) {
-            consumer.handle.reportStatus();
+            consumer.handle.call(&Backend::reportStatus);
             QTRY_COMPARE_WITH_TIMEOUT(consumer.statuses.size(), delivered + 1, PatienceMs);
             const std::string next = consumer.nextDelivery();
             if (next.empty()) break;
@@ -327,7 +326,7 @@ private slots:
         QVERIFY2(consumer.log.last().startsWith(QStringLiteral("x #1: ok")), qPrintable(consumer.log.last()));
         QCOMPARE(consumer.upTo().us, settled.moment.us);
         const NodeId leader = consumer.leader;
-        consumer.handle.setPace(app::Pace{false, false, 20.0});
+        consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 20.0});
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.moment + VirtualTime::ofMs(20'000), PatienceMs);
         QCOMPARE(consumer.leader.value, leader.value);
         QCOMPARE(consumer.count<trace::EpochEstablished>(), 1);
@@ -339,7 +338,7 @@ private slots:
         options.clientPort = 24440;
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
-        consumer.handle.setPace(app::Pace{false, false, 0.01});
+        consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 0.01});
         QTcpSocket socket;
         socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
         socket.write(
@@ -352,7 +351,7 @@ private slots:
                                 "00000000000000000000000000000000"
                                 "00"));
         QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, QList<bool>{true}, PatienceMs);
-        consumer.handle.setPace(app::Pace{false, false, 1});
+        consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 1});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, (QList<bool>{true, false}), PatienceMs);
     }
 
@@ -360,7 +359,7 @@ private slots:
     void aQuietEnsembleSendsFewBatches() {
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
-        consumer.handle.setPace(app::Pace{});
+        consumer.handle.call(&TimeControl::setPace, app::Pace{});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("1x"), PatienceMs);
         const VirtualTime quiet = consumer.upTo() + VirtualTime::ofMs(300);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > quiet, PatienceMs);
@@ -381,7 +380,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
         consumer.user("kill 2");
         consumer.user("kill 2");
-        consumer.handle.reportStatus();
+        consumer.handle.call(&Backend::reportStatus);
         consumer.user("restart 2");
         consumer.user("conn 5 open 1");
         QTRY_COMPARE_WITH_TIMEOUT(consumer.answers.size(), 4, PatienceMs);
@@ -405,7 +404,7 @@ private slots:
         QVERIFY(consumer.log.last().startsWith(QStringLiteral("paused: 1 outside connection waits")));
         QTest::qWait(100);
         QCOMPARE(socket.bytesAvailable(), 0);
-        consumer.handle.setPace(app::Pace{});
+        consumer.handle.call(&TimeControl::setPace, app::Pace{});
         QTRY_COMPARE_WITH_TIMEOUT(socket.bytesAvailable(), qint64{4}, PatienceMs);
         QCOMPARE(socket.readAll(), QByteArray("imok"));
     }
@@ -482,7 +481,7 @@ private slots:
         RunGoal goal;
         goal.what = RunGoal::What::Event;
         goal.event = trace::Event(trace::EpochEstablished{}).index();
-        consumer.handle.runUntil(goal);
+        consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
         QCOMPARE(consumer.paces.last(), QStringLiteral("paused"));
         std::size_t found = 0;
@@ -499,7 +498,7 @@ private slots:
         QCOMPARE(consumer.upTo().us, met->at.us);
         // Records after `met` come from the same event of the simulation, so they have the same time.
         QCOMPARE(consumer.last().at.us, met->at.us);
-        consumer.handle.stepEvent();  // steps still work after the goal
+        consumer.handle.call(&TimeControl::stepEvent);  // steps still work after the goal
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > met->at || consumer.last().seq > met->seq, PatienceMs);
     }
 
@@ -507,22 +506,22 @@ private slots:
         Consumer consumer(paused());
         RunGoal goal;
         goal.moment = VirtualTime::ofMs(40'123);
-        consumer.handle.runUntil(goal);
+        consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
         QCOMPARE(consumer.upTo().us, std::int64_t{40'123'000});
-        consumer.handle.runUntil(goal);  // this moment has passed already
+        consumer.handle.call(&TimeControl::runUntil, goal);  // this moment has passed already
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 2, PatienceMs);
         QCOMPARE(consumer.upTo().us, std::int64_t{40'123'000});
         consumer.user("client x at all");
         consumer.user("client x: create /x");
         goal.what = RunGoal::What::Committed;
         goal.zxid = Zxid::of(Epoch{1}, 2);
-        consumer.handle.runUntil(goal);
+        consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 3, PatienceMs);
         QVERIFY(consumer.goals.last() != 0);
         consumer.user("kill leader");
         goal.what = RunGoal::What::RoleChange;
-        consumer.handle.runUntil(goal);
+        consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 4, PatienceMs);
         QVERIFY(consumer.goals.last() > consumer.goals.at(2));
     }
@@ -547,7 +546,7 @@ private slots:
         for (int i = 1; i <= 20; ++i) {
             RunGoal goal = next<trace::ClientConnected>();
             goal.flatOut = false;
-            consumer.handle.runUntil(goal);
+            consumer.handle.call(&TimeControl::runUntil, goal);
             QTcpSocket socket;
             socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
             socket.write("ruok");
@@ -561,7 +560,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime::ofMs(10), PatienceMs);
         RunGoal goal;
         goal.moment = VirtualTime::ofMs(1);
-        consumer.handle.runUntil(goal);
+        consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
         QCOMPARE(consumer.paces.last(), QStringLiteral("paused"));
     }
@@ -571,9 +570,9 @@ private slots:
         RunGoal goal;
         goal.what = RunGoal::What::Finding;  // no check has a finding in this run
         goal.flatOut = false;
-        consumer.handle.runUntil(goal);
+        consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, PatienceMs);
-        consumer.handle.setPace(app::Pace{true, true, 1.0});
+        consumer.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("paused"), PatienceMs);
         const VirtualTime stood = consumer.upTo();
         QTest::qWait(150);
@@ -601,12 +600,12 @@ private slots:
         const VirtualTime asked = consumer.upTo();
         QTest::qWait(50);
         QVERIFY(consumer.upTo() == asked);
-        consumer.handle.goOnInLesson();
+        consumer.handle.call(&LessonControl::goOnInLesson);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Task, {"kill 3"}}), PatienceMs);
         consumer.user("kill 3");
         QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Explained}), PatienceMs);
         QVERIFY(consumer.upTo() > asked);
-        consumer.handle.goOnInLesson();
+        consumer.handle.call(&LessonControl::goOnInLesson);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Over}), PatienceMs);
     }
 
@@ -643,14 +642,14 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(live.answers.size(), 4, PatienceMs);
         const VirtualTime then = live.upTo();
         QTRY_VERIFY_WITH_TIMEOUT(live.upTo() > then + VirtualTime::ofMs(3000), PatienceMs);
-        live.handle.setPace(app::Pace{true, true, 1.0});
-        live.handle.setRecording(true);
+        live.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0});
+        live.handle.call(&RunRecorder::setRecording, true);
         live.user("hold all<->all");
-        live.handle.stepEvent();
+        live.handle.call(&TimeControl::stepEvent);
         live.user("hold timers all");
-        live.handle.stepMessage();
+        live.handle.call(&TimeControl::stepMessage);
         live.user("restart all");
-        live.handle.reportRun({"saved \"here\""});
+        live.handle.call(&RunRecorder::reportRun, {"saved \"here\""});
         live.handle.stop();
         QCoreApplication::sendPostedEvents();
         QCOMPARE(live.runs.size(), 1);
@@ -743,7 +742,7 @@ private slots:
         LabEnsembleOptions options = quick();
         options.scenario = *scenario::parse(scenario.toStdString(), "s");
         Consumer consumer(options);
-        QSignalSpy ends(&consumer.handle.ensemble(), &Ensemble::takenOver);
+        QSignalSpy ends(&consumer.handle.backend(), &Backend::takenOver);
         consumer.user(qPrintable(command));
         QTRY_COMPARE_WITH_TIMEOUT(ends.count(), 1, PatienceMs);
         QVERIFY(consumer.sayings.isEmpty());
@@ -775,13 +774,13 @@ private slots:
         consumer.user("client ada at 1");
         QVERIFY(reaches(3));
         since.start();
-        consumer.handle.setPace(app::Pace{true, true, 1.0});
-        consumer.handle.setPace(app::Pace{});
+        consumer.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0});
+        consumer.handle.call(&TimeControl::setPace, app::Pace{});
         QVERIFY(reaches(4));
         QVERIFY(reaches(5));
         QVERIFY(since.elapsed() >= readingMs);
-        consumer.handle.setPace(app::Pace{true, true, 1.0});
-        consumer.handle.stepEvent();
+        consumer.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0});
+        consumer.handle.call(&TimeControl::stepEvent);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.sayings.size(), 7, PatienceMs);
     }
 

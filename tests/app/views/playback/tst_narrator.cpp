@@ -205,9 +205,9 @@ private slots:
         QSignalSpy next(&b.live, &LiveFacts::nextSentenceAsked);
         b.narrator->forward()->trigger();  // in the present, the run goes on to the next sentence
         QCOMPARE(next.size(), 1);
-        b.live.setRealTime(true);
+        b.live.setCapabilities({});
         QVERIFY(!b.narrator->forward()->isEnabled());
-        b.live.setRealTime(false);
+        b.live.setCapabilities(SimulatorCapabilities);
         b.narrator->back()->trigger();
         QVERIFY(b.words().contains(u"crashed"_s));
         QVERIFY(!b.run.index.isLive());

@@ -60,7 +60,7 @@ private slots:
     void realTimeCannotBeStopped() {
         Bench b;
         const QRect place = b.pause->geometry();
-        b.live.setRealTime(true);
+        b.live.setCapabilities({});
         b.live.setSpeed({1.0, {}, 120, 1.0});
         QCOMPARE(b.pace->text(), u"real time"_s);
         QVERIFY2(b.pace->toolTip().contains(u"120 events/s"_s), qPrintable(b.pace->toolTip()));

@@ -240,7 +240,7 @@ private slots:
         Bench b;
         const auto* omitted = b.page.findChild<QLabel*>(u"omittedRequests"_s);
         QVERIFY(!omitted->isVisible());
-        b.live.setRealTime(true);
+        b.live.setCapabilities({});
         b.after(0);
         QVERIFY(omitted->isVisible());
     }

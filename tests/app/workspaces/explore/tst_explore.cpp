@@ -188,7 +188,7 @@ private slots:
         QCOMPARE(said->text(), u"This is the past. The present runs on."_s);
         b.live.setPace({true, true, 1});
         QCOMPARE(said->text(), u"This is the past. The present waits for you."_s);
-        b.live.setRealTime(true);
+        b.live.setCapabilities({});
         QCOMPARE(said->text(), u"This is the past. The servers run on."_s);
     }
 };

@@ -12,7 +12,7 @@
 #include <QToolButton>
 #include <QTreeView>
 
-#include "app/backend/api/ensemble_handle.h"
+#include "app/backend/api/backend_handle.h"
 #include "app/backend/remote/server_word.h"
 #include "app/backend/simulator/lab_ensemble.h"
 #include "app/views/znodes/actions/acl_dialog.h"
@@ -49,9 +49,9 @@ class TstAttachWindow : public QObject, test::AttachDriver {
 
 private slots:
     void init() {
-        m_lab = std::make_unique<EnsembleHandle>(std::make_unique<LabEnsemble>(labOptions()));
-        connect(&m_lab->ensemble(), &Ensemble::batchReady, this, [this] { m_lab->ensemble().acknowledge(); });
-        connect(&m_lab->ensemble(), &Ensemble::endpointsChanged, this,
+        m_lab = std::make_unique<BackendHandle>(std::make_unique<LabEnsemble>(labOptions()));
+        connect(&m_lab->backend(), &Backend::batchReady, this, [this] { m_lab->backend().acknowledge(); });
+        connect(&m_lab->backend(), &Backend::endpointsChanged, this,
                 [this](const QList<Endpoint>& now) { m_endpoints = now; });
         m_lab->start();
         tell("client ada at 1,2,3");
@@ -380,8 +380,8 @@ private slots:
         QVERIFY(asked.contains(u"/new"_s));
         const QModelIndex top = tree.index(0, 1);
         QTRY_VERIFY_WITH_TIMEOUT(top.data().toString().contains(u"no server"_s), PatienceMs);
-        EnsembleHandle late(std::make_unique<LabEnsemble>(options));
-        connect(&late.ensemble(), &Ensemble::batchReady, &window, [&late] { late.ensemble().acknowledge(); });
+        BackendHandle late(std::make_unique<LabEnsemble>(options));
+        connect(&late.backend(), &Backend::batchReady, &window, [&late] { late.backend().acknowledge(); });
         late.start();
         QTRY_VERIFY_WITH_TIMEOUT(test::textsOf(tree, tree.index(0, 0)).contains(u"zookeeper"_s), PatienceMs);
     }
@@ -522,7 +522,7 @@ private:
     bool isSearching() const { return m_window->findChild<ZnodeSearch*>()->running(); }
 
     test::OwnSettings m_settings;
-    std::unique_ptr<EnsembleHandle> m_lab;
+    std::unique_ptr<BackendHandle> m_lab;
     QList<Endpoint> m_endpoints;
 };
 

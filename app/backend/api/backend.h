@@ -1,0 +1,124 @@
+// A running ensemble, simulated or real. A backend receives commands and emits the trace in batches. Features that only
+// some backends have are separate interfaces (controls.h), which Capabilities announces to the UI.
+//
+// A backend lives on its own thread. Other threads call it through BackendHandle and receive its signals queued.
+#pragma once
+
+#include <QObject>
+#include <QString>
+#include <QStringList>
+#include <atomic>
+#include <deque>
+#include <functional>
+#include <memory>
+#include <mutex>
+
+#include "app/backend/api/controls.h"
+#include "app/backend/api/handoff.h"
+#include "app/common/capabilities.h"
+#include "app/common/clients.h"
+#include "app/common/usage.h"
+#include "engine/base/lesson.h"
+#include "engine/base/text.h"
+#include "engine/simulation/scenario/report.h"
+#include "engine/simulation/simulator/lab.h"
+#include "engine/trace/command/command.h"
+#include "engine/trace/record/batch.h"
+
+namespace qs::app {
+
+class Backend : public QObject {
+    Q_OBJECT
+public:
+    /// A backend emits no batches while more than this many are unacknowledged. The simulator also stops its clock.
+    static constexpr int MaxWaiting = 8;
+
+    virtual void start() = 0;
+    virtual void stop() = 0;
+    /// Emits exactly one commandAnswered() for each command, in the order of the commands.
+    virtual void execute(const command::Command& command, trace::CommandSource source) = 0;
+    /// Emits one statusReported(), in order with the responses to commands.
+    virtual void reportStatus() = 0;
+    /// Returns why this backend can never execute the command, or an empty text if it can. Thread-safe.
+    virtual Text unsupportedReason(const command::Command&) const { return {}; }
+
+    /// The consumer must call this once for each batch, before reading the batch. Thread-safe and nonblocking.
+    void acknowledge() {
+        handoff::takeOver();
+        m_waiting.fetch_sub(1, std::memory_order_relaxed);
+    }
+    /// Runs `work` on the backend's thread, in the order of posting. Thread-safe.
+    void post(std::function<void()> work) {
+        {
+            const std::lock_guard lock(m_postedMutex);
+            m_posted.push_back(std::move(work));
+        }
+        QMetaObject::invokeMethod(this, &Backend::runPosted, Qt::QueuedConnection);
+    }
+
+signals:
+    /// The next part of the trace, usually at most one per frame (16 ms). One consumer calls acknowledge() for each.
+    void batchReady(qs::trace::BatchPtr batch);
+    void commandAnswered(const QString& command, bool ok, const qs::Text& text);
+    void statusReported(const QString& text);
+    /// A built-in client has received a response. Only emitted without Capabilities::playsScenarios.
+    void clientAnswered(const qs::client::NamedAnswer& answer);
+    /// Only emitted with Capabilities::playsScenarios.
+    void scenarioEnded(const qs::scenario::Report& report);
+    void endpointsChanged(const QList<qs::app::Endpoint>& endpoints);
+    void clientsChanged(const QList<qs::app::OutsideClient>& clients);
+    /// `leader` is the established leader, or null if no leader is serving.
+    void leaderChanged(qs::NodeId leader);
+    /// `speed` is in virtual seconds per real second. `why` is "paused", "slow: messages in flight" or a speed such as
+    /// "2x". It is empty for a backend that runs in real time.
+    void paceChanged(double speed, const qs::Text& why);
+    /// `waits` is true if slow motion delays the response to an external client by more than one real second.
+    void outsideWaits(bool waits);
+    /// Emitted up to twice a second. `realTime` is the measured number of virtual seconds per real second.
+    void rateMeasured(double recordsPerSecond, double realTime);
+    /// Emitted once a second by backends with server processes, with one entry for each running process.
+    void usageMeasured(const QList<qs::app::ReplicaUsage>& usage);
+    /// The backend has paused at the goal of TimeControl::runUntil() or at the end of a replay. `record` is the
+    /// sequence number of the record that met the goal, or 0 if no single record did.
+    void goalReached(quint64 record);
+    /// The result of RunRecorder::reportRun(): a scenario that reproduces the run up to now.
+    void runReported(const QString& text);
+    /// The backend could not start because a port is in use or its directory or configuration is unusable. `text` is
+    /// one line, which may suggest the next free block of ports.
+    void portsBusy(const qs::Text& text);
+    /// The backend has ended without stop(), or has lost the connection to its daemon. After a failed internal check in
+    /// the simulator, `text` names the file that contains the seed and the commands.
+    void failed(const qs::Text& text);
+    void logged(const qs::Text& line);
+    /// The scenario has ended early because the user intervened.
+    void takenOver();
+    /// The lesson has advanced to another page or stage.
+    void lessonMoved(const qs::LessonPlace& place);
+
+protected:
+    bool consumerBehind() const { return m_waiting.load(std::memory_order_relaxed) > MaxWaiting; }
+    void sendUp(trace::BatchPtr batch) {
+        m_waiting.fetch_add(1, std::memory_order_relaxed);
+        handoff::handOver();
+        emit batchReady(std::move(batch));
+    }
+
+private:
+    /// Runs the oldest posted work. Called once for each post().
+    void runPosted() {
+        std::unique_lock lock(m_postedMutex);
+        const std::function<void()> work = std::move(m_posted.front());
+        m_posted.pop_front();
+        lock.unlock();
+        work();
+    }
+
+    std::mutex m_postedMutex;
+    std::deque<std::function<void()>> m_posted;  ///< oldest first; guarded by m_postedMutex
+    std::atomic<int> m_waiting = 0;              ///< number of unacknowledged batches
+};
+
+}  // namespace qs::app
+
+Q_DECLARE_METATYPE(qs::command::Command)
+Q_DECLARE_METATYPE(qs::trace::BatchPtr)
