@@ -1,29 +1,28 @@
 #include "app/backend/simulator/lab_ensemble.h"
 
-#include <QThread>
 #include <algorithm>
-#include <span>
+#include <chrono>
 #include <utility>
 
 #include "app/common/calm.h"
-#include "app/common/supplied_scenarios.h"
-#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
 namespace qs::app {
 
 namespace {
 
-constexpr qint64 FrameUs = 16'000;         ///< shortest time between two batches that tick() sends up
-constexpr qint64 QuietFrameUs = 250'000;   ///< the same for batches of heartbeats alone
-constexpr std::size_t LargeBatch = 4'000;  ///< number of records from which on a batch goes up before FrameUs is over
+// Intervals of the timer. The simulation is quiet while it has only heartbeats and timers, and animates neither.
+constexpr int TickMs = 5;
+constexpr int QuietTickMs = 20;
+constexpr int PausedTickMs = 50;
+// Minimum intervals between the batches that tick() publishes. A large batch is published earlier.
+constexpr qint64 FrameUs = 16'000;
+constexpr qint64 QuietFrameUs = 250'000;
+constexpr std::size_t LargeBatchRecords = 4'000;
 
-/// The connection that a command of an outside client concerns; none for other commands.
-ConnectionId connectionOf(const command::Command& command) {
-    if (const auto* open = std::get_if<command::ConnectionOpen>(&command)) return open->connection;
-    if (const auto* send = std::get_if<command::ConnectionSend>(&command)) return send->connection;
-    if (const auto* close = std::get_if<command::ConnectionClose>(&command)) return close->connection;
-    return {};
+/// Limits how long the simulation runs without returning to the event loop.
+QDeadlineTimer timeSlice() {
+    return QDeadlineTimer(std::chrono::milliseconds{12}, Qt::PreciseTimer);
 }
 
 }  // namespace
@@ -39,79 +38,92 @@ LabEnsemble::LabEnsemble(const LabEnsembleOptions& options) : m_options(options)
     m_clock.setPace(options.pace);
 }
 
-LabEnsemble::~LabEnsemble() = default;
+template <class Work>
+void LabEnsemble::guarded(Work&& work) {
+    if (!m_run || m_ended) return;
+    try {
+        work();
+    } catch (const CheckFailed& failure) {
+        endWith(failure.what());
+    }
+}
 
 void LabEnsemble::start() {
     if (m_run || m_ended) return;
-    setCheckHook([this](const std::string& message) { return writeReport(message); });
-    guarded([this] {
-        if (m_options.scenario) {
-            m_run.emplace(*m_options.scenario);
-            if (m_options.repeat) m_run->limitReplay();
-            if (m_options.page > 0) m_run->teach(m_options.page);
-        } else {
-            m_run.emplace(m_options.lab);
-        }
-        if (m_options.scenario && m_options.repeat) {
-            m_goal = RunGoal{RunGoal::What::ScenarioEnd};
-            m_clock.setPace(Pace{false, true, m_options.pace.speed});
-        }
+    setCheckHook([this](const std::string& message) -> std::string {
+        const QString file =
+            m_run ? m_run->log().writeReport(message) : CommandLog(configOf(m_options)).writeReport(message);
+        if (file.isEmpty()) return "the seed and the commands could not be written to a file";
+        return "seed and commands are in " + file.toStdString();
+    });
+    try {
+        createRun();
         if (!openPorts()) return;
-        const bool isStory = m_options.scenario && !m_options.repeat && m_options.page == 0;
-        if (isStory && m_clock.pace() == Pace{}) {
+        const bool isDemo = m_options.scenario && !m_options.repeat && m_options.page == 0;
+        if (isDemo && m_clock.pace() == Pace{}) {
             m_run->passFirstElection();
-            exchange();
+            propagate();
         }
         m_timer = std::make_unique<QTimer>();
         m_timer->setTimerType(Qt::PreciseTimer);
         connect(m_timer.get(), &QTimer::timeout, this, &LabEnsemble::tick);
         m_timer->start(m_clock.pace().paused ? PausedTickMs : TickMs);
         m_wall.start();
-        m_reported = m_clock.report(0);
-        emit paceChanged(m_reported.speed, m_reported.why);
-        collect();
-        publish();
-        reportLesson();
-    });
+        m_reporter->reportPace(m_clock.report(0));
+        flush();
+        m_reporter->reportLesson();
+    } catch (const CheckFailed& failure) {
+        endWith(failure.what());
+    }
+}
+
+void LabEnsemble::createRun() {
+    if (m_options.scenario) {
+        m_run.emplace(*m_options.scenario);
+        if (m_options.repeat) {
+            m_run->limitReplay();
+            m_goal = RunGoal{RunGoal::What::ScenarioEnd};
+            m_clock.setPace(Pace{false, true, m_options.pace.speed});
+        }
+        if (m_options.page > 0) m_run->teach(m_options.page);
+    } else {
+        m_run.emplace(m_options.lab);
+    }
+    const QString file = m_options.scenario ? QString::fromStdString(m_options.scenario->file) : QString();
+    m_reporter.emplace(*this, *m_run, file, [this](trace::BatchPtr batch) { sendUp(std::move(batch)); });
 }
 
 bool LabEnsemble::openPorts() {
-    m_gateway = std::make_unique<Gateway>(lab().membership().all().size(), m_options.listen);
+    const int nodes = lab().membership().all().size();
+    m_gateway = std::make_unique<Gateway>(nodes, m_options.listen);
+    m_bridge.emplace(*m_gateway, *m_run);
     connect(m_gateway.get(), &Gateway::endpointsChanged, this, &Backend::endpointsChanged);
     connect(m_gateway.get(), &Gateway::clientsChanged, this, &Backend::clientsChanged);
     connect(m_gateway.get(), &Gateway::logged, this, &Backend::logged);
-    connect(m_gateway.get(), &Gateway::commandsWaiting, this, &LabEnsemble::outsideWants);
+    connect(m_gateway.get(), &Gateway::commandsWaiting, this, &LabEnsemble::onRequestsPending);
     if (m_options.scenario) m_gateway->reserve(lastOutsideConnection(*m_options.scenario));
-    const bool servesClients = lab().config().protocol != Protocol::Paxos;
-    if (m_options.clientPort == 0 || !servesClients) return true;
-    const int last = lab().membership().all().size() - 1;
-    if (const Text problem = roomProblem(m_options.clientPort, last + 1); !problem.empty()) return noPorts(problem);
-    const PortBlock block = m_gateway->listen(m_options.clientPort, m_options.whenBusy);
-    if (block.first != 0) {
-        if (block.busyPort != 0) {
-            emit logged(qs::say<Phrase::ClientsConnectElsewhere>(block.busyPort, block.first, block.first + last));
-        }
-        return true;
+    if (m_options.clientPort == 0 || lab().config().protocol == Protocol::Paxos) return true;
+    Text problem = roomProblem(m_options.clientPort, nodes);
+    if (problem.empty()) {
+        const PortBlock block = m_gateway->listen(m_options.clientPort, m_options.whenBusy);
+        if (block.first != 0 && block.busyPort != 0)
+            emit logged(qs::say<Phrase::ClientsConnectElsewhere>(block.busyPort, block.first, block.first + nodes - 1));
+        if (block.first != 0) return true;
+        problem = busyWords(block, nodes);
     }
-    return noPorts(busyWords(block, last + 1));
-}
-
-bool LabEnsemble::noPorts(const Text& words) {
     m_ended = m_options.whenBusy == WhenBusy::Refuse;
     if (m_ended) {
-        emit portsBusy(words);
+        emit portsBusy(problem);
     } else {
-        emit logged(qs::say<Phrase::NoOutsideClients>(words));
+        emit logged(qs::say<Phrase::NoOutsideClients>(problem));
     }
     return !m_ended;
 }
 
 void LabEnsemble::stop() {
     if (m_timer) m_timer->stop();
-    if (!std::exchange(m_ended, true) && m_run) {
-        collect();
-        publish();
-    }
+    if (!std::exchange(m_ended, true) && m_run) flush();
+    m_bridge.reset();
     m_gateway.reset();
     m_timer.reset();
     setCheckHook(nullptr);
@@ -125,236 +137,330 @@ void LabEnsemble::endWith(const Text& why) {
     emit failed(why);
 }
 
-std::string LabEnsemble::writeReport(const std::string& message) {
-    const QString name =
-        m_run ? m_run->log().writeReport(message) : CommandLog(configOf(m_options)).writeReport(message);
-    if (name.isEmpty()) return "the seed and the commands could not be written to a file";
-    return "seed and commands are in " + name.toStdString();
-}
-
 void LabEnsemble::execute(const command::Command& command, trace::CommandSource source) {
-    const QString text = QString::fromStdString(command::recordText(command));
-    if (const auto* close = std::get_if<command::ConnectionClose>(&command);
-        close && source == trace::CommandSource::User) {
-        const bool done = m_gateway && m_gateway->hangUp(close->connection);
-        emit commandAnswered(text, done,
-                             done ? qs::say<Phrase::ConnectionReset>() : qs::say<Phrase::NoSuchConnection>());
-        return;
+    Result<Text> result = Error{{}, qs::say<Phrase::EnsembleDoesNotRun>()};
+    if (const auto intercepted = m_bridge ? m_bridge->intercept(command, source) : std::nullopt) {
+        result = *intercepted;
+    } else if (replaying() && !m_ended) {
+        result = Error{{}, qs::say<Phrase::SavedRunIsRepeated>()};
+    } else {
+        intervene([&] {
+            m_run->read();
+            result = m_run->execute(command, source, false);
+        });
     }
-    if (connectionOf(command) && source == trace::CommandSource::User) {
-        emit commandAnswered(text, false, qs::say<Phrase::ConnIsReserved>());
-        return;
-    }
-    if (const auto* named = std::get_if<command::NameClient>(&command); named && m_programs.keeps(named->name)) {
-        emit commandAnswered(text, false, qs::say<Phrase::AnotherClient>(named->name));
-        return;
-    }
-    Result<Text> answer = Error{{}, qs::say<Phrase::EnsembleDoesNotRun>()};
-    guarded([&] {
-        if (!m_run) return;
-        if (repeating()) {
-            answer = Error{{}, qs::say<Phrase::SavedRunIsRepeated>()};
-            return;
-        }
-        pump();
-        m_run->read();
-        answer = run(command, source, false);
-        exchange();
-        settle();
-    });
-    emit commandAnswered(text, answer.ok(), answer.ok() ? answer.value() : answer.error().text);
+    emit commandAnswered(QString::fromStdString(command::recordText(command)), result.ok(),
+                         result.ok() ? result.value() : result.error().text);
 }
 
 void LabEnsemble::reportStatus() {
     QString text = QStringLiteral("the ensemble does not run");
-    guarded([&] {
-        if (m_run) text = QString::fromStdString(lab().status());
-    });
+    guarded([&] { text = QString::fromStdString(lab().status()); });
     emit statusReported(text);
+}
+
+void LabEnsemble::goOnInLesson() {
+    intervene([this] { m_run->goOnInLesson(); });
+}
+
+void LabEnsemble::doTask() {
+    intervene([this] { m_run->doTask(); });
+}
+
+void LabEnsemble::intervene(const std::function<void()>& action) {
+    guarded([&] {
+        pump();
+        action();
+        propagate();
+        settle();
+    });
+}
+
+void LabEnsemble::reportRun(const BilingualText& name) {
+    guarded([&] {
+        pump();
+        emit runReported(QString::fromStdString(m_run->log().text(name, m_run->end())));
+    });
+}
+
+void LabEnsemble::setRecording(bool on) {
+    guarded([&] { m_run->log().setRecording(on); });
+}
+
+void LabEnsemble::say(const QString& sentence) {
+    if (replaying() || sentence.isEmpty()) return;
+    guarded([&] {
+        pump();
+        collect();
+        m_run->logSaying(sentence.toStdString());
+        m_reporter->addCaption(sentence.toStdString());
+        m_reporter->publish();
+    });
+}
+
+void LabEnsemble::setPace(const Pace& pace) {
+    guarded([&] {
+        if (!replaying()) m_goal.reset();
+        pump();
+        m_run->waitForReaders(false);  // A user who changes the pace does not want to wait for a caption.
+        if (!m_goal) m_clock.setPace(pace);
+        m_unread = 0;
+        m_loggedWaiting = 0;
+        settle();
+        if (m_clock.pace().paused) flush();  // The UI must show everything up to the pause.
+        m_timer->start(m_clock.pace().paused ? PausedTickMs : TickMs);
+        m_reporter->reportPace(m_clock.report(0));
+    });
+}
+
+void LabEnsemble::goOnAfter(quint64 record) {
+    if (m_unread == 0 || record < m_unread) return;
+    m_unread = 0;
+    guarded([this] { pump(); });
+}
+
+void LabEnsemble::stepEvent() {
+    stepWhilePaused([this] {
+        if (!m_run->step()) emit logged(qs::say<Phrase::NothingPending>());
+        propagate();
+    });
+}
+
+void LabEnsemble::stepMessage() {
+    stepWhilePaused([this] {
+        const QDeadlineTimer deadline = timeSlice();
+        const std::uint64_t before = lab().activity().delivered;
+        const auto delivered = [&] { return lab().activity().delivered > before; };
+        const VirtualTime latest = lab().now() + VirtualTime::ofMs(1000);
+        const bool arrives = m_run->deliversBy(latest);
+        while (arrives && !delivered() && m_run->nextAt().value_or(VirtualTime::never()) <= latest && m_run->step()) {
+            propagate();
+            if (m_gateway->nextPing() <= lab().now()) m_gateway->tick(lab().now());
+            serveRequests(deadline);
+        }
+        if (!delivered()) emit logged(qs::say<Phrase::NoMessageUnderWay>());
+    });
+}
+
+void LabEnsemble::stepWhilePaused(const std::function<void()>& step) {
+    if (!m_clock.pace().paused) return;
+    guarded([&] {
+        collect();
+        serveRequests(timeSlice());
+        propagate();
+        step();
+        settle();
+        flush();
+    });
+}
+
+void LabEnsemble::runUntil(const RunGoal& goal) {
+    if (replaying()) return;
+    guarded([&] {
+        m_goal.reset();
+        pump();
+        if (goal.what == RunGoal::What::Moment && goal.moment <= lab().now()) {
+            emit logged(qs::say<Phrase::MomentIsOver>());
+            return stopAtGoal(0);
+        }
+        collect();
+        m_goal = goal;
+        Pace pace = m_clock.pace();
+        pace.paused = false;
+        m_clock.setPace(pace);
+        m_timer->start(TickMs);
+        m_reporter->reportPace(m_clock.report(0));
+    });
 }
 
 void LabEnsemble::tick() {
     guarded([this] {
         pump();
-        if (!repeating()) m_gateway->tick(lab().now());
-        const qint64 now = m_wall.nsecsElapsed() / 1000;
+        if (!replaying()) m_gateway->tick(lab().now());
+        const qint64 now = wallUs();
         if (consumerBehind()) return;
         collect();
-        const bool quiet = isQuiet();
+        const trace::Batch& pending = m_reporter->pending();
+        const Pace& pace = m_clock.pace();
+        const bool animated = m_clock.speed() != 0 && m_clock.speed() < 1;
+        const bool quiet = !lab().activity().any() && !animated && pending.sayings.empty() &&
+                           std::ranges::all_of(pending.records, calm::isRoutine);
         const int interval = quiet && !m_goal ? QuietTickMs : TickMs;
-        if (!m_clock.pace().paused && m_timer->interval() != interval) m_timer->setInterval(interval);
-        const qint64 frame = quiet ? QuietFrameUs : FrameUs;
-        if (now - m_lastPublishUs < frame && m_batch.records.size() < LargeBatch) return;
-        reportPace(now - m_lastPublishUs);
-        reportRate();
-        reportWait();
-        m_lastPublishUs = now;
-        publish();
+        if (!pace.paused && m_timer->interval() != interval) m_timer->setInterval(interval);
+        if (now - m_lastPublishUs < (quiet ? QuietFrameUs : FrameUs) && pending.records.size() < LargeBatchRecords)
+            return;
+        m_reporter->reportPace(m_clock.report(now - std::exchange(m_lastPublishUs, now)));
+        m_reporter->reportRate(now);
+        const bool slowMotion = !pace.paused && (pace.automatic || pace.speed < 1);
+        m_reporter->reportClientWait(slowMotion, m_gateway->longestWaitMs(), now);
+        m_reporter->publish();
     });
 }
 
-/// Whether nothing has to be shown in a hurry: there is nothing but heartbeats and timers, and the heartbeats do not
-/// glide, because time stands or is too fast for that.
-bool LabEnsemble::isQuiet() {
-    return !lab().activity().any() && (m_clock.speed() == 0 || m_clock.speed() >= 1) && m_batch.sayings.empty() &&
-           std::ranges::all_of(m_batch.records, calm::isRoutine);
-}
-
-void LabEnsemble::outsideWants() {
-    if (m_pumping || !m_run) return;
-    if (!m_clock.pace().paused) {
-        guarded([this] { pump(); });
-        return;
-    }
+void LabEnsemble::onRequestsPending() {
+    if (m_pumping) return;
+    if (!m_clock.pace().paused) return guarded([this] { pump(); });
     if (m_clock.pace().byHand) {
-        guarded([this] {
-            takeOutsideCommands(QDeadlineTimer(QDeadlineTimer::Forever));
-            exchange();
+        return guarded([this] {
+            serveRequests(QDeadlineTimer(QDeadlineTimer::Forever));
+            propagate();
             settle();
         });
-        return;
     }
     const int waiting = m_gateway->waiting();
-    if (waiting > m_waitingSaid) {
-        emit logged(waiting == 1 ? qs::say<Phrase::OneConnectionWaits>() : qs::say<Phrase::ConnectionsWait>(waiting));
+    if (waiting <= m_loggedWaiting) return;
+    m_loggedWaiting = waiting;
+    emit logged(waiting == 1 ? qs::say<Phrase::OneConnectionWaits>() : qs::say<Phrase::ConnectionsWait>(waiting));
+}
+
+void LabEnsemble::pump() {
+    const qint64 now = wallUs();
+    const qint64 passed = now - std::exchange(m_lastPumpUs, now);
+    const Pace& pace = m_clock.pace();
+    if (pace.paused || m_unread != 0 || consumerBehind()) return m_clock.drop();
+    m_pumping = true;
+    m_run->waitForReaders((pace.automatic || pace.stopsAtSentences) && !m_goal);
+    m_clock.grant(passed);
+    const QDeadlineTimer deadline = timeSlice();
+    bool hasMore = true;
+    while (hasMore && !deadline.hasExpired())
+        hasMore = advanceOnce(deadline);
+    if (hasMore) m_clock.drop();  // The simulation is too slow for this pace, and does not try to catch up.
+    // A response can release a request that the gateway held back, so serving takes several rounds. Any remaining
+    // requests wait for the next call.
+    constexpr int MaxRounds = 8;
+    for (int round = 0; round < MaxRounds; ++round) {
+        if (pace.paused || m_unread != 0 || replaying() || m_gateway->waiting() == 0) break;
+        serveRequests(deadline);
+        propagate();
     }
-    m_waitingSaid = std::max(m_waitingSaid, waiting);
+    m_pumping = false;
 }
 
-void LabEnsemble::reportRun(const BilingualText& name) {
-    QString text;
-    guarded([&] {
-        if (!m_run) return;
-        pump();
-        text = QString::fromStdString(m_run->log().text(name, m_run->end()));
-    });
-    if (!text.isEmpty()) emit runReported(text);
-}
-
-void LabEnsemble::say(const QString& sentence) {
-    guarded([&] {
-        if (!m_run || repeating() || sentence.isEmpty()) return;
-        pump();
-        collect();
-        m_run->logSaying(sentence.toStdString());
-        m_batch.sayings.push_back({lab().now(), m_lastSeq, sentence.toStdString()});
-        publish();
-    });
-}
-
-void LabEnsemble::setRecording(bool on) {
-    guarded([&] {
-        if (m_run) m_run->log().setRecording(on);
-    });
-}
-
-void LabEnsemble::takeOutsideCommands(const QDeadlineTimer& enough) {
-    const auto commands = m_gateway->takeCommands();
-    bool opened = false;  // the command before has opened a connection; its first bytes follow at once
-    for (const OutsideCommand& each : commands) {
-        if (opened) nameOutside(std::get<command::ConnectionSend>(each.command));
-        const auto answer = run(each.command, trace::CommandSource::OutsideClient, each.keepAlive);
-        if (!answer.ok()) m_gateway->refused(connectionOf(each.command), answer.error().text);
-        opened = answer.ok() && std::holds_alternative<command::ConnectionOpen>(each.command);
+bool LabEnsemble::advanceOnce(const QDeadlineTimer& deadline) {
+    constexpr VirtualTime Stride = VirtualTime::ofMs(20);  // maximum virtual time between two checks of the deadline
+    if (waitsForReader()) {
+        m_clock.drop();
+        return false;
     }
-    if (!commands.empty()) workUntil(lab().now(), enough);
-}
-
-void LabEnsemble::nameOutside(const command::ConnectionSend& first) {
-    constexpr std::size_t LengthBytes = 4;
-    const auto request = codec::decodeConnectRequest(first.bytes.substr(LengthBytes));
-    if (!request || lab().namesSession(request->session)) return;
-    const std::string name = m_programs.choose(m_gateway->programOf(first.connection),
-                                               [this](const std::string& each) { return lab().useOf(each); });
-    (void)run(command::NameClient{first.connection, name}, trace::CommandSource::OutsideClient, false);
-}
-
-Result<Text> LabEnsemble::run(const command::Command& command, trace::CommandSource source, bool keepAlive) {
-    return m_run->execute(command, source, keepAlive);
-}
-
-void LabEnsemble::exchange() {
-    for (const command::NameClient& named : m_run->takeRenamings()) {
-        // The name before is the one that the process has just left free; its fault has gone with the new one.
-        const auto useOf = [this](const std::string& each) {
-            return command::NameUse{false, lab().useOf(each).isHeld, {}};
-        };
-        m_programs.rename(m_programs.earlierName(m_gateway->programOf(named.connection).process, useOf), named.name);
+    const Pace& pace = m_clock.pace();
+    const VirtualTime now = lab().now();
+    m_clock.follow(lab().activity(), now);
+    const bool fullSpeed = m_goal && m_goal->flatOut;
+    VirtualTime until = fullSpeed ? now + Stride : m_clock.reach(now);
+    if (until == now) return false;
+    until = std::min({until, now + Stride, m_gateway->nextPing()});
+    if (m_goal && m_goal->what == RunGoal::What::Moment) until = std::min(until, m_goal->moment);
+    const auto next = m_run->nextAt();
+    // Slow motion advances from event to event, because each event can change the speed.
+    const bool slowMotion = pace.automatic && !fullSpeed;
+    if (slowMotion) until = std::min(until, next.value_or(until));
+    until = std::max(until, now);
+    const bool mayStopAtEvent = m_goal ? m_goal->what != RunGoal::What::Moment : pace.stopsAtSentences;
+    if (mayStopAtEvent && next && *next <= until) {
+        m_run->step();
+    } else {
+        workUntil(until, deadline);
     }
-    syncNodes();
-    const auto outputs = lab().takeClientOutput();
-    if (!outputs.empty()) m_gateway->deliver(outputs, lab().now());
-    logAnswers();
-    reportLesson();
-    const NodeId leader = lab().leader();
-    if (leader != m_leader) {
-        m_leader = leader;
-        emit leaderChanged(leader);
+    m_clock.spend(lab().now() - now);
+    propagate();
+    if (slowMotion && lab().activity().any()) collect();  // The clock must see a commit immediately.
+    if (!pace.paused && !replaying() && m_gateway->nextPing() <= lab().now()) {
+        m_gateway->tick(lab().now());
+        serveRequests(deadline);
+        propagate();
     }
-    if (m_goal) {
-        meetGoal();
-    } else if (m_clock.pace().stopsAtSentences && !m_clock.pace().paused) {
-        tellNews();
-    }
+    return !pace.paused && m_unread == 0;
 }
 
-void LabEnsemble::tellNews() {
-    const std::size_t before = m_batch.records.size();
+void LabEnsemble::workUntil(VirtualTime until, const QDeadlineTimer& deadline) {
+    while (m_run->nextAt().value_or(VirtualTime::never()) <= until) {
+        m_run->step();
+        if (deadline.hasExpired()) return;
+    }
+    m_run->runUntil(until);
+}
+
+void LabEnsemble::serveRequests(const QDeadlineTimer& deadline) {
+    if (m_bridge->executeRequests()) workUntil(lab().now(), deadline);
+}
+
+bool LabEnsemble::waitsForReader() {
+    const BilingualText* caption = m_run->unread();
+    if (!caption) {
+        m_captionReadUs = 0;
+    } else if (m_captionReadUs == 0) {
+        m_captionReadUs = m_lastPumpUs + LabClock::readingUs(*caption);
+    } else if (m_lastPumpUs >= m_captionReadUs) {
+        m_run->read();
+        m_captionReadUs = 0;
+    }
+    m_clock.setStands(m_run->stands());
+    return m_run->stands();
+}
+
+void LabEnsemble::settle() {
+    if (!m_clock.pace().byHand || replaying()) return;
+    workUntil(lab().now(), timeSlice());
+    propagate();
+    if (m_run->settle()) propagate();
+    flush();
+}
+
+void LabEnsemble::propagate() {
+    m_bridge->updateGateway();
+    m_reporter->reportChanges();
+    if (m_goal) return checkGoal();
+    if (!m_clock.pace().stopsAtSentences || m_clock.pace().paused) return;
+    // Time stops until the UI has seen records that may produce a caption, so that the UI can pause there.
+    const auto records = collect().records;
+    if (std::ranges::all_of(records, calm::isRoutine)) return;
+    m_unread = records.back().seq;
+    m_reporter->publish();
+}
+
+void LabEnsemble::checkGoal() {
+    const auto [records, findings] = collect();
+    switch (m_goal->what) {
+        case RunGoal::What::Moment:
+            if (lab().now() >= m_goal->moment) stopAtGoal(0);
+            return;
+        case RunGoal::What::ScenarioEnd:
+            if (!m_run->playing()) stopAtGoal(0);
+            return;
+        case RunGoal::What::Finding:
+            if (!findings.empty()) stopAtGoal(findings.front().record);
+            return;
+        case RunGoal::What::Event:
+        case RunGoal::What::RoleChange:
+        case RunGoal::What::Committed:
+            break;
+    }
+    const auto met = std::ranges::find_if(records, [this](const trace::Record& each) { return m_goal->metBy(each); });
+    if (met != records.end()) stopAtGoal(met->seq);
+}
+
+void LabEnsemble::stopAtGoal(quint64 record) {
+    Pace pace = m_clock.pace();
+    pace.paused = true;
+    pace.byHand = replaying() && m_options.pace.byHand;
+    m_goal.reset();
+    m_clock.setPace(pace);
+    m_timer->start(PausedTickMs);
+    m_reporter->reportPace(m_clock.report(0));
+    flush();
+    emit goalReached(record);
+}
+
+LabReporter::Collected LabEnsemble::collect() {
+    const LabReporter::Collected added = m_reporter->collect();
+    m_clock.see(added.records);
+    return added;
+}
+
+void LabEnsemble::flush() {
     collect();
-    const auto news = m_batch.records.begin() + static_cast<std::ptrdiff_t>(before);
-    if (std::all_of(news, m_batch.records.end(), calm::isRoutine)) return;
-    m_unread = m_lastSeq;
-    publish();
-}
-
-void LabEnsemble::reportLesson() {
-    if (m_run->place() == m_lesson) return;
-    m_lesson = m_run->place();
-    emit lessonMoved(m_lesson);
-}
-
-void LabEnsemble::syncNodes() {
-    for (const NodeId node : lab().membership().all().nodes()) {
-        m_gateway->setNode(node, lab().alive(node), lab().frozen(node) || lab().poweredOff(node));
-    }
-    m_gateway->heedCuts([this](ConnectionId client) { return lab().isCutOff(client); });
-}
-
-void LabEnsemble::logAnswers() {
-    for (const client::NamedAnswer& answer : m_run->takeAnswers())
-        emit logged(client::line(answer));
-}
-
-void LabEnsemble::collect() {
-    const std::size_t before = m_batch.records.size();
-    append(m_batch, m_run->takeBatch());
-    m_clock.see(std::span(m_batch.records).subspan(before));
-    if (!thread()->isInterruptionRequested()) {  // A canceled scenario has no result.
-        if ((m_run->failure() || m_run->isTakenOver()) && !std::exchange(m_endTold, true)) tellEnd();
-        if (m_run->report() && !std::exchange(m_reportTold, true)) emit scenarioEnded(*m_run->report());
-    }
-    m_rateRecords += m_batch.records.size() - before;
-    if (!m_batch.records.empty()) m_lastSeq = m_batch.records.back().seq;
-}
-
-/// Tells that the scenario ended early: as a line of the log, and not as the last sentence of the story. A lesson says
-/// so beside its question; the author of one that is not supplied needs the line, too.
-void LabEnsemble::tellEnd() {
-    const Error failure = m_run->failure().value_or(Error());
-    std::erase_if(m_batch.sayings, [&](const trace::Saying& saying) { return saying.words.text == failure.message(); });
-    if (m_run->isTakenOver()) return emit takenOver();
-    const LessonPlace::Stage stage = m_run->place().stage;
-    if (stage == LessonPlace::Stage::Over) return;
-    const bool isSupplied = QFileInfo(QString::fromStdString(m_options.scenario->file)).path() == suppliedScenarios();
-    if (stage != LessonPlace::Stage::Failed || !isSupplied) emit logged(failure.message());
-}
-
-void LabEnsemble::publish() {
-    const bool nothing = m_batch.records.empty() && m_batch.sayings.empty() && m_batch.upTo == m_publishedUpTo;
-    if (m_published && nothing) return;
-    m_published = true;
-    m_publishedUpTo = m_batch.upTo;
-    sendUp(std::make_shared<const trace::Batch>(std::exchange(m_batch, {})));
+    m_reporter->publish();
 }
 
 }  // namespace qs::app

@@ -1,0 +1,70 @@
+#include "app/backend/simulator/gateway_bridge.h"
+
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Returns the external connection that a command concerns, or a null id.
+ConnectionId connectionOf(const command::Command& command) {
+    if (const auto* open = std::get_if<command::ConnectionOpen>(&command)) return open->connection;
+    if (const auto* send = std::get_if<command::ConnectionSend>(&command)) return send->connection;
+    if (const auto* close = std::get_if<command::ConnectionClose>(&command)) return close->connection;
+    return {};
+}
+
+}  // namespace
+
+std::optional<Result<Text>> GatewayBridge::intercept(const command::Command& command, trace::CommandSource source) {
+    if (source == trace::CommandSource::User) {
+        if (const auto* close = std::get_if<command::ConnectionClose>(&command)) {
+            if (m_gateway.hangUp(close->connection)) return say<Phrase::ConnectionReset>();
+            return Error{{}, say<Phrase::NoSuchConnection>()};
+        }
+        if (connectionOf(command)) return Error{{}, say<Phrase::ConnIsReserved>()};
+    }
+    if (const auto* named = std::get_if<command::NameClient>(&command); named && m_programs.keeps(named->name))
+        return Error{{}, say<Phrase::AnotherClient>(named->name)};
+    return std::nullopt;
+}
+
+bool GatewayBridge::executeRequests() {
+    const auto commands = m_gateway.takeCommands();
+    bool opened = false;  // The previous command opened a connection, so this one carries the first bytes.
+    for (const OutsideCommand& each : commands) {
+        if (opened) nameClient(std::get<command::ConnectionSend>(each.command));
+        const auto result = m_run.execute(each.command, trace::CommandSource::OutsideClient, each.keepAlive);
+        if (!result.ok()) m_gateway.refused(connectionOf(each.command), result.error().text);
+        opened = result.ok() && std::holds_alternative<command::ConnectionOpen>(each.command);
+    }
+    return !commands.empty();
+}
+
+/// Names the client before the simulation receives the handshake, so that a fault on that name applies to it. A
+/// four-letter word needs no name, and a resumed session already has one.
+void GatewayBridge::nameClient(const command::ConnectionSend& handshake) {
+    constexpr std::size_t LengthBytes = 4;
+    const auto request = codec::decodeConnectRequest(handshake.bytes.substr(LengthBytes));
+    if (!request || m_run.lab().namesSession(request->session)) return;
+    const std::string name = m_programs.choose(m_gateway.programOf(handshake.connection),
+                                               [this](const std::string& each) { return m_run.lab().useOf(each); });
+    (void)m_run.execute(command::NameClient{handshake.connection, name}, trace::CommandSource::OutsideClient, false);
+}
+
+void GatewayBridge::updateGateway() {
+    for (const command::NameClient& named : m_run.takeRenamings()) {
+        // The old name is the one that the process has just released. Its fault has moved to the new name.
+        const auto useOf = [this](const std::string& each) {
+            return command::NameUse{false, m_run.lab().useOf(each).isHeld, {}};
+        };
+        m_programs.rename(m_programs.earlierName(m_gateway.programOf(named.connection).process, useOf), named.name);
+    }
+    for (const NodeId node : m_run.lab().membership().all().nodes())
+        m_gateway.setNode(node, m_run.lab().alive(node), m_run.lab().frozen(node) || m_run.lab().poweredOff(node));
+    m_gateway.heedCuts([this](ConnectionId client) { return m_run.lab().isCutOff(client); });
+    const auto outputs = m_run.lab().takeClientOutput();
+    if (!outputs.empty()) m_gateway.deliver(outputs, m_run.lab().now());
+}
+
+}  // namespace qs::app

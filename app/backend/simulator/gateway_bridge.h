@@ -1,0 +1,34 @@
+// Connects the gateway to a simulation. Requests of external clients become commands, and responses and node failures
+// are passed back to the sockets. The bridge also names each external client after its program.
+#pragma once
+
+#include <optional>
+
+#include "app/backend/net/program_names.h"
+#include "app/backend/simulator/gateway.h"
+#include "app/backend/simulator/lab_run.h"
+
+namespace qs::app {
+
+class GatewayBridge {
+public:
+    /// `gateway` and `run` must outlive the bridge.
+    GatewayBridge(Gateway& gateway, LabRun& run) : m_gateway(gateway), m_run(run) {}
+
+    /// Handles a command that concerns a socket or a name of an external client. Returns its result, or nullopt if the
+    /// simulation should execute the command.
+    std::optional<Result<Text>> intercept(const command::Command& command, trace::CommandSource source);
+    /// Executes the pending requests of external clients. Returns false if there were none.
+    bool executeRequests();
+    /// Passes renamed clients, node states, partitions and responses from the simulation to the gateway.
+    void updateGateway();
+
+private:
+    void nameClient(const command::ConnectionSend& handshake);
+
+    Gateway& m_gateway;
+    LabRun& m_run;
+    ProgramNames m_programs;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,67 @@
+// Reports a simulation through the signals of its backend. It buffers the trace between batches, and remembers what it
+// has reported so that a signal is emitted only for a change. The caller supplies the real time.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <span>
+
+#include "app/backend/api/backend.h"
+#include "app/backend/simulator/lab_clock.h"
+#include "app/backend/simulator/lab_run.h"
+
+namespace qs::app {
+
+class LabReporter {
+public:
+    using SendBatch = std::function<void(trace::BatchPtr)>;
+
+    /// `backend` and `run` must outlive the reporter. `scenarioFile` is empty if the run plays no file.
+    LabReporter(Backend& backend, LabRun& run, QString scenarioFile, SendBatch send)
+        : m_backend(backend), m_run(run), m_scenarioFile(std::move(scenarioFile)), m_send(std::move(send)) {}
+
+    /// The part of pending() that one call of collect() added. Valid until the next collect() or publish().
+    struct Collected {
+        std::span<const trace::Record> records;
+        std::span<const trace::Finding> findings;
+    };
+    /// Moves the new part of the trace into pending(). Reports the end of the scenario.
+    Collected collect();
+    /// Adds a caption after the last collected record.
+    void addCaption(const std::string& caption);
+    /// Sends pending() as a batch, unless nothing has changed since the previous batch.
+    void publish();
+    const trace::Batch& pending() const { return m_pending; }
+
+    /// Reports responses to simulated clients, the progress of the lesson and a change of leader.
+    void reportChanges();
+    void reportLesson();
+    void reportPace(const LabClock::Report& pace);
+    void reportRate(qint64 nowUs);
+    /// Reports whether slow motion is delaying an external client. `longestWaitMs` is the age of the oldest request.
+    void reportClientWait(bool slowMotion, qint64 longestWaitMs, qint64 nowUs);
+
+private:
+    void reportEarlyEnd();
+
+    Backend& m_backend;
+    LabRun& m_run;
+    const QString m_scenarioFile;
+    const SendBatch m_send;
+    trace::Batch m_pending;
+    std::uint64_t m_lastSeq = 0;  ///< sequence number of the last collected record, or 0
+    std::optional<VirtualTime> m_publishedUpTo;
+    bool m_earlyEndReported = false;
+    bool m_resultReported = false;
+    LessonPlace m_lesson;
+    NodeId m_leader;
+    std::optional<LabClock::Report> m_pace;
+    bool m_clientWaits = false;
+    qint64 m_lastLongWaitUs = 0;  ///< when a request was last overdue, or 0
+    // The current measurement of the rate: its start in real and virtual time, and the records since.
+    qint64 m_rateSinceUs = 0;
+    VirtualTime m_rateSince;
+    std::uint64_t m_rateRecords = 0;
+};
+
+}  // namespace qs::app
