@@ -1,5 +1,6 @@
 # The desktop application. app/README.md describes the modules.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Network Svg Charts LinguistTools)
+find_package(CLI11 REQUIRED)
 qt_standard_project_setup()
 add_compile_definitions(QT_NO_CAST_FROM_ASCII QT_NO_FOREACH)
 # The application spends its time in Qt and in the engine. -O1 compiles much faster than -O2.
@@ -63,8 +64,10 @@ qs_module(views/history/txn_log USES engine/base engine/trace/record common ui/*
 qs_module(views/invariants USES engine/trace/record ui/* model/*)
 
 set(precompiled qt_gui)
-qs_module(cli USES engine/base engine/base/io engine/trace/* engine/simulation/scenario common backend/api backend/net
-          backend/local backend/daemon backend model/*)
+qs_module(cli USES engine/base engine/base/io engine/trace/* engine/client/session engine/simulation/simulator
+          engine/simulation/scenario common backend/api backend/net backend/simulator backend/local backend/daemon backend
+          model/*)
+target_link_libraries(app_cli PRIVATE CLI11::CLI11)
 
 set(precompiled qt_widgets)
 qs_module(workspaces/start USES engine/base engine/simulation/simulator engine/simulation/scenario ui/* backend/api
@@ -81,8 +84,8 @@ qs_module(workspaces/remote USES engine/base engine/zookeeper/tree engine/trace/
           ui/* backend/net backend/remote model/* views/znodes/editor views/znodes/actions views/znodes/browser
           views/history/charts)
 
-qs_module(shell USES engine/base engine/base/io engine/trace/command engine/client/session engine/simulation/simulator
-          common ui/* backend backend/* model/* views/* cli workspaces/*)
+qs_module(shell USES engine/base engine/base/io engine/trace/command common ui/* backend backend/* model/* views/* cli
+          workspaces/*)
 
 qt_add_executable(quorumscope shell/main.cpp)
 target_link_libraries(quorumscope PRIVATE app_shell)

@@ -8,10 +8,10 @@
 
 #include "app/backend/net/port_block.h"
 #include "app/backend/simulator/scenario_file.h"
+#include "app/cli/backend_options.h"
 #include "app/cli/diagnostic.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/live_session.h"
-#include "app/shell/local_options.h"
 #include "app/shell/main_window.h"
 #include "app/shell/opening.h"
 #include "app/shell/preferences.h"
@@ -26,19 +26,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int ExitBadFile = 2;
-
-LabEnsembleOptions labOptions(const Options& options) {
-    LabEnsembleOptions lab;
-    lab.lab.protocol = options.protocol;
-    lab.lab.voters = options.replicas;
-    lab.lab.observers = options.observers;
-    lab.lab.seed = options.seed;
-    lab.clientPort = options.clientPort.value_or(Preferences().clientPort());
-    lab.listen = options.listen;
-    if (options.speed) lab.pace = Pace{false, false, *options.speed};
-    lab.pace.paused = options.paused;
-    return lab;
-}
 
 /// After server processes the next start shows the start page, as the first one does: an empty Lab at their ports would
 /// look as if their data were lost.
@@ -66,7 +53,7 @@ struct ChosenLooks {
 
 int runWindow(const Options& options) {
     ChosenLooks looks(options);
-    LabEnsembleOptions lab = labOptions(options);
+    LabEnsembleOptions lab = labOptions(options, options.clientPort.value_or(Preferences().clientPort()));
     if (!options.scenario.isEmpty()) {
         const auto futures = readFutures(options.scenario);
         if (!futures) {

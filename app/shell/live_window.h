@@ -1,7 +1,7 @@
 // Opens the ensemble that the command line describes and shows it live in a window.
 #pragma once
 
-#include "app/shell/options.h"
+#include "app/cli/options.h"
 
 namespace qs::app {
 

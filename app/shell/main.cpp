@@ -9,20 +9,19 @@
 
 #include "app/backend/daemon/kept_socket.h"
 #include "app/backend/simulator/scenario_file.h"
+#include "app/cli/backend_options.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/headless.h"
+#include "app/cli/options.h"
 #include "app/cli/server_play.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/live_window.h"
-#include "app/shell/local_options.h"
-#include "app/shell/options.h"
 #include "app/shell/print_worksheet.h"
 #include "app/shell/screenshot.h"
 #include "app/shell/settings_file.h"
 #include "app/ui/style/theme.h"
 #include "app/workspaces/compare/compare_report.h"
 #include "engine/base/io/standard_streams.h"
-#include "engine/base/overload.h"
 
 namespace {
 
@@ -46,19 +45,6 @@ void maskSecret(char* argument) {
     if (!match.hasMatch()) return;
     char* value = argument + match.capturedEnd();
     std::memset(value, 'x', std::strlen(value));
-}
-
-LabEnsembleOptions headlessLab(const Options& options, quint16 clientPort) {
-    LabEnsembleOptions lab;
-    lab.lab.protocol = options.protocol;
-    lab.lab.voters = options.replicas;
-    lab.lab.observers = options.observers;
-    lab.lab.seed = options.seed;
-    lab.clientPort = clientPort;
-    lab.listen = options.listen;
-    lab.whenBusy = WhenBusy::Refuse;
-    lab.pace = Pace{false, false, options.speed.value_or(1.0)};
-    return lab;
 }
 
 int refuse(const std::string& why) {
@@ -85,7 +71,7 @@ int play(Options options, quint16 port, JunitFile& junit) {
     }
     std::vector<HeadlessPlay> plays;
     for (const qs::scenario::Scenario& future : *futures) {
-        LabEnsembleOptions lab = headlessLab(options, port);
+        LabEnsembleOptions lab = labOptions(options, port);
         lab.scenario = future;
         plays.push_back({*local ? World(**local) : World(lab), future});
     }
@@ -98,7 +84,7 @@ int headless(int argc, char** argv, const Options& options, JunitFile& junit) {
     if (!options.scenario.isEmpty()) return play(options, port, junit);
     const auto local = localOptions(options, port);
     if (!local) return refuse(local.error().message());
-    World world = headlessLab(options, port);
+    World world = labOptions(options, port);
     if (*local) {
         LocalEnsembleOptions servers = **local;
         const bool alreadyKept = isKept(folderOf(servers));
@@ -166,6 +152,19 @@ int run(int argc, char** argv, const Options& options, JunitFile& junit) {
     return window(argc, argv, options);
 }
 
+int dispatch(int argc, char** argv, const ParsedArguments& parsed) {
+    const auto* options = std::get_if<Options>(&parsed);
+    const auto* bad = std::get_if<BadArguments>(&parsed);
+    if (!options && !bad) {
+        const auto* help = std::get_if<HelpAsked>(&parsed);
+        std::fputs(help ? help->text.c_str() : "quorumscope " QS_VERSION "\n", stdout);
+        return 0;
+    }
+    JunitFile junit(options ? options->junit : bad->junit);
+    if (const QString problem = junit.renameEarlierReport(); !problem.isEmpty()) return refuse(problem.toStdString());
+    return options ? run(argc, argv, *options, junit) : refuse(bad->line.toStdString());
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -178,21 +177,5 @@ int main(int argc, char** argv) {
         arguments.append(QString::fromLocal8Bit(argv[i]));
         maskSecret(argv[i]);
     }
-    JunitFile junit(junitPath(arguments));
-    if (const QString problem = junit.renameEarlierReport(); !problem.isEmpty()) return refuse(problem.toStdString());
-    const int status = std::visit(qs::overload{
-                                      [&](const Options& options) { return run(argc, argv, options, junit); },
-                                      [&](HelpAsked) {
-                                          const QCoreApplication application(argc, argv);
-                                          std::fputs(qPrintable(helpText()), stdout);
-                                          return 0;
-                                      },
-                                      [](VersionAsked) {
-                                          std::puts("quorumscope " QS_VERSION);
-                                          return 0;
-                                      },
-                                      [](const BadArguments& bad) { return refuse(bad.line.toStdString()); },
-                                  },
-                                  parseArguments(arguments));
-    return qs::io::finishStandardOutput(Program, status);
+    return qs::io::finishStandardOutput(Program, dispatch(argc, argv, parseArguments(arguments)));
 }

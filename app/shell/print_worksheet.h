@@ -1,7 +1,7 @@
 // Writes the worksheet of a lesson to a PDF file.
 #pragma once
 
-#include "app/shell/options.h"
+#include "app/cli/options.h"
 
 namespace qs::app {
 

@@ -2,7 +2,7 @@
 // the same scenario and time give the same picture.
 #pragma once
 
-#include "app/shell/options.h"
+#include "app/cli/options.h"
 
 namespace qs::app {
 

@@ -1,8 +1,21 @@
-#include "app/shell/local_options.h"
+#include "app/cli/backend_options.h"
 
 #include "app/backend/local/own_lines.h"
 
 namespace qs::app {
+
+LabEnsembleOptions labOptions(const Options& options, quint16 clientPort) {
+    LabEnsembleOptions lab;
+    lab.lab.protocol = options.protocol;
+    lab.lab.voters = options.replicas;
+    lab.lab.observers = options.observers;
+    lab.lab.seed = options.seed;
+    lab.clientPort = clientPort;
+    lab.listen = options.listen;
+    if (options.headless) lab.whenBusy = WhenBusy::Refuse;
+    lab.pace = Pace{options.paused, !options.headless && !options.speed, options.speed.value_or(1.0)};
+    return lab;
+}
 
 Result<std::optional<LocalEnsembleOptions>> localOptions(const Options& options, quint16 clientPort) {
     using Out = std::optional<LocalEnsembleOptions>;

@@ -1,7 +1,7 @@
 // Tests parseArguments(): the options that it reads, and the single line of text with which it refuses wrong ones.
 #include <QTest>
 
-#include "app/shell/options.h"
+#include "app/cli/options.h"
 
 namespace tst_options {
 
@@ -95,10 +95,25 @@ private slots:
         QVERIFY(std::holds_alternative<VersionAsked>(parsed(u"--version"_s)));
     }
 
+    void emptyValueDoesNotConsumeTheNextArgument() {
+        const auto result = parsed(u"--headless --trace= a.scenario"_s);
+        QCOMPARE(std::get<Options>(result).traceFile, QString());
+        QCOMPARE(std::get<Options>(result).scenario, u"a.scenario"_s);
+    }
+
+    void repeatedOptionKeepsTheLastValueExceptForSet() {
+        const auto result = parsed(u"--world local --data-dir d --replicas 0 --replicas 09 --set a=1 --set [b,c]"_s);
+        QCOMPARE(std::get<Options>(result).replicas, 9);
+        QCOMPARE(std::get<Options>(result).ownLines, (QStringList{u"a=1"_s, u"[b,c]"_s}));
+    }
+
     void refused_data() {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QString>("names");
         QTest::newRow("unknown option") << u"--frobnicate"_s << u"frobnicate"_s;
+        QTest::newRow("single dash") << u"-headless"_s << u"eadless"_s;
+        QTest::newRow("flag with a value") << u"--headless=false"_s << u"--headless"_s;
+        QTest::newRow("connect with a seed") << u"--connect localhost:2181 --seed 2"_s << u"--seed"_s;
         QTest::newRow("no address") << u"--listen everywhere"_s << u"'everywhere'"_s;
         QTest::newRow("configured addresses") << u"--world local --configs /d --listen 0.0.0.0"_s << u"--listen"_s;
         QTest::newRow("worksheet of nothing") << u"--worksheet o.pdf"_s << u"--worksheet"_s;

@@ -1,12 +1,15 @@
-// Reads from the command line which server processes to start.
+// Converts the command line to the options of a backend.
 #pragma once
 
 #include <optional>
 
-#include "app/backend/local/local_ensemble.h"
-#include "app/shell/options.h"
+#include "app/backend/world.h"
+#include "app/cli/options.h"
 
 namespace qs::app {
+
+/// Returns the options of the simulator, without a scenario. `clientPort` is the client port of node 1.
+LabEnsembleOptions labOptions(const Options& options, quint16 clientPort);
 
 /// The server processes that the command line asks for; nullopt: it asks for the Lab (the simulation) instead. If the
 /// data folder holds servers already, their number, their client ports and their additional lines of zoo.cfg apply

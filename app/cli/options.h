@@ -1,5 +1,4 @@
-// The command line of quorumscope as a value. Parsing is pure: it opens no window and touches no file. Every refusal is
-// one line of text.
+// Parses the command line of quorumscope with CLI11. Parsing opens no window and changes no file.
 #pragma once
 
 #include <QHostAddress>
@@ -7,6 +6,7 @@
 #include <QString>
 #include <QStringList>
 #include <optional>
+#include <string>
 #include <variant>
 
 #include "engine/base/protocol.h"
@@ -44,23 +44,20 @@ struct Options {
     bool ensembleChosen = false;  ///< --replicas, --observers, --seed or --protocol was given
 };
 
-struct HelpAsked {};
+struct HelpAsked {
+    std::string text;
+};
 struct VersionAsked {};
 struct BadArguments {
-    QString line;
+    QString line;   ///< the error message, not yet escaped for the terminal
+    QString junit;  ///< the value of --junit, so that an earlier report is not mistaken for the result of this run
 };
 using ParsedArguments = std::variant<Options, HelpAsked, VersionAsked, BadArguments>;
 
 /// `arguments` starts with the program name, as argv does.
 ParsedArguments parseArguments(const QStringList& arguments);
-/// Returns the value of --junit, even if the arguments are otherwise invalid. Returns an empty string if there is none.
-QString junitPath(const QStringList& arguments);
-/// Requires: a QCoreApplication.
-QString helpText();
 
 /// Parses a duration in s or ms with at most three decimals, like "2.5s" or "2500ms"; nullopt for any other text.
 std::optional<VirtualTime> parseDuration(const QString& text);
-/// Parses "1280x800"; nullopt for any other text and for sizes outside 640x480 to 7680x4320.
-std::optional<QSize> parseSize(const QString& text);
 
 }  // namespace qs::app

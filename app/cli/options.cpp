@@ -1,0 +1,331 @@
+#include "app/cli/options.h"
+
+// CLI11 compiles slowly. No other file of the application includes it.
+#include <CLI/CLI.hpp>
+#include <QRegularExpression>
+#include <functional>
+
+#include "app/backend/local/own_lines.h"
+#include "app/backend/net/port_block.h"
+#include "app/backend/simulator/lab_ensemble.h"
+#include "app/common/save_file.h"
+#include "engine/client/session/connect_string.h"
+#include "engine/simulation/simulator/lab_bounds.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Parses "1280x800". Returns nullopt for any other text and for sizes outside 640x480 to 7680x4320.
+std::optional<QSize> parseSize(const QString& text) {
+    static const QRegularExpression pattern(u"^(\\d{1,5})x(\\d{1,5})$"_s);
+    const auto match = pattern.match(text);
+    if (!match.hasMatch()) return std::nullopt;
+    const QSize size(match.captured(1).toInt(), match.captured(2).toInt());
+    const bool fits = size.width() >= 640 && size.height() >= 480 && size.width() <= 7680 && size.height() <= 4320;
+    return fits ? std::optional(size) : std::nullopt;
+}
+
+/// The values that an option accepts. `store` returns false if the value is not among them.
+struct OptionValue {
+    std::function<bool(const QString&)> store;
+    QString expected = {};  ///< describes the accepted values in the error message
+};
+
+OptionValue anyText(QString& out) {
+    return {[&out](const QString& text) {
+        out = text;
+        return true;
+    }};
+}
+
+OptionValue fileName(QString& out) {
+    return {[&out](const QString& text) { return !(out = text).isEmpty(); }, u"a file name"_s};
+}
+
+OptionValue oneOf(QString& out, const QStringList& choices) {
+    return {[&out, choices](const QString& text) { return choices.contains(out = text); }, choices.join(u" or "_s)};
+}
+
+/// Accepts decimal numbers only. CLI11's own conversion would read "010" as octal.
+template <class Out, class Number>
+OptionValue integer(Out& out, sim::Bounds<Number> bounds) {
+    const auto store = [&out, bounds](const QString& text) {
+        bool ok = false;
+        const quint64 value = text.toULongLong(&ok);
+        out = static_cast<Number>(value);
+        return ok && value >= static_cast<quint64>(bounds.least) && value <= static_cast<quint64>(bounds.most);
+    };
+    return {store, u"a whole number from %1 to %2"_s.arg(bounds.least).arg(bounds.most)};
+}
+
+/// `parse` returns nullopt for an invalid value.
+template <class Out>
+OptionValue parsedBy(Out& out, std::optional<Out> (*parse)(const QString&), const QString& expected) {
+    const auto store = [&out, parse](const QString& text) {
+        const std::optional<Out> value = parse(text);
+        if (value) out = *value;
+        return value.has_value();
+    };
+    return {store, expected};
+}
+
+/// Throws the error that CLI11 throws for an invalid command line, unless `condition` holds.
+void requireThat(bool condition, const QString& message) {
+    if (!condition) throw CLI::ValidationError(message.toStdString());
+}
+
+class ArgumentParser {
+public:
+    ArgumentParser();
+    ParsedArguments parse(const QStringList& arguments);
+
+private:
+    CLI::Option* addOption(const char* name, const char* valueName, const char* help, const OptionValue& value);
+    CLI::Option* addFlag(const char* name, const char* help, bool& out);
+    bool given(const char* name) const { return m_app.count(name) > 0; }
+    /// Rejects each of the options. `context` completes the sentence "--seed cannot be used with ...".
+    void forbid(std::initializer_list<const char*> names, const QString& context) const;
+    void checkBackend();
+    void checkFiles();
+    void checkConnect() const;
+
+    CLI::App m_app{
+        "Runs and visualizes a ZooKeeper-compatible ensemble on this machine.\n"
+        "Standard ZooKeeper clients can connect to it.",
+        "quorumscope"};
+    Options m_options;
+    QString m_world = u"lab"_s;
+    QString m_protocol;
+    QString m_file;
+    bool m_version = false;
+    bool m_help = false;
+};
+
+ArgumentParser::ArgumentParser() {
+    Options& out = m_options;
+    const auto address = [&out](const QString& text) {
+        return out.listen.setAddress(text) && out.listen.protocol() == QAbstractSocket::IPv4Protocol;
+    };
+    const auto speed = [&out](const QString& text) {
+        out.speed = text.toDouble();
+        return *out.speed >= 0.001 && *out.speed <= 1000;
+    };
+    const auto configLine = [&out](const QString& text) {
+        out.ownLines << text;
+        return true;
+    };
+
+    m_app.set_help_flag();  // The built-in flag would hide unknown options, and accept "-headless" as "-h".
+    addFlag("-h,--help", "Show this help and exit", m_help);
+    addFlag("-v,--version", "Show the version and exit", m_version);
+    addOption("FILE", "", "Scenario or saved run to play, or the word compare", anyText(m_file));
+    addOption("COMPARISON", "", "Comparison file, after the word compare", anyText(out.comparison));
+    auto* headless = addFlag("--headless", "Run without a window and read commands from standard input", out.headless);
+    addOption("--world", "WORLD", "Backend: lab (the simulator, default) or local (server processes)",
+              oneOf(m_world, {u"lab"_s, u"local"_s}));
+    addOption("--protocol", "PROTOCOL", "zab (default), or eventual for a simulated AP store",
+              oneOf(m_protocol, {u"zab"_s, u"eventual"_s}));
+    addOption("--replicas", "N", "Number of voters, 1 to 9 (default: as in --data-dir, or 3)",
+              integer(out.replicas, sim::bounds::Voters));
+    addOption("--observers", "K", "Number of observers, 0 to 9 (default: as in --data-dir, or 0)",
+              integer(out.observers, sim::bounds::Observers));
+    addOption("--client-port", "P", "Client port of node 1; the other nodes use the next ports (default: 2181)",
+              integer(out.clientPort, sim::Bounds<quint16>{1, LastPort}));
+    addOption("--listen", "ADDRESS",
+              "Listen address for clients, or 0.0.0.0 for all (default: 127.0.0.1).\n"
+              "Any other than the default gives other computers unprotected access",
+              {address, u"an address like 192.168.1.7 or 0.0.0.0"_s});
+    addOption("--seed", "N", "Seed of the simulator (default: 1)",
+              integer(out.seed, sim::Bounds<quint64>{0, std::numeric_limits<quint64>::max()}));
+    addOption("--speed", "X", "Virtual seconds per second (default: automatic, or 1 if headless)",
+              {speed, u"a number from 0.001 to 1000"_s});
+    auto* dataDir = addOption("--data-dir", "DIR", "With --world local: data directory", anyText(out.dataDir));
+    addOption("--configs", "DIR", "With --world local: start servers from the zoo.cfg files under DIR, unchanged",
+              anyText(out.configs));
+    addOption("--set", "KEY=VALUE",
+              "With --data-dir: add a line to zoo.cfg; may be repeated.\n"
+              "Pass secrets in the environment variable QUORUMSCOPE_SET instead",
+              {configLine})
+        ->take_all()
+        ->needs(dataDir);
+    addFlag("--production-times",
+            "With --data-dir: use production timing. A tick lasts 2 s and a session 4 to 40 s,\n"
+            "and a leader failure blocks writes for more than half a second",
+            out.productionTimes)
+        ->needs(dataDir);
+    addFlag("--keep-running",
+            "With --world local: keep the servers running after the window closes or input ends.\n"
+            "Start the program with the same directory to reattach",
+            out.keepRunning);
+    addOption("--trace", "FILE", "With --headless: write the trace to FILE", anyText(out.traceFile))->needs(headless);
+    addOption("--junit", "OUT", "With --headless FILE: write the result as JUnit XML", fileName(out.junit))
+        ->needs(headless);
+    addOption("--report", "OUT.html", "With --headless compare FILE: write the report as HTML or PDF",
+              fileName(out.report));
+    addOption("--scenario", "FILE", "Same as FILE", anyText(out.scenario));
+    auto* paused = addFlag("--paused", "Start paused", out.paused)->excludes(headless);
+    addOption("--connect", "HOST:PORT,.../PATH", "Connect to a running ZooKeeper, read-only until you allow changes",
+              anyText(out.connect));
+    auto* screenshot = addOption("--screenshot", "OUT.png", "Render the window to a PNG file, without a display",
+                                 fileName(out.screenshot));
+    auto* at = addOption("--at", "T", "With --screenshot: the virtual time, such as 3s or 2500ms",
+                         parsedBy(out.at, parseDuration, u"a time like 3s or 2500ms"_s));
+    screenshot->needs(at->needs(screenshot))->excludes(headless)->excludes(paused);
+    addOption("--size", "WxH", "With --screenshot: the window size (default: 1440x900)",
+              parsedBy(out.size, parseSize, u"WIDTHxHEIGHT from 640x480 to 7680x4320"_s))
+        ->needs(screenshot);
+    addOption("--worksheet", "OUT.pdf", "Write the questions and answers of a lesson to a PDF file",
+              fileName(out.worksheet))
+        ->excludes(screenshot);
+    addOption("--theme", "THEME", "light or dark", oneOf(out.theme, {u"light"_s, u"dark"_s}));
+    addOption("--language", "LANGUAGE", "en or zh_CN", oneOf(out.language, {u"en"_s, u"zh_CN"_s}));
+}
+
+CLI::Option* ArgumentParser::addOption(const char* name, const char* valueName, const char* help,
+                                       const OptionValue& value) {
+    const auto storeAll = [name, value](const CLI::results_t& results) {
+        for (const std::string& result : results) {
+            const QString text = QString::fromStdString(result);
+            requireThat(value.store(text), u"%1 takes %2, not '%3'"_s.arg(QLatin1String(name), value.expected, text));
+        }
+        return true;
+    };
+    return m_app.add_option(name, CLI::callback_t(storeAll), help)
+        ->type_name(valueName)
+        ->option_text(valueName)
+        ->take_last();
+}
+
+CLI::Option* ArgumentParser::addFlag(const char* name, const char* help, bool& out) {
+    // The blank value name keeps CLI11 from listing the flag's constraints in the help.
+    const auto store = [&out](const QString& text) { return out = text == u"true"; };
+    return addOption(name, " ", help, {store, u"no value"_s})->expected(0);
+}
+
+ParsedArguments ArgumentParser::parse(const QStringList& arguments) {
+    std::vector<std::string> words;
+    for (const QString& argument : arguments.mid(1)) {
+        // CLI11 would take the next argument as the value of "--trace=", and that may be the input file.
+        const bool hasEmptyValue = argument.startsWith(u"--") && argument.indexOf(u'=') == argument.size() - 1;
+        words.push_back(argument.chopped(hasEmptyValue ? 1 : 0).toStdString());
+        if (hasEmptyValue) words.emplace_back();
+    }
+    std::ranges::reverse(words);  // CLI11 reads from the back.
+    try {
+        m_app.parse(words);
+        checkBackend();
+        checkFiles();
+        checkConnect();
+    } catch (const CLI::ParseError& error) {
+        // --help and --version take precedence over invalid values, but not over unknown options.
+        const bool informational = m_help || m_version;
+        if (m_app.remaining_size() > 0 || !informational) {
+            const CLI::results_t& junit = m_app.get_option("--junit")->results();
+            return BadArguments{QString::fromUtf8(error.what()),
+                                junit.empty() || informational ? QString() : QString::fromStdString(junit.back())};
+        }
+    }
+    if (m_help) return HelpAsked{m_app.help()};
+    if (m_version) return VersionAsked{};
+    return m_options;
+}
+
+void ArgumentParser::forbid(std::initializer_list<const char*> names, const QString& context) const {
+    for (const char* name : names)
+        requireThat(!given(name), u"%1 cannot be used with %2"_s.arg(QLatin1String(name), context));
+}
+
+void ArgumentParser::checkBackend() {
+    Options& out = m_options;
+    if (const QString lines = qEnvironmentVariable(ConfigLinesVariable); !lines.isEmpty()) {
+        out.ownLines.removeAll(QString());
+        out.ownLines << lines;
+    }
+    if (m_world == u"lab") {
+        forbid({"--keep-running", "--configs", "--data-dir"}, u"the simulator; add --world local"_s);
+    } else {
+        requireThat(!out.dataDir.isEmpty() || !out.configs.isEmpty(),
+                    u"--world local requires --data-dir DIR or --configs DIR"_s);
+        forbid({"--seed", "--speed", "--paused"}, u"--world local, which runs in real time"_s);
+        requireThat(out.headless || !(given("FILE") || given("--scenario")),
+                    u"a scenario can be used with --world local only together with --headless"_s);
+    }
+    if (!out.configs.isEmpty()) {
+        forbid({"--data-dir", "--replicas", "--observers", "--client-port", "--listen", "FILE", "--scenario"},
+               u"--configs, whose files define the ensemble"_s);
+    }
+    if (m_protocol == u"eventual") {
+        out.protocol = Protocol::Eventual;
+        requireThat(m_world == u"lab", u"--protocol eventual requires --world lab"_s);
+        forbid({"--observers"}, u"--protocol eventual, which has no observers"_s);
+    }
+    const int port = out.clientPort.value_or(LabEnsembleOptions{}.clientPort);
+    const int nodes = out.replicas + out.observers;
+    requireThat(port + nodes - 1 <= LastPort,
+                u"--client-port %1 leaves no room below 65536 for %2 replicas"_s.arg(port).arg(nodes));
+    out.ensembleChosen = given("--replicas") || given("--observers") || given("--seed") || given("--protocol");
+}
+
+void ArgumentParser::checkFiles() {
+    Options& out = m_options;
+    const bool compares = given("--report") || (out.headless && m_file == u"compare");
+    if (compares) {
+        requireThat(out.headless && m_file == u"compare" && given("COMPARISON") && given("--report"),
+                    u"a report is written by --headless compare FILE --report OUT.html"_s);
+        out.scenario.clear();
+    } else {
+        requireThat(!given("COMPARISON"), u"only one FILE is allowed, but '%1' is a second"_s.arg(out.comparison));
+        requireThat(!given("FILE") || !given("--scenario"), u"use either FILE or --scenario, not both"_s);
+        if (given("FILE")) out.scenario = m_file;
+        requireThat(!given("--junit") || !out.scenario.isEmpty(), u"--junit requires a scenario"_s);
+    }
+    const QString& input = compares ? out.comparison : out.scenario;
+    for (const char* name : {"--trace", "--junit", "--report", "--screenshot", "--worksheet"}) {
+        if (!given(name)) continue;
+        const QString output = QString::fromStdString(m_app.get_option(name)->results().back());
+        std::error_code missing;
+        requireThat(!std::filesystem::equivalent(nativePath(input), nativePath(output), missing),
+                    u"%1 would overwrite the input file %2"_s.arg(QLatin1String(name), input));
+    }
+    if (out.scenario.isEmpty()) {
+        requireThat(!given("--screenshot"), u"--screenshot requires --scenario FILE"_s);
+        requireThat(!given("--worksheet"), u"--worksheet requires the FILE of a lesson"_s);
+    } else {
+        forbid({"--replicas", "--observers", "--seed", "--protocol"}, u"a scenario, which defines its ensemble"_s);
+        forbid({"--keep-running"}, u"a scenario, whose servers stop when it ends"_s);
+    }
+}
+
+void ArgumentParser::checkConnect() const {
+    if (!given("--connect")) return;
+    if (const auto address = client::parseConnectString(m_options.connect.toStdString()); !address) {
+        const QString problem = QString::fromStdString(address.error().message());
+        requireThat(false, u"--connect '%1': %2"_s.arg(m_options.connect, problem));
+    }
+    for (const CLI::Option* option : m_app.parse_order()) {
+        const std::string name = option->get_name();
+        if (name != "--connect" && name != "--theme" && name != "--language")
+            forbid({name.c_str()}, u"--connect, because that ensemble is already running"_s);
+    }
+}
+
+}  // namespace
+
+ParsedArguments parseArguments(const QStringList& arguments) {
+    return ArgumentParser().parse(arguments);
+}
+
+std::optional<VirtualTime> parseDuration(const QString& text) {
+    static const QRegularExpression pattern(u"^(\\d{1,9})(?:\\.(\\d{1,3}))?(s|ms)$"_s);
+    const auto match = pattern.match(text);
+    if (!match.hasMatch()) return std::nullopt;
+    const qint64 whole = match.captured(1).toLongLong();
+    const qint64 thousandths = match.captured(2).leftJustified(3, u'0').toLongLong();
+    const qint64 unitUs = match.captured(3) == u"s" ? 1'000'000 : 1'000;
+    return VirtualTime{whole * unitUs + thousandths * unitUs / 1000};
+}
+
+}  // namespace qs::app
