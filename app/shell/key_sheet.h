@@ -5,23 +5,26 @@
 #include <QDialog>
 
 class QMenuBar;
-class QMenu;
 class QVBoxLayout;
 
 namespace qs::app {
 
+class PresenterMode;
+
 class KeySheet : public QDialog {
     Q_OBJECT
 public:
+    using KeyList = QList<std::pair<QString, QString>>;  ///< pairs of a key and its meaning
+
     explicit KeySheet(QWidget* parent);
 
-    /// Adds a section with every menu entry that has a shortcut.
-    void addActions(const QString& title, const QMenuBar& menus);
-    /// Adds a section; each pair is a key and its meaning.
-    void addKeys(const QString& title, const QList<std::pair<QString, QString>>& keys);
+    /// Adds the sections for the menus, the views and presenter mode.
+    void addAllKeys(const QMenuBar& menus, const PresenterMode& presenter);
+    /// Adds one section.
+    void addKeys(const QString& title, const KeyList& keys);
 
 private:
-    static void collect(const QList<QAction*>& actions, QList<std::pair<QString, QString>>& keys);
+    static void collect(const QList<QAction*>& actions, KeyList& keys);
 
     QVBoxLayout* m_column;
 };

@@ -1,6 +1,5 @@
 #include "app/shell/main_window.h"
 
-#include <QActionGroup>
 #include <QCloseEvent>
 #include <QScopedValueRollback>
 #include <QSettings>
@@ -9,26 +8,27 @@
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "app/shell/dressed.h"
+#include "app/shell/ensemble_actions.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
+#include "app/shell/settings_dialog.h"
 #include "app/shell/start_desk.h"
 #include "app/shell/time_row.h"
+#include "app/shell/window_menus.h"
+#include "app/shell/window_panels.h"
 #include "app/shell/world_chip.h"
 #include "app/ui/frame/panel_column.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/ui/widgets/enter_presses.h"
 #include "app/ui/widgets/screen_room.h"
 #include "app/views/faults/fault_history.h"
-#include "app/views/faults/fault_panel.h"
-#include "app/views/history/events/command_console.h"
-#include "app/views/history/events/events_panel.h"
 #include "app/views/history/timeline/time_band.h"
 #include "app/views/history/timeline/timeline_panel.h"
-#include "app/views/playback/luck.h"
 #include "app/views/playback/narrator.h"
 #include "app/views/playback/proposing.h"
 #include "app/views/playback/time_controls.h"
-#include "app/views/topology/topology_canvas.h"
+#include "app/views/playback/transport.h"
+#include "app/views/playback/writer.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/compare/compare.h"
 #include "app/workspaces/debug/debug.h"
@@ -67,16 +67,15 @@ MainWindow::MainWindow(const WindowFacts& facts, const Context& context, ThemeCh
       m_sink(*m_history, m_run.index),
       m_context{context.run, m_sink, context.live},
       m_transport(new Transport(m_run.index, m_run.state, m_live, *this)),
-      m_luck(new Luck(*m_transport, m_sink, m_run.index, m_live, this)),
+      m_actions(new EnsembleActions(
+          m_facts, m_context, *m_history, *m_transport, [this] { writeNext(); }, *this)),
       m_writer(new Writer(m_context, *this)),
       m_proposing(new Proposing(m_context, this)),
       m_narrator(new Narrator(m_context, this)),
       m_files(new RunFiles(m_run, m_preferences, *this)),
       m_timeline(dressed(new TimelinePanel(m_run.index, m_run.state), m_live)),
       m_frame(makeFrame()),
-      m_presenter(new PresenterMode(*this, *m_frame)),
-      m_runEntries(new QActionGroup(this)),
-      m_railEntries(new QActionGroup(this)) {
+      m_presenter(new PresenterMode(*this, *m_frame)) {
     setObjectName(u"mainWindow"_s);
     const QString title = inWindowLanguage(facts.title);
     setWindowTitle(title.isEmpty() ? tr("Quorumscope") : tr("%1 - Quorumscope").arg(abbreviated(title)));
@@ -106,10 +105,15 @@ MainWindow::MainWindow(const WindowFacts& facts, const Context& context, ThemeCh
     m_files->setEndpoints(m_live.endpoints());
     showCursor();
     setCentralWidget(m_frame);
+    m_panels = new WindowPanels(m_facts, m_context, *m_frame);
     addWorkspaces();
-    makePresenterMode();
-    makeMenus();
-    m_files->setTextCheck([this] { return znodes().unsavedTexts(); });
+    const WindowMenus::Targets targets{*m_frame,     *m_panels, *m_actions,    *m_files, *m_narrator, *m_timeline,
+                                       *m_presenter, m_live,    m_preferences, m_theme,  m_language};
+    const bool hasZnodes = m_run.index.setting().protocol != Protocol::Paxos;
+    const auto* menus = new WindowMenus(*this, targets, m_facts.lesson.get(), hasZnodes);
+    connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
+    connect(m_actions, &EnsembleActions::stopServersRequested, this, &MainWindow::endAsked);
+    m_files->setTextCheck([this] { return m_panels->znodes().unsavedTexts(); });
     m_frame->currentPicture()->setFocus();
 }
 
@@ -140,17 +144,6 @@ WindowFrame* MainWindow::makeFrame() {
 
 /// The workspaces, in the order of their tabs. A further one is one more line.
 void MainWindow::addWorkspaces() {
-    m_frame->setPanels(makePanels());
-    connect(&m_run.state, &ViewState::panelAsked, m_frame, [this](const QString& name) {
-        if (!m_frame->workspaces().at(m_frame->current()).hasRail) m_frame->open(u"explore"_s);
-        m_frame->panels().open(name);
-    });
-    // The timeline returns to the newest moment when the user leaves the panel in which a record was chosen.
-    connect(&m_frame->panels(), &PanelColumn::left, this, [this] {
-        if (m_run.state.cursor()) return;
-        m_run.state.selectRecord(0);
-        m_run.state.setCursor({});
-    });
     m_frame->setCorner(new WorldChip(m_facts, m_run, *m_files));
     const auto makeStart = [this] {
         StartPage* page = makeStartPage(*m_files, nullptr);
@@ -172,7 +165,7 @@ void MainWindow::addWorkspaces() {
     const auto beginZab = [this] { m_files->beginLab(UsualVoters); };
     m_frame->addWorkspace(isZab ? recipes : noRecipesWorkspace(beginZab));
     const DebugDesk debug{hostFor(m_facts.listen), [this] { return m_frame->panels().lend(u"znodes"_s); },
-                          [this](const std::string& path) { znodes().expandTo(path); },
+                          [this](const std::string& path) { m_panels->znodes().expandTo(path); },
                           [this](const std::string& path) {
                               m_frame->open(u"recipes"_s);
                               qobject_cast<RecipePage*>(m_frame->currentPicture())->showLock(path);
@@ -194,11 +187,9 @@ void MainWindow::beginRecipe(const command::RunRecipe& recipe) {
     m_transport->hurryTo(firstResultOf(recipe.recipe));
 }
 
-TopologyCanvas* MainWindow::picture() const {
-    QWidget* shown = m_frame->currentPicture();
-    while (shown->focusProxy())
-        shown = shown->focusProxy();
-    return qobject_cast<TopologyCanvas*>(shown);
+void MainWindow::writeNext() {
+    if (m_run.index.setting().protocol == Protocol::Paxos) return m_proposing->proposeNext();
+    m_writer->writeNext();
 }
 
 void MainWindow::setLooks() {
@@ -210,8 +201,16 @@ void MainWindow::refreshBadges() {
 }
 
 void MainWindow::takeTextsOf(MainWindow& before) {
-    znodes().takeTextsOf(before.znodes());
-    if (before.m_frame->panels().has(u"events"_s)) events().console().takeTextOf(before.events().console());
+    m_panels->takeTextsOf(*before.m_panels);
+}
+
+void MainWindow::showSettings() {
+    if (!m_settings) {
+        m_settings = new SettingsDialog(m_preferences, m_theme, m_language, this);
+        m_settings->setAttribute(Qt::WA_DeleteOnClose);
+    }
+    m_settings->show();
+    m_settings->activateWindow();
 }
 
 void MainWindow::feed(const trace::Batch& batch) {

@@ -1,4 +1,4 @@
-// The main window: puts workspaces and panels into the frame, and makes the menus. It does not know the ensemble:
+// The main window: assembles the workspaces, WindowPanels and WindowMenus. It does not know the ensemble:
 // commands leave through a CommandSink, and what the trace does not tell comes through LiveFacts. So the same window
 // serves a live run and a still picture.
 #pragma once
@@ -14,26 +14,19 @@
 #include "app/shell/window_facts.h"
 #include "engine/trace/command/command.h"
 
-class QActionGroup;
-
 namespace qs::app {
 
-class ChallengeBox;
-class EventsPanel;
+class EnsembleActions;
 class FaultHistory;
-class Luck;
 class Narrator;
 class PresenterMode;
 class Proposing;
 class RunFiles;
 class TimelinePanel;
-class TopologyCanvas;
 class Transport;
 class WindowFrame;
+class WindowPanels;
 class Writer;
-class ZnodePanel;
-struct Panel;
-struct Workspace;
 
 class MainWindow : public QMainWindow {
     Q_OBJECT
@@ -72,44 +65,13 @@ protected:
 
 private:
     WindowFrame* makeFrame();
-    QList<Panel> makePanels();
-    ChallengeBox* makeChallengeBox();
     void addWorkspaces();
     void beginRecipe(const command::RunRecipe& recipe);
     void setLooks();
     void showCursor();
     void refreshBadges();
-
-    void makeMenus();
-    void makeFileMenu();
-    /// Requires: the run is a lesson.
-    void askForWorksheet();
-    void makeEditMenu();
-    /// Lets the two entries undo and redo faults.
-    void followHistory(QAction& undo, QAction& redo);
-    void makeEnsembleMenu();
-    void addLeaderCommands(QMenu& menu);
+    /// Writes the next value, or proposes it in a Paxos ensemble.
     void writeNext();
-    bool isPaxos() const;
-    void makeViewMenu();
-    void makePanelMenu(QMenu& menu);
-    /// Greys the entries, and with them their keys, that act on something that the workspace does not show.
-    void fitMenus(const Workspace& workspace);
-    void makeHelpMenu();
-    void present();
-    void makePresenterMode();
-    void askWhatToSay();
-    QAction* addCommand(QMenu& menu, const QString& title, const QKeySequence& keys, const command::Command& command);
-    void find();
-    void zoom(int steps);
-    void showKeys();
-    void askToEnd();
-    void showAbout();
-
-    ZnodePanel& znodes();
-    EventsPanel& events();
-    /// The picture of the ensemble in the open workspace; null: it has none.
-    TopologyCanvas* picture() const;
 
     const WindowFacts m_facts;
     ThemeChoice& m_theme;
@@ -121,7 +83,7 @@ private:
     PresentSink m_sink;
     const Context m_context;  ///< the context of all views: their commands pass m_sink
     Transport* m_transport;
-    Luck* m_luck;
+    EnsembleActions* m_actions;
     Writer* m_writer;
     Proposing* m_proposing;
     Narrator* m_narrator;
@@ -129,11 +91,7 @@ private:
     TimelinePanel* m_timeline;
     WindowFrame* m_frame;
     PresenterMode* m_presenter;
-    QActionGroup* m_runEntries;   ///< menus and entries that act on the run
-    QActionGroup* m_railEntries;  ///< those that act on a panel
-    QAction* m_find = nullptr;
-    QMenu* m_pictureMenu = nullptr;  ///< has the entries of picture()
-    QMenu* m_znodeMenu = nullptr;    ///< null: there are no znodes
+    WindowPanels* m_panels = nullptr;
     QPointer<QWidget> m_settings;
     bool m_leaving = false;  ///< closed() is being emitted, so close events are accepted
 };

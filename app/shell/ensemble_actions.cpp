@@ -1,0 +1,143 @@
+#include "app/shell/ensemble_actions.h"
+
+#include <QInputDialog>
+#include <QMenu>
+#include <QMessageBox>
+#include <QPushButton>
+
+#include "app/shell/presenter_mode.h"
+#include "app/views/faults/fault_history.h"
+#include "app/views/playback/luck.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+EnsembleActions::EnsembleActions(const WindowFacts& facts, const Context& context, FaultHistory& history,
+                                 Transport& transport, std::function<void()> writeNext, QWidget& window)
+    : QObject(&window),
+      m_facts(facts),
+      m_context(context),
+      m_history(history),
+      m_transport(transport),
+      m_writeNext(std::move(writeNext)),
+      m_window(window),
+      m_luck(new Luck(transport, context.sink, context.run.index, context.live, this)) {}
+
+void EnsembleActions::addUndoTo(QMenu& menu) {
+    m_undo = menu.addAction(tr("&Undo"), QKeySequence::Undo);
+    m_redo = menu.addAction(tr("&Redo"), QKeySequence::Redo);
+    m_undo->setObjectName(u"undoFault"_s);
+    m_redo->setObjectName(u"redoFault"_s);
+    if (m_facts.challenge.kind == Challenge::Kind::None) return followHistory();
+    m_undo->setText(tr("Back &one move"));
+    setCanMoveBack(m_facts.challenge.replaced != nullptr);
+    connect(m_undo, &QAction::triggered, &m_context.live, &LiveFacts::moveBackAsked);
+    m_redo->setVisible(false);
+}
+
+void EnsembleActions::setCanMoveBack(bool can) {
+    m_undo->setEnabled(can);
+}
+
+void EnsembleActions::followHistory() {
+    connect(m_undo, &QAction::triggered, this, [this] {
+        stepHistory(&FaultHistory::undo, m_history.undoKills(),
+                    tr("To undo %1 kills the process of at least one server.").arg(deedInWords(m_history.undoText())));
+    });
+    connect(m_redo, &QAction::triggered, this, [this] {
+        stepHistory(&FaultHistory::redo, m_history.redoKills(),
+                    tr("To redo %1 kills the process of at least one server.").arg(deedInWords(m_history.redoText())));
+    });
+    const auto refresh = [this] {
+        const bool live = m_context.run.index.isLive();
+        m_undo->setEnabled(live && m_history.canUndo());
+        m_redo->setEnabled(live && m_history.canRedo());
+        m_undo->setText(m_history.canUndo() ? tr("&Undo: %1").arg(deedInWords(m_history.undoText())) : tr("&Undo"));
+        m_redo->setText(m_history.canRedo() ? tr("&Redo: %1").arg(deedInWords(m_history.redoText())) : tr("&Redo"));
+    };
+    connect(&m_history, &FaultHistory::changed, this, refresh);
+    connect(&m_context.run.index, &TraceIndex::momentChanged, this, refresh);
+    refresh();
+}
+
+void EnsembleActions::stepHistory(void (FaultHistory::*step)(), bool kills, const QString& question) {
+    if (!kills || m_facts.capabilities.inMemory) return (m_history.*step)();
+    auto* box = new QMessageBox(QMessageBox::Question, tr("Crash servers?"), question, QMessageBox::Cancel, &m_window);
+    box->setObjectName(u"crashAgain"_s);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    connect(box->addButton(tr("C&rash"), QMessageBox::DestructiveRole), &QPushButton::clicked, &m_history, step);
+    box->setDefaultButton(QMessageBox::Cancel);
+    box->open();
+}
+
+void EnsembleActions::addCommandsTo(QMenu& menu) {
+    using command::NodeSelector;
+    const auto addCommand = [&](const QString& title, const QKeySequence& keys, const command::Command& what) {
+        menu.addAction(title, keys, this, [this, what] { m_context.sink.submit(what); })->setToolTip(commandText(what));
+    };
+    menu.setToolTipsVisible(true);
+    menu.addActions(m_transport.actions());
+    menu.addAction(m_transport.recordAction());
+    menu.addSeparator();
+    const bool isPaxos = m_context.run.index.setting().protocol == Protocol::Paxos;
+    menu.addAction(isPaxos ? tr("&Propose the next value") : tr("&Write the next value"),
+                   QKeySequence(u"Ctrl+Shift+W"_s), this, m_writeNext);
+    if (!isPaxos) {
+        addCommand(tr("Crash the &leader"), QKeySequence(u"Ctrl+Shift+L"_s), command::Kill{{NodeSelector::leader()}});
+        QAction* atAck = menu.addAction(tr("Crash the leader at its next &ack"), m_luck, &Luck::killLeaderAtNextAck);
+        QAction* votes = menu.addAction(tr("W&ithhold the best candidate's votes"), m_luck, &Luck::withholdBestVote);
+        for (QAction* action : {atAck, votes})
+            action->setVisible(m_facts.capabilities.timeControl);
+        addCommand(tr("F&reeze the leader"), {}, command::Freeze{{NodeSelector::leader()}});
+    }
+    addCommand(tr("Restart all crashe&d nodes"), QKeySequence(u"Ctrl+Shift+R"_s),
+               command::Restart{{NodeSelector::all()}});
+    addCommand(tr("&Heal all links"), QKeySequence(u"Ctrl+Shift+H"_s), command::HealAll{});
+    if (!m_facts.capabilities.runsInBackground) return;
+    menu.addSeparator();
+    menu.addAction(tr("E&nd the servers..."), this, &EnsembleActions::confirmStopServers)
+        ->setObjectName(u"endServers"_s);
+}
+
+void EnsembleActions::confirmStopServers() {
+    const auto answer = QMessageBox::question(
+        &m_window, tr("End the servers"),
+        tr("The servers in %1 end, and their clients lose their connections. Their data stay.").arg(m_facts.folder),
+        QMessageBox::Ok | QMessageBox::Cancel, QMessageBox::Cancel);
+    if (answer == QMessageBox::Ok) emit stopServersRequested();
+}
+
+void EnsembleActions::addKeysTo(PresenterMode& presenter) {
+    using command::NodeSelector;
+    const auto submit = [this](const command::Command& what) { return [this, what] { m_context.sink.submit(what); }; };
+    const std::initializer_list<PresenterMode::Key> keys{
+        {Qt::Key_Period, tr("pause and continue; Space too"), [this] { m_transport.pauseAction()->trigger(); }},
+        {Qt::Key_Right, tr("pause, then to the next message"), [this] { m_transport.step(); }},
+        {Qt::Key_W, tr("write the next value"), m_writeNext},
+        {Qt::Key_K, tr("crash the leader"), submit(command::Kill{{NodeSelector::leader()}})},
+        {Qt::Key_F, tr("freeze the leader"), submit(command::Freeze{{NodeSelector::leader()}})},
+        {Qt::Key_T, tr("thaw everybody"), submit(command::Thaw{{NodeSelector::all()}})},
+        {Qt::Key_R, tr("restart all crashed nodes"), submit(command::Restart{{NodeSelector::all()}})},
+        {Qt::Key_H, tr("heal all links"), submit(command::HealAll{})},
+        {Qt::Key_L, tr("crash the leader at its next ack"), [this] { m_luck->killLeaderAtNextAck(); }},
+        {Qt::Key_V, tr("withhold the best candidate's votes until another wins"),
+         [this] { m_luck->withholdBestVote(); }},
+        {Qt::Key_D, tr("disarm what is arranged"), [this] { m_luck->disarm(); }},
+        {Qt::Key_N, tr("say a sentence; a recording keeps it"), [this] { askForCaption(); }}};
+    for (const PresenterMode::Key& key : keys)
+        presenter.addKey(key);
+}
+
+void EnsembleActions::askForCaption() {
+    auto* box = new QInputDialog(&m_window);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setWindowTitle(tr("Say"));
+    box->setLabelText(tr("A sentence for the audience:"));
+    connect(box, &QInputDialog::textValueSelected, &m_context.live, &LiveFacts::sayAsked);
+    box->open();
+}
+
+}  // namespace qs::app
+
+#include "moc_ensemble_actions.cpp"

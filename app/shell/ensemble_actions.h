@@ -1,0 +1,57 @@
+// The actions of the main window that change the ensemble: the Ensemble menu, undo and redo of faults, and the
+// corresponding keys of presenter mode.
+#pragma once
+
+#include <QObject>
+#include <functional>
+
+#include "app/model/run/context.h"
+#include "app/shell/window_facts.h"
+
+class QAction;
+class QMenu;
+
+namespace qs::app {
+
+class FaultHistory;
+class Luck;
+class PresenterMode;
+class Transport;
+
+class EnsembleActions : public QObject {
+    Q_OBJECT
+public:
+    /// `writeNext` writes or proposes the next value. `window` owns this object and its dialogs.
+    EnsembleActions(const WindowFacts& facts, const Context& context, FaultHistory& history, Transport& transport,
+                    std::function<void()> writeNext, QWidget& window);
+
+    /// Adds Undo and Redo. In a challenge, Undo takes back a move instead of a fault.
+    void addUndoTo(QMenu& menu);
+    void addCommandsTo(QMenu& menu);
+    void addKeysTo(PresenterMode& presenter);
+    /// Enables Undo in a challenge. Requires an earlier call of addUndoTo().
+    void setCanMoveBack(bool can);
+
+signals:
+    /// The user has confirmed that the servers that run in the background should stop.
+    void stopServersRequested();
+
+private:
+    void followHistory();
+    /// Undoes or redoes a fault. Asks `question` first if the step `kills` a real process.
+    void stepHistory(void (FaultHistory::*step)(), bool kills, const QString& question);
+    void confirmStopServers();
+    void askForCaption();
+
+    const WindowFacts& m_facts;
+    const Context& m_context;
+    FaultHistory& m_history;
+    Transport& m_transport;
+    const std::function<void()> m_writeNext;
+    QWidget& m_window;
+    Luck* m_luck;
+    QAction* m_undo = nullptr;
+    QAction* m_redo = nullptr;
+};
+
+}  // namespace qs::app

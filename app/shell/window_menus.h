@@ -1,0 +1,77 @@
+// The menu bar of the main window and the keys of presenter mode. Disables the entries that do not apply to the current
+// workspace.
+#pragma once
+
+#include <QActionGroup>
+#include <QMainWindow>
+
+#include "app/shell/window_facts.h"
+
+namespace qs::app {
+
+class EnsembleActions;
+class LanguageChoice;
+class LiveFacts;
+class Narrator;
+class Preferences;
+class PresenterMode;
+class RunFiles;
+class ThemeChoice;
+class TimelinePanel;
+class TopologyCanvas;
+class WindowFrame;
+class WindowPanels;
+struct Workspace;
+
+class WindowMenus : public QObject {
+    Q_OBJECT
+public:
+    /// The objects that the menus act on.
+    struct Targets {
+        WindowFrame& frame;
+        WindowPanels& panels;
+        EnsembleActions& ensemble;
+        RunFiles& files;
+        Narrator& narrator;
+        TimelinePanel& timeline;
+        PresenterMode& presenter;
+        LiveFacts& live;
+        Preferences& preferences;
+        ThemeChoice& theme;
+        LanguageChoice& language;
+    };
+
+    /// Fills the menu bar of `window`, which takes ownership of this object. A workspace must be open.
+    WindowMenus(QMainWindow& window, const Targets& targets, const LessonFacts* lesson, bool hasZnodes);
+
+signals:
+    void settingsRequested();
+
+private:
+    void addFileMenu(const LessonFacts* lesson);
+    void addEditMenu();
+    void addViewMenu();
+    void addPanelsTo(QMenu& menu);
+    void addHelpMenu();
+    void addPresenterKeys();
+    void updateFor(const Workspace& workspace);
+
+    void exportWorksheet(const Lesson& lesson);
+    void find();
+    void zoom(int steps);
+    void togglePresenterMode();
+    void showKeys();
+    void showAbout();
+    /// Returns the topology view of the current workspace, or null if it has none.
+    TopologyCanvas* canvas() const;
+
+    QMainWindow& m_window;
+    const Targets m_targets;
+    QActionGroup m_runActions{this};    ///< enabled in workspaces that show the run
+    QActionGroup m_panelActions{this};  ///< enabled in workspaces that have panels
+    QAction* m_find = nullptr;
+    QMenu* m_canvasMenu = nullptr;
+    QMenu* m_znodeMenu = nullptr;  ///< null if the protocol has no znodes
+};
+
+}  // namespace qs::app

@@ -1,0 +1,53 @@
+// Creates the panels of the main window on demand and connects them to each other and to the run.
+#pragma once
+
+#include <QObject>
+
+#include "app/model/run/context.h"
+#include "app/shell/window_facts.h"
+#include "app/ui/frame/window_frame.h"
+
+namespace qs::app {
+
+class EventsPanel;
+class ZnodePanel;
+
+class WindowPanels : public QObject {
+    Q_OBJECT
+public:
+    /// Adds the panels to `frame`, which takes ownership of this object. `facts` and `context` must outlive the panels.
+    WindowPanels(const WindowFacts& facts, const Context& context, WindowFrame& frame);
+
+    // These two create the panel if it does not exist yet.
+    ZnodePanel& znodes();
+    EventsPanel& events();
+    /// Takes over the unsaved text from the panels of a window that is about to be deleted.
+    void takeTextsOf(WindowPanels& previous);
+
+signals:
+    /// Reports whether the challenge has a move to take back.
+    void canMoveBackChanged(bool can);
+
+private:
+    /// Returns the panels in the order of the rail.
+    QList<Panel> describePanels();
+    QWidget* makeZnodes();
+    QWidget* makeClients();
+    QWidget* makeMessages();
+    QWidget* makeCharts();
+    QWidget* makeInvariants();
+    /// Opens the panel, and first the Explore workspace if the current workspace has no rail.
+    void reveal(const QString& name);
+    bool hasRail() const { return m_frame.workspaces().at(m_frame.current()).hasRail; }
+    bool isPaxos() const { return m_index.setting().protocol == Protocol::Paxos; }
+
+    const WindowFacts& m_facts;
+    const Context& m_context;
+    TraceIndex& m_index;
+    ViewState& m_state;
+    LiveFacts& m_live;
+    WindowFrame& m_frame;
+    PanelColumn& m_column;
+};
+
+}  // namespace qs::app
