@@ -14,6 +14,11 @@ void printError(std::string_view message) {
     std::fprintf(stderr, "quorumscope: %s\n", printable(message).c_str());
 }
 
+int failWith(std::string_view message, int exitCode) {
+    printError(message);
+    return exitCode;
+}
+
 void escapeQtMessages() {
     qInstallMessageHandler([](QtMsgType type, const QMessageLogContext& context, const QString& message) {
         std::fprintf(stderr, "%s\n", printableLines(qFormatLogMessage(type, context, message).toStdString()).c_str());

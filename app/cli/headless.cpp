@@ -12,17 +12,6 @@ namespace {
 
 constexpr int CannotWrite = 2;
 
-int refuse(const QString& why) {
-    printError(why.toStdString());
-    return CannotWrite;
-}
-
-/// Reports that a signal stopped the scenario. Returns the exit status that a shell shows for that signal.
-int interrupted() {
-    printError("interrupted before the scenario finished");
-    return 128 + QuitSignals::received();
-}
-
 /// `report`: becomes how the scenario `play` has ended.
 int run(const World& world, const QString& traceFile, bool keep, const std::optional<scenario::Scenario>& play,
         std::optional<scenario::Report>& report) {
@@ -31,11 +20,10 @@ int run(const World& world, const QString& traceFile, bool keep, const std::opti
         // A trace inside a new cluster directory would make that directory look like someone else's.
         const auto* local = std::get_if<LocalEnsembleOptions>(&world);
         if (const auto* own = local ? std::get_if<OwnServers>(&local->servers) : nullptr) {
-            if (const auto error = ServerFiles::claimFolder(own->folder))
-                return refuse(QString::fromStdString(error->message()));
+            if (const auto error = ServerFiles::claimFolder(own->folder)) return failWith(error->message());
         }
         trace = std::make_unique<TraceFile>(traceFile, settingOf(world));
-        if (!trace->problem().isEmpty()) return refuse(trace->problem());
+        if (!trace->problem().isEmpty()) return failWith(trace->problem().toStdString());
     }
     HeadlessRun run(world, std::move(trace), keep, play);
     run.start();
@@ -58,13 +46,14 @@ int playHeadless(const std::vector<HeadlessPlay>& futures, const QString& traceF
     for (const HeadlessPlay& future : futures) {
         std::optional<scenario::Report> report;
         const int status = run(future.world, traceFile, false, future.scenario, report);
-        if (QuitSignals::received() != 0 && (!report || &future != &futures.back())) return interrupted();
+        if (QuitSignals::received() != 0 && (!report || &future != &futures.back()))
+            return failWith("interrupted before the scenario finished", 128 + QuitSignals::received());
         if (!report) return status;
         worst = std::max(worst, status);
         played.push_back({future.scenario, *report});
     }
     const QString problem = junit.save(scenario::inJunit(played));
-    return problem.isEmpty() ? worst : refuse(problem);
+    return problem.isEmpty() ? worst : failWith(problem.toStdString());
 }
 
 }  // namespace qs::app

@@ -25,8 +25,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int ExitBadFile = 2;
-
 /// After server processes the next start shows the start page, as the first one does: an empty Lab at their ports would
 /// look as if their data were lost.
 void noteForNextStart(const World& world) {
@@ -56,28 +54,16 @@ int runWindow(const Options& options) {
     LabEnsembleOptions lab = labOptions(options, options.clientPort.value_or(Preferences().clientPort()));
     if (!options.scenario.isEmpty()) {
         const auto futures = readFutures(options.scenario);
-        if (!futures) {
-            printError(futures.error().message());
-            return ExitBadFile;
-        }
+        if (!futures) return failWith(futures.error().message());
         lab.scenario = futures->front();
         lab.futures = futures->size();
         lab.page = isLesson(*lab.scenario) ? 1 : 0;
         const Text problem = roomProblem(lab.clientPort, lab.scenario->config.membership().all().size());
-        if (options.clientPort && !problem.empty()) {
-            printError(problem.english);
-            return ExitBadFile;
-        }
+        if (options.clientPort && !problem.empty()) return failWith(problem.english);
     }
     const auto local = localOptions(options, lab.clientPort);
-    if (!local) {
-        printError(local.error().message());
-        return ExitBadFile;
-    }
-    World world = lab;
-    if (*local) {
-        world = takenUp(**local);
-    }
+    if (!local) return failWith(local.error().message());
+    World world = *local ? World(takenUp(**local)) : World(lab);
     std::optional<quint16> port = options.clientPort;  // until the user chooses another one
     ProgramWindow screen;
     std::unique_ptr<LiveSession> session;

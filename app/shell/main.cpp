@@ -29,7 +29,6 @@ using namespace qs::app;
 using namespace Qt::StringLiterals;
 
 constexpr const char* Program = "quorumscope";
-constexpr int ExitBadArguments = 2;
 
 void nameTheApplication() {
     QCoreApplication::setApplicationName(u"quorumscope"_s);
@@ -47,27 +46,22 @@ void maskSecret(char* argument) {
     std::memset(value, 'x', std::strlen(value));
 }
 
-int refuse(const std::string& why) {
-    printError(why);
-    return ExitBadArguments;
-}
-
 /// Plays each future of a scenario without a window, in a Lab or with server processes.
 int play(Options options, quint16 port, JunitFile& junit) {
     const auto futures = readFutures(options.scenario);
-    if (!futures) return refuse(futures.error().message());
+    if (!futures) return failWith(futures.error().message());
     const qs::scenario::Scenario& first = futures->front();
     options.replicas = first.config.voters;
     options.observers = first.config.observers;
     options.ensembleChosen = true;
     const auto local = localOptions(options, port);
-    if (!local) return refuse(local.error().message());
+    if (!local) return failWith(local.error().message());
     const std::string file = options.scenario.toStdString();
     if (futures->size() > 1 && !options.traceFile.isEmpty())
-        return refuse(file + ": a trace is of one future; choose one with quorumscope-sim run --branch");
-    if (futures->size() > 1 && *local) return refuse(file + ": servers play no branches, for they keep their data");
+        return failWith(file + ": a trace is of one future; choose one with quorumscope-sim run --branch");
+    if (futures->size() > 1 && *local) return failWith(file + ": servers play no branches, for they keep their data");
     if (*local) {
-        if (const std::string problem = ServerPlay::problemOf(first); !problem.empty()) return refuse(problem);
+        if (const std::string problem = ServerPlay::problemOf(first); !problem.empty()) return failWith(problem);
     }
     std::vector<HeadlessPlay> plays;
     for (const qs::scenario::Scenario& future : *futures) {
@@ -83,15 +77,13 @@ int headless(int argc, char** argv, const Options& options, JunitFile& junit) {
     const quint16 port = options.clientPort.value_or(LabEnsembleOptions{}.clientPort);
     if (!options.scenario.isEmpty()) return play(options, port, junit);
     const auto local = localOptions(options, port);
-    if (!local) return refuse(local.error().message());
+    if (!local) return failWith(local.error().message());
     World world = labOptions(options, port);
     if (*local) {
         LocalEnsembleOptions servers = **local;
         const bool alreadyKept = isKept(folderOf(servers));
-        if (alreadyKept && options.keepRunning) {
-            printError("the servers in " + folderOf(servers).toStdString() + " are kept running already");
-            return ExitBadArguments;
-        }
+        if (alreadyKept && options.keepRunning)
+            return failWith("the servers in " + folderOf(servers).toStdString() + " are kept running already");
         servers.keepRunning = alreadyKept;  // true: take over the running servers; false: run them from this process
         world = servers;
     }
@@ -103,9 +95,7 @@ int report(const Options& options) {
     const LanguageChoice language(options.language);
     applyTheme(lightTheme());
     const QString problem = playAndReport(options.comparison, options.report);
-    if (problem.isEmpty()) return 0;
-    printError(problem.toStdString());
-    return ExitBadArguments;
+    return problem.isEmpty() ? 0 : failWith(problem.toStdString());
 }
 
 /// Returns true if the installed fonts can draw the user interface in `language`. The list of font families cannot
@@ -122,7 +112,7 @@ int render(int argc, char** argv, const Options& options) {
     qputenv("QT_QPA_PLATFORM", "offscreen");
     const QApplication application(argc, argv);
     if (!hasFontFor(options.language))
-        return refuse(
+        return failWith(
             "no font is installed for this language; on Debian, install fonts-dejavu-core and fonts-noto-cjk");
     if (!options.report.isEmpty()) return report(options);
     return options.worksheet.isEmpty() ? renderScreenshot(options) : printWorksheet(options);
@@ -135,10 +125,7 @@ bool displayMissing() {
 }
 
 int window(int argc, char** argv, const Options& options) {
-    if (displayMissing()) {
-        std::fputs("quorumscope: no display: set DISPLAY, or use --headless or --screenshot\n", stderr);
-        return ExitBadArguments;
-    }
+    if (displayMissing()) return failWith("no display: set DISPLAY, or use --headless or --screenshot");
     const QApplication application(argc, argv);
     importIniSettings();
     return options.connect.isEmpty() ? runWindow(options) : runAttached(options);
@@ -161,8 +148,8 @@ int dispatch(int argc, char** argv, const ParsedArguments& parsed) {
         return 0;
     }
     JunitFile junit(options ? options->junit : bad->junit);
-    if (const QString problem = junit.renameEarlierReport(); !problem.isEmpty()) return refuse(problem.toStdString());
-    return options ? run(argc, argv, *options, junit) : refuse(bad->line.toStdString());
+    if (const QString problem = junit.renameEarlierReport(); !problem.isEmpty()) return failWith(problem.toStdString());
+    return options ? run(argc, argv, *options, junit) : failWith(bad->line.toStdString());
 }
 
 }  // namespace

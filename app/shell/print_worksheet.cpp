@@ -10,19 +10,12 @@ namespace qs::app {
 int printWorksheet(const Options& options) {
     const LanguageChoice language(options.language);
     const auto scenario = readScenario(options.scenario, io::Pipes::Allow);
-    if (!scenario) {
-        printError(scenario.error().message());
-        return 2;
-    }
+    if (!scenario) return failWith(scenario.error().message());
     const Lesson lesson{options.scenario, scenario->name, lessonPages(*scenario)};
-    if (lesson.pages.empty()) {
-        printError(options.scenario.toStdString() + ": it asks no questions, so it has no worksheet");
-        return 2;
-    }
+    if (lesson.pages.empty())
+        return failWith(options.scenario.toStdString() + ": it asks no questions, so it has no worksheet");
     const QString problem = saveWorksheet(lesson, options.worksheet);
-    if (problem.isEmpty()) return 0;
-    printError(problem.toStdString());
-    return 1;
+    return problem.isEmpty() ? 0 : failWith(problem.toStdString(), 1);
 }
 
 }  // namespace qs::app

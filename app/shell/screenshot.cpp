@@ -9,23 +9,12 @@
 
 namespace qs::app {
 
-using namespace Qt::StringLiterals;
-
-namespace {
-
-int refuse(int status, const QString& line) {
-    printError(line.toStdString());
-    return status;
-}
-
-}  // namespace
-
 int renderScreenshot(const Options& options) {
     const auto scene = StillWindow::open({options.scenario, options.at, options.theme, options.language, options.size});
-    if (!scene) return refuse(2, QString::fromStdString(scene.error().message()));
+    if (!scene) return failWith(scene.error().message());
     const QPixmap picture = (*scene)->window().grab();
     const QString problem = saveFile(options.screenshot, [&picture](QIODevice& out) { picture.save(&out, "PNG"); });
-    return problem.isEmpty() ? 0 : refuse(1, problem);
+    return problem.isEmpty() ? 0 : failWith(problem.toStdString(), 1);
 }
 
 }  // namespace qs::app
