@@ -382,46 +382,35 @@ void RunFiles::leavePrograms(std::function<void()> then) {
     constexpr int MostNamed = 5;
     const QStringList programs = programsLeftBehind();
     if (programs.isEmpty() || !m_preferences.askBeforeEnding()) return then();
-    m_afterPrograms = std::move(then);
-    if (m_askingForPrograms) return m_askingForPrograms->activateWindow();
     QString names = programs.mid(0, MostNamed).join(tr(", "));
     if (programs.size() > MostNamed) names += u" ..."_s;
-    auto* box =
-        new QMessageBox(QMessageBox::Question, tr("End the servers?"),
-                        tr("%n program(s) still connected: %1.", nullptr, static_cast<int>(programs.size())).arg(names),
-                        QMessageBox::Cancel, &m_window);
-    m_askingForPrograms = box;
-    box->setObjectName(u"endServers"_s);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    QPushButton* let = box->addButton(tr("&End the servers"), QMessageBox::DestructiveRole);
-    box->setDefaultButton(QMessageBox::Cancel);
-    connect(box, &QDialog::finished, this, [this, box, let] {
-        m_askingForPrograms.clear();
-        ignoreSecondClick();
-        const auto agreed = std::exchange(m_afterPrograms, {});
-        if (box->clickedButton() == let) agreed();
-    });
-    box->open();
+    const QString text =
+        tr("%n program(s) still connected: %1.", nullptr, static_cast<int>(programs.size())).arg(names);
+    m_confirmStop.ask(tr("End the servers?"), text, tr("&End the servers"), std::move(then));
 }
 
 void RunFiles::leaveText(std::function<void()> then) {
     const QString unsaved = m_unsavedTexts();
     if (unsaved.isEmpty()) return then();
-    m_afterText = std::move(then);
-    if (m_askingForText) return m_askingForText->activateWindow();
-    auto* box = new QMessageBox(QMessageBox::Question, tr("Not saved"),
-                                tr("If you leave this ensemble, this is lost, as it is not saved yet: %1").arg(unsaved),
-                                QMessageBox::Cancel, &m_window);
-    m_askingForText = box;
-    box->setObjectName(u"discardText"_s);
+    const QString text = tr("If you leave this ensemble, this is lost, as it is not saved yet: %1").arg(unsaved);
+    m_confirmDiscard.ask(tr("Not saved"), text, tr("Discard"), std::move(then));
+}
+
+void RunFiles::Confirmation::ask(const QString& title, const QString& text, const QString& button,
+                                 std::function<void()> then) {
+    confirmed = std::move(then);
+    if (dialog) return dialog->activateWindow();
+    auto* box = new QMessageBox(QMessageBox::Question, title, text, QMessageBox::Cancel, &owner.m_window);
+    dialog = box;
+    box->setObjectName(objectName);
     box->setAttribute(Qt::WA_DeleteOnClose);
-    QPushButton* discard = box->addButton(tr("Discard"), QMessageBox::DestructiveRole);
+    QPushButton* confirm = box->addButton(button, QMessageBox::DestructiveRole);
     box->setDefaultButton(QMessageBox::Cancel);
-    connect(box, &QDialog::finished, this, [this, box, discard] {
-        m_askingForText.clear();
+    connect(box, &QDialog::finished, &owner, [this, box, confirm] {
+        dialog.clear();
         ignoreSecondClick();
-        const auto agreed = std::exchange(m_afterText, {});
-        if (box->clickedButton() == discard) agreed();
+        const auto action = std::exchange(confirmed, {});
+        if (box->clickedButton() == confirm) action();
     });
     box->open();
 }

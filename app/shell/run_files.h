@@ -103,6 +103,15 @@ signals:
     void said(const QString& line);
 
 private:
+    /// Confirms a destructive action. If the dialog is already open, its answer applies to the latest action.
+    struct Confirmation {
+        RunFiles& owner;
+        QString objectName;
+        QPointer<QDialog> dialog = {};
+        std::function<void()> confirmed = {};
+        void ask(const QString& title, const QString& text, const QString& button, std::function<void()> then);
+    };
+
     void makeBeginnings();
     void fillRecent();
     void fillProfiles();
@@ -135,10 +144,8 @@ private:
     std::optional<quint16> m_port;
     QList<Endpoint> m_endpoints;
     QPointer<NewEnsembleDialog> m_dialog;
-    std::function<void()> m_asked;          ///< called if the user agrees to end the run
-    std::function<void()> m_afterSave;      ///< called once the run is saved; may be empty
-    std::function<void()> m_afterPrograms;  ///< called if the user agrees to end servers that have clients
-    std::function<void()> m_afterText;      ///< called if the user agrees to lose unsaved text
+    std::function<void()> m_asked;      ///< called if the user agrees to end the run
+    std::function<void()> m_afterSave;  ///< called once the run is saved; may be empty
     std::function<QString()> m_unsavedTexts = [] { return QString(); };
     bool m_over = false;
     bool m_isLesson = false;
@@ -146,9 +153,9 @@ private:
     QPointer<FileReading> m_reading;  ///< a long file that is being read
     QAction* m_save = nullptr;
     QPointer<QDialog> m_local;
-    QPointer<QDialog> m_asking;             ///< the dialog that asks whether the run may end
-    QPointer<QDialog> m_askingForPrograms;  ///< the dialog that asks whether servers with clients may end
-    QPointer<QDialog> m_askingForText;      ///< the dialog that asks whether unsaved text may be lost
+    QPointer<QDialog> m_asking;  ///< the dialog that asks whether the run may end
+    Confirmation m_confirmStop{*this, QStringLiteral("endServers")};
+    Confirmation m_confirmDiscard{*this, QStringLiteral("discardText")};
 };
 
 }  // namespace qs::app

@@ -3,7 +3,6 @@
 #include <QFileInfo>
 
 #include "app/shell/main_window.h"
-#include "engine/base/overload.h"
 
 namespace qs::app {
 
@@ -15,13 +14,6 @@ BilingualText titleOf(const scenario::Scenario& scenario, bool isRun) {
     return {QFileInfo(QString::fromStdString(scenario.file)).completeBaseName().toStdString()};
 }
 
-std::shared_ptr<LessonFacts> lessonOf(const LabEnsembleOptions& lab) {
-    if (lab.page == 0) return {};
-    const scenario::Scenario& scenario = *lab.scenario;
-    return std::make_shared<LessonFacts>(
-        Lesson{QString::fromStdString(scenario.file), titleOf(scenario, false), scenario::lessonPages(scenario)});
-}
-
 }  // namespace
 
 QString WindowFacts::badge() const {
@@ -30,20 +22,24 @@ QString WindowFacts::badge() const {
 }
 
 WindowFacts factsOf(const World& world) {
-    WindowFacts out =
-        std::visit(overload{
-                       [](const LabEnsembleOptions& lab) {
-                           const auto title = lab.scenario ? titleOf(*lab.scenario, lab.repeat) : BilingualText{};
-                           const auto question = lab.scenario ? lab.scenario->question : BilingualText{};
-                           return WindowFacts{title,    configOf(lab).seed, {},           {}, capabilitiesOf(lab),
-                                              question, lab.challenge,      lessonOf(lab)};
-                       },
-                       [](const LocalEnsembleOptions& local) {
-                           return WindowFacts{{}, 0, folderOf(local), logsOf(local), capabilitiesOf(local)};
-                       },
-                   },
-                   world);
+    WindowFacts out;
+    out.capabilities = capabilitiesOf(world);
     out.listen = listenOf(world);
+    if (const auto* local = std::get_if<LocalEnsembleOptions>(&world)) {
+        out.folder = folderOf(*local);
+        out.logs = logsOf(*local);
+        return out;
+    }
+    const auto& lab = std::get<LabEnsembleOptions>(world);
+    out.seed = configOf(lab).seed;
+    out.challenge = lab.challenge;
+    if (!lab.scenario) return out;
+    const scenario::Scenario& scenario = *lab.scenario;
+    out.title = titleOf(scenario, lab.repeat);
+    out.question = scenario.question;
+    if (lab.page > 0)
+        out.lesson = std::make_shared<LessonFacts>(
+            Lesson{QString::fromStdString(scenario.file), titleOf(scenario, false), scenario::lessonPages(scenario)});
     return out;
 }
 
