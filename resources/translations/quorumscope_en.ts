@@ -29,6 +29,37 @@
     </message>
 </context>
 <context>
+    <name>BandText</name>
+    <message numerus="yes">
+        <source>%n write(s)</source>
+        <translation>
+            <numerusform>%n write</numerusform>
+            <numerusform>%n writes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n node</numerusform>
+            <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n session(s) lost</source>
+        <translation>
+            <numerusform>session lost</numerusform>
+            <numerusform>%n sessions lost</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n refused</source>
+        <translation>
+            <numerusform>%n refused</numerusform>
+            <numerusform>%n refused</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>CallTexts</name>
     <message numerus="yes">
         <source>%n part(s)</source>
@@ -716,33 +747,12 @@
     </message>
 </context>
 <context>
-    <name>TimeBand</name>
+    <name>TraceZnodeSource</name>
     <message numerus="yes">
-        <source>%n write(s)</source>
+        <source>↓ %n below</source>
         <translation>
-            <numerusform>%n write</numerusform>
-            <numerusform>%n writes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n session(s) lost</source>
-        <translation>
-            <numerusform>session lost</numerusform>
-            <numerusform>%n sessions lost</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n refused</source>
-        <translation>
-            <numerusform>%n refused</numerusform>
-            <numerusform>%n refused</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n node</numerusform>
-            <numerusform>%n nodes</numerusform>
+            <numerusform>↓ %n below</numerusform>
+            <numerusform>↓ %n below</numerusform>
         </translation>
     </message>
 </context>
@@ -883,16 +893,6 @@
         <translation>
             <numerusform>%1, changed %n time, last by %2</numerusform>
             <numerusform>%1, changed %n times, last by %2</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ZnodeTreeModel</name>
-    <message numerus="yes">
-        <source>↓ %n below</source>
-        <translation>
-            <numerusform>↓ %n below</numerusform>
-            <numerusform>↓ %n below</numerusform>
         </translation>
     </message>
 </context>

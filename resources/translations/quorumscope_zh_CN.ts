@@ -339,6 +339,185 @@
     </message>
 </context>
 <context>
+    <name>BandPainter</name>
+    <message>
+        <source>node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+</context>
+<context>
+    <name>BandText</name>
+    <message>
+        <source>chosen: %1</source>
+        <translation>选定 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n write(s)</source>
+        <translation>
+            <numerusform>%n 次写入</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation>%1 已删除</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>nodes %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>healed</source>
+        <translation>已恢复</translation>
+    </message>
+    <message>
+        <source>links cut</source>
+        <translation>多条链路已切断</translation>
+    </message>
+    <message>
+        <source>link cut</source>
+        <translation>链路切断</translation>
+    </message>
+    <message>
+        <source>Split %1</source>
+        <translation>分裂 %1</translation>
+    </message>
+    <message>
+        <source>%1 crashed</source>
+        <translation>%1 崩溃</translation>
+    </message>
+    <message>
+        <source>%1 back</source>
+        <translation>%1 重启</translation>
+    </message>
+    <message>
+        <source>%1 frozen</source>
+        <translation>%1 冻结</translation>
+    </message>
+    <message>
+        <source>%1 goes on</source>
+        <translation>%1 解冻</translation>
+    </message>
+    <message>
+        <source>%1 slow</source>
+        <translation>%1 变慢</translation>
+    </message>
+    <message>
+        <source>mended</source>
+        <translation>已修复</translation>
+    </message>
+    <message>
+        <source>disk of %1</source>
+        <translation>%1 的磁盘</translation>
+    </message>
+    <message>
+        <source>clock of %1</source>
+        <translation>%1 的时钟</translation>
+    </message>
+    <message>
+        <source>messages held</source>
+        <translation>消息拦截</translation>
+    </message>
+    <message>
+        <source>released</source>
+        <translation>已放行</translation>
+    </message>
+    <message>
+        <source>slow link</source>
+        <translation>链路变慢</translation>
+    </message>
+    <message>
+        <source>connection broken</source>
+        <translation>连接断开</translation>
+    </message>
+    <message>
+        <source>%1: connection broken</source>
+        <comment>a client</comment>
+        <translation>%1：连接断开</translation>
+    </message>
+    <message>
+        <source>%1 cut off</source>
+        <comment>a client</comment>
+        <translation>%1 被切断</translation>
+    </message>
+    <message>
+        <source>%1 delayed</source>
+        <comment>a client</comment>
+        <translation>%1 被延迟</translation>
+    </message>
+    <message>
+        <source>%1 back</source>
+        <comment>a client</comment>
+        <translation>%1 恢复</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n session(s) lost</source>
+        <translation>
+            <numerusform>%n 个会话失效</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: session lost</source>
+        <comment>a client</comment>
+        <translation>%1：会话丢失</translation>
+    </message>
+    <message>
+        <source>no quorum</source>
+        <translation>未达法定人数</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n refused</source>
+        <translation>
+            <numerusform>%n 次被拒绝</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>no answer</source>
+        <translation>没有答复</translation>
+    </message>
+    <message>
+        <source>ballot %1</source>
+        <translation>编号 %1</translation>
+    </message>
+    <message>
+        <source>no ballot yet</source>
+        <translation>还没有编号</translation>
+    </message>
+    <message>
+        <source>no leader is needed</source>
+        <translation>不需要领导者</translation>
+    </message>
+    <message>
+        <source>node %1 leads, epoch %2</source>
+        <translation>节点 %1 领导，纪元 %2</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>没有领导者</translation>
+    </message>
+</context>
+<context>
     <name>CallTexts</name>
     <message>
         <source>created</source>
@@ -2651,6 +2830,21 @@
     </message>
 </context>
 <context>
+    <name>ClientZnodeSource</name>
+    <message>
+        <source>Znode</source>
+        <translation>znode</translation>
+    </message>
+    <message>
+        <source>Children</source>
+        <translation>子节点数</translation>
+    </message>
+    <message>
+        <source>reading...</source>
+        <translation>正在读取...</translation>
+    </message>
+</context>
+<context>
     <name>ClientsPanel</name>
     <message>
         <source>&amp;Sessions</source>
@@ -2771,32 +2965,8 @@ Tab 补全单词，上下方向键翻阅历史。</translation>
         <translation>对比</translation>
     </message>
     <message>
-        <source>Virtual time</source>
-        <translation>虚拟时间</translation>
-    </message>
-    <message>
         <source>Virtual time, the same for both systems</source>
         <translation>虚拟时间，两个系统相同</translation>
-    </message>
-    <message>
-        <source>Continue</source>
-        <translation>继续</translation>
-    </message>
-    <message>
-        <source>Pause</source>
-        <translation>暂停</translation>
-    </message>
-    <message>
-        <source>Lets virtual time run (Space)</source>
-        <translation>让虚拟时间前进（空格键）</translation>
-    </message>
-    <message>
-        <source>Stops virtual time (Space)</source>
-        <translation>停住虚拟时间（空格键）</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
     </message>
     <message>
         <source>Why?</source>
@@ -4246,6 +4416,109 @@ is running</source>
     </message>
 </context>
 <context>
+    <name>DataPane</name>
+    <message>
+        <source>Show the data as</source>
+        <translation>数据显示为</translation>
+    </message>
+    <message>
+        <source>Show the data in this form; remembered for this znode</source>
+        <translation>以这种形式显示数据；会为该 znode 记住</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>JSON</source>
+        <translation>JSON</translation>
+    </message>
+    <message>
+        <source>XML</source>
+        <translation>XML</translation>
+    </message>
+    <message>
+        <source>Hex</source>
+        <translation>十六进制</translation>
+    </message>
+    <message>
+        <source>Single bytes</source>
+        <translation>逐字节</translation>
+    </message>
+    <message>
+        <source>Unpacked (gzip)</source>
+        <translation>解压后 (gzip)</translation>
+    </message>
+    <message>
+        <source>Decoded (base64)</source>
+        <translation>解码后 (base64)</translation>
+    </message>
+    <message>
+        <source>Numbers</source>
+        <translation>数字</translation>
+    </message>
+    <message>
+        <source>Pretty</source>
+        <translation>美化</translation>
+    </message>
+    <message>
+        <source>One value or element a line; what you do not touch is saved as it was</source>
+        <translation>每行一个值或元素；未改动的部分按原样保存</translation>
+    </message>
+    <message>
+        <source>Data of the znode</source>
+        <translation>znode 的数据</translation>
+    </message>
+    <message>
+        <source>Data of the znode, read-only</source>
+        <translation>znode 的数据，只读</translation>
+    </message>
+    <message>
+        <source>These data cannot be read in this form.</source>
+        <translation>这些数据不能以这种形式阅读。</translation>
+    </message>
+    <message>
+        <source>Not hex yet: pairs of the digits 0-9 and a-f are needed.</source>
+        <translation>还不是十六进制：需要成对的 0-9 和 a-f。</translation>
+    </message>
+    <message>
+        <source>These bytes are not text; shown as text, saving would change them.</source>
+        <translation>这些字节不是文本；按文本显示，保存会改变它们。</translation>
+    </message>
+    <message>
+        <source>⚠ %1 bytes: this znode can hold %2, so the text cannot be saved.</source>
+        <translation>⚠ %1 字节：此 znode 最多容纳 %2 字节，因此无法保存。</translation>
+    </message>
+    <message>
+        <source>Start of %1 bytes: click for all.</source>
+        <translation>这是 %1 字节的开头。单击即显示全部。</translation>
+    </message>
+    <message>
+        <source>Not UTF-8, or with line ends or spaces that would not survive here: choose Hex to change it.</source>
+        <translation>不是 UTF-8，或含有在此编辑会丢失的换行符或空格：要修改请选择“十六进制”。</translation>
+    </message>
+    <message>
+        <source>For reading only: this editor does not pack. Hex changes the packed bytes.</source>
+        <translation>仅供阅读：此编辑器不做压缩。用十六进制可修改压缩后的字节。</translation>
+    </message>
+    <message>
+        <source>For reading only: choose Hex to change the data.</source>
+        <translation>仅供阅读：要修改数据，请选择十六进制。</translation>
+    </message>
+    <message>
+        <source>For reading only: choose Text or Hex to change the data.</source>
+        <translation>仅供阅读：要修改数据请选择“文本”或“十六进制”。</translation>
+    </message>
+    <message>
+        <source>⚠ &lt;a href=&quot;problem&quot;&gt;Line %1, column %2&lt;/a&gt;: %3</source>
+        <translation>⚠ &lt;a href=&quot;problem&quot;&gt;第 %1 行第 %2 列&lt;/a&gt;：%3</translation>
+    </message>
+    <message>
+        <source>Not in this value.</source>
+        <translation>此值中没有。</translation>
+    </message>
+</context>
+<context>
     <name>DataReading</name>
     <message numerus="yes">
         <source>… %n more byte(s)</source>
@@ -4399,6 +4672,188 @@ is running</source>
 The last two entries in the menu of Cut move them.</source>
         <translation>节点还没有移动过。
 “切成 3 | 2”菜单的最后两项会移动它们。</translation>
+    </message>
+</context>
+<context>
+    <name>EditorNotice</name>
+    <message>
+        <source>Merge…</source>
+        <translation>合并…</translation>
+    </message>
+    <message>
+        <source>Mine, theirs and what both began from, side by side</source>
+        <translation>我的、对方的和共同起点，并排显示</translation>
+    </message>
+    <message>
+        <source>Discard mine…</source>
+        <translation>放弃我的…</translation>
+    </message>
+    <message>
+        <source>Their version takes its place.</source>
+        <translation>将改用对方的版本。</translation>
+    </message>
+    <message>
+        <source>Create it again</source>
+        <translation>重新创建</translation>
+    </message>
+    <message>
+        <source>Create it again with this text and the ACL that it had</source>
+        <translation>用此文本和它原有的 ACL 重新创建</translation>
+    </message>
+    <message>
+        <source>Discard…</source>
+        <translation>放弃…</translation>
+    </message>
+    <message>
+        <source>The znode stays as it is.</source>
+        <translation>znode 保持不变。</translation>
+    </message>
+    <message>
+        <source>Sent to the ensemble; saved once a quorum has it.</source>
+        <translation>已发给集群；法定人数写入后即保存。</translation>
+    </message>
+    <message>
+        <source>The text has a syntax error, see below. Save again to save it all the same.</source>
+        <translation>文本有语法错误，见下方。再次保存则仍按原样保存。</translation>
+    </message>
+</context>
+<context>
+    <name>EnsembleActions</name>
+    <message>
+        <source>&amp;Undo</source>
+        <translation>撤销(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Redo</source>
+        <translation>重做(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Back &amp;one move</source>
+        <translation>后退一步(&amp;O)</translation>
+    </message>
+    <message>
+        <source>To undo %1 kills the process of at least one server.</source>
+        <translation>撤销 %1 会终止至少一台服务器的进程。</translation>
+    </message>
+    <message>
+        <source>To redo %1 kills the process of at least one server.</source>
+        <translation>重做 %1 会终止至少一台服务器的进程。</translation>
+    </message>
+    <message>
+        <source>&amp;Undo: %1</source>
+        <translation>撤销(&amp;U)：%1</translation>
+    </message>
+    <message>
+        <source>&amp;Redo: %1</source>
+        <translation>重做(&amp;R)：%1</translation>
+    </message>
+    <message>
+        <source>Crash servers?</source>
+        <translation>让服务器崩溃？</translation>
+    </message>
+    <message>
+        <source>C&amp;rash</source>
+        <translation>崩溃(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Propose the next value</source>
+        <translation>提议下一个值(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Write the next value</source>
+        <translation>写入下一个值(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Crash the &amp;leader</source>
+        <translation>让领导者崩溃(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Crash the leader at its next &amp;ack</source>
+        <translation>在下一个确认时让领导者崩溃(&amp;A)</translation>
+    </message>
+    <message>
+        <source>W&amp;ithhold the best candidate&apos;s votes</source>
+        <translation>拦截最佳候选者的选票(&amp;I)</translation>
+    </message>
+    <message>
+        <source>F&amp;reeze the leader</source>
+        <translation>冻结领导者(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Restart all crashe&amp;d nodes</source>
+        <translation>重启所有崩溃的节点(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Heal all links</source>
+        <translation>恢复所有链路(&amp;H)</translation>
+    </message>
+    <message>
+        <source>E&amp;nd the servers...</source>
+        <translation>结束服务器(&amp;N)...</translation>
+    </message>
+    <message>
+        <source>End the servers</source>
+        <translation>结束服务器</translation>
+    </message>
+    <message>
+        <source>The servers in %1 end, and their clients lose their connections. Their data stay.</source>
+        <translation>%1 中的服务器将结束，其客户端将断开连接。数据会保留。</translation>
+    </message>
+    <message>
+        <source>pause and continue; Space too</source>
+        <translation>暂停与继续；空格键亦可</translation>
+    </message>
+    <message>
+        <source>pause, then to the next message</source>
+        <translation>暂停，然后前进到下一条消息</translation>
+    </message>
+    <message>
+        <source>write the next value</source>
+        <translation>写入下一个值</translation>
+    </message>
+    <message>
+        <source>crash the leader</source>
+        <translation>让领导者崩溃</translation>
+    </message>
+    <message>
+        <source>freeze the leader</source>
+        <translation>冻结领导者</translation>
+    </message>
+    <message>
+        <source>thaw everybody</source>
+        <translation>解冻全部</translation>
+    </message>
+    <message>
+        <source>restart all crashed nodes</source>
+        <translation>重启所有崩溃的节点</translation>
+    </message>
+    <message>
+        <source>heal all links</source>
+        <translation>恢复所有链路</translation>
+    </message>
+    <message>
+        <source>crash the leader at its next ack</source>
+        <translation>在下一个确认时让领导者崩溃</translation>
+    </message>
+    <message>
+        <source>withhold the best candidate&apos;s votes until another wins</source>
+        <translation>拦截最佳候选者的选票，直到另一节点胜出</translation>
+    </message>
+    <message>
+        <source>disarm what is arranged</source>
+        <translation>解除已布置的故障</translation>
+    </message>
+    <message>
+        <source>say a sentence; a recording keeps it</source>
+        <translation>说一句话；记录会保留它</translation>
+    </message>
+    <message>
+        <source>Say</source>
+        <translation>说一句</translation>
+    </message>
+    <message>
+        <source>A sentence for the audience:</source>
+        <translation>对听众说的一句话：</translation>
     </message>
 </context>
 <context>
@@ -5358,6 +5813,21 @@ The last two entries in the menu of Cut move them.</source>
     </message>
 </context>
 <context>
+    <name>GridPainter</name>
+    <message>
+        <source>epoch %1</source>
+        <translation>纪元 %1</translation>
+    </message>
+    <message>
+        <source>epoch</source>
+        <translation>纪元</translation>
+    </message>
+    <message>
+        <source>write</source>
+        <translation>写入</translation>
+    </message>
+</context>
+<context>
     <name>GridWords</name>
     <message>
         <source>written</source>
@@ -5790,6 +6260,11 @@ The last two entries in the menu of Cut move them.</source>
         <source>timer: send again</source>
         <translation>定时器：再发一次</translation>
     </message>
+    <message>
+        <source>%1 to %2</source>
+        <comment>a message</comment>
+        <translation>%1 到 %2</translation>
+    </message>
 </context>
 <context>
     <name>InboxModel</name>
@@ -5831,72 +6306,17 @@ The last two entries in the menu of Cut move them.</source>
         <extracomment>%1: &quot;3 messages&quot;, %2: &quot;2 timers&quot;, %3: a number</extracomment>
         <translation>节点 %3：%1，%2</translation>
     </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>a message and its way</comment>
+        <translation>%1，%2</translation>
+    </message>
 </context>
 <context>
     <name>InboxPanel</name>
     <message>
-        <source>&amp;Deliver</source>
-        <translation>投递(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Ho&amp;ld</source>
-        <translation>拦截(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Release</source>
-        <translation>放行(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Dro&amp;p</source>
-        <translation>丢弃(&amp;P)</translation>
-    </message>
-    <message>
-        <source>D&amp;uplicate</source>
-        <translation>重复(&amp;U)</translation>
-    </message>
-    <message>
-        <source>ZAB trusts its connections to be first in, first out. Losing or repeating a single message in one breaks what it builds on: what the lamps find after that says &quot;outside the model&quot;.</source>
-        <translation>ZAB 依赖先进先出的连接。单独丢失或重复其中一条消息，就破坏了这一前提：此后发现的问题都会标注“超出模型”。</translation>
-    </message>
-    <message>
-        <source>Messages and timers that wait, by node</source>
-        <translation>各节点等待处理的消息和定时器</translation>
-    </message>
-    <message>
-        <source>Enter delivers or fires what is chosen, Delete drops it.</source>
-        <translation>按回车投递或触发所选项，按 Delete 丢弃。</translation>
-    </message>
-    <message>
-        <source>&amp;Fire</source>
-        <translation>触发(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Choose a message or a timer above.</source>
-        <translation>请先在上方选择一条消息或一个定时器。</translation>
-    </message>
-    <message>
-        <source>Dro&amp;p: outside the model</source>
-        <translation>丢弃(&amp;P)：超出模型</translation>
-    </message>
-    <message>
-        <source>D&amp;uplicate: outside the model</source>
-        <translation>重复(&amp;U)：超出模型</translation>
-    </message>
-    <message>
         <source>&amp;By hand: each message waits for you</source>
         <translation>手动投递：每条消息都等你(&amp;B)</translation>
-    </message>
-    <message>
-        <source>Time stands: no timer runs out. Choose a message and deliver it: it arrives, and only it.</source>
-        <translation>时间已停住，定时器不会到期。选择一条消息并投递：只有这一条会到达。</translation>
-    </message>
-    <message>
-        <source>Messages and timers take their course. Deliver one at once, or hold it.</source>
-        <translation>消息和定时器正常运行。可以立即投递某条消息，也可以将它拦截。</translation>
-    </message>
-    <message>
-        <source>Allow l&amp;ost and repeated messages</source>
-        <translation>允许丢失和重复消息(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -6018,6 +6438,218 @@ The last two entries in the menu of Cut move them.</source>
     <message>
         <source>Keys</source>
         <translation>按键</translation>
+    </message>
+    <message>
+        <source>In presenter mode</source>
+        <translation>在演示模式中</translation>
+    </message>
+    <message>
+        <source>In the menus</source>
+        <translation>菜单中</translation>
+    </message>
+    <message>
+        <source>In the picture</source>
+        <translation>在拓扑图中</translation>
+    </message>
+    <message>
+        <source>Arrow keys</source>
+        <translation>方向键</translation>
+    </message>
+    <message>
+        <source>choose a node or a link</source>
+        <translation>选择节点或链路</translation>
+    </message>
+    <message>
+        <source>Ctrl+K, Ctrl+Shift+K</source>
+        <translation>Ctrl+K, Ctrl+Shift+K</translation>
+    </message>
+    <message>
+        <source>crash or restart the chosen node</source>
+        <translation>使所选节点崩溃或重启</translation>
+    </message>
+    <message>
+        <source>Ctrl+X, Ctrl+H</source>
+        <translation>Ctrl+X, Ctrl+H</translation>
+    </message>
+    <message>
+        <source>cut or heal the chosen link, or all links of the node</source>
+        <translation>切断或恢复所选链路，或该节点的所有链路</translation>
+    </message>
+    <message>
+        <source>+, -, 0</source>
+        <translation>+, -, 0</translation>
+    </message>
+    <message>
+        <source>zoom in, zoom out, the whole picture</source>
+        <translation>放大、缩小、显示整个画面</translation>
+    </message>
+    <message>
+        <source>Shift+Arrow keys</source>
+        <translation>Shift+方向键</translation>
+    </message>
+    <message>
+        <source>move the picture</source>
+        <translation>移动画面</translation>
+    </message>
+    <message>
+        <source>In a lesson</source>
+        <translation>在课程中</translation>
+    </message>
+    <message>
+        <source>1 to 4</source>
+        <translation>1 到 4</translation>
+    </message>
+    <message>
+        <source>choose that answer</source>
+        <translation>选那个答案</translation>
+    </message>
+    <message>
+        <source>Page Down</source>
+        <translation>Page Down</translation>
+    </message>
+    <message>
+        <source>do the task for me, or go on</source>
+        <translation>替我完成任务，或者继续</translation>
+    </message>
+    <message>
+        <source>In the rail</source>
+        <translation>在右侧栏中</translation>
+    </message>
+    <message>
+        <source>Up, Down</source>
+        <translation>上、下</translation>
+    </message>
+    <message>
+        <source>the panel above, the one below</source>
+        <translation>上一个面板、下一个面板</translation>
+    </message>
+    <message>
+        <source>Enter</source>
+        <translation>Enter</translation>
+    </message>
+    <message>
+        <source>open it, close it</source>
+        <translation>打开、关闭</translation>
+    </message>
+    <message>
+        <source>Shift+click</source>
+        <translation>Shift+点击</translation>
+    </message>
+    <message>
+        <source>open it below the open panel</source>
+        <translation>在已打开的面板下方打开</translation>
+    </message>
+    <message>
+        <source>Esc</source>
+        <translation>Esc</translation>
+    </message>
+    <message>
+        <source>from a panel back to the picture</source>
+        <translation>从面板回到图中</translation>
+    </message>
+    <message>
+        <source>In the logs</source>
+        <translation>在日志中</translation>
+    </message>
+    <message>
+        <source>choose a node and a transaction</source>
+        <translation>选择节点和事务</translation>
+    </message>
+    <message>
+        <source>show the moment of the last thing that became true there</source>
+        <translation>显示该处最后一次变化的时刻</translation>
+    </message>
+    <message>
+        <source>+, -, End</source>
+        <translation>+, -, End</translation>
+    </message>
+    <message>
+        <source>wider, narrower; follow the newest</source>
+        <translation>变宽、变窄；跟随最新</translation>
+    </message>
+    <message>
+        <source>In the time band</source>
+        <translation>在时间一行中</translation>
+    </message>
+    <message>
+        <source>Left, Right</source>
+        <translation>Left, Right</translation>
+    </message>
+    <message>
+        <source>the mark before, the next one</source>
+        <translation>前一个、后一个标记</translation>
+    </message>
+    <message>
+        <source>Home, End</source>
+        <translation>Home、End</translation>
+    </message>
+    <message>
+        <source>the begin of the run, the present</source>
+        <translation>运行的开头、现在</translation>
+    </message>
+    <message>
+        <source>all lanes, and closes them again</source>
+        <translation>打开所有泳道，再按一次关上</translation>
+    </message>
+    <message>
+        <source>In the lanes of the timeline</source>
+        <translation>在时间线的泳道中</translation>
+    </message>
+    <message>
+        <source>the event before and after it in the lane</source>
+        <translation>同一泳道中的前一个和后一个事件</translation>
+    </message>
+    <message>
+        <source>Ctrl+Left, Ctrl+Right</source>
+        <translation>Ctrl+Left, Ctrl+Right</translation>
+    </message>
+    <message>
+        <source>its cause, and what it caused</source>
+        <translation>它的起因，以及它引发的事件</translation>
+    </message>
+    <message>
+        <source>show its moment in all views</source>
+        <translation>在所有视图中显示其时刻</translation>
+    </message>
+    <message>
+        <source>+, -, Home, End</source>
+        <translation>+, -, Home, End</translation>
+    </message>
+    <message>
+        <source>zoom; the begin of the run; follow its end</source>
+        <translation>缩放；运行的开头；跟随末尾</translation>
+    </message>
+    <message>
+        <source>In the charts</source>
+        <translation>在图表中</translation>
+    </message>
+    <message>
+        <source>zoom in, zoom out, end the zoom</source>
+        <translation>放大、缩小、结束缩放</translation>
+    </message>
+    <message>
+        <source>earlier, later, while zoomed</source>
+        <translation>缩放时向前、向后</translation>
+    </message>
+    <message>
+        <source>In the znodes</source>
+        <translation>在 znode 中</translation>
+    </message>
+    <message>
+        <source>Ctrl+F, Ctrl+Shift+F, Ctrl+L</source>
+        <translation>Ctrl+F, Ctrl+Shift+F, Ctrl+L</translation>
+    </message>
+    <message>
+        <source>filter here, search below, type a path</source>
+        <translation>在此过滤，向下搜索，输入路径</translation>
+    </message>
+    <message>
+        <source>F8, Shift+F8</source>
+        <translation>F8, Shift+F8</translation>
+    </message>
+    <message>
+        <source>next and previous difference of two nodes</source>
+        <translation>两个节点的下一处和上一处差异</translation>
     </message>
 </context>
 <context>
@@ -6674,18 +7306,6 @@ token (czxid) %4</source>
         <source>No transaction yet. Each one will be a column here.</source>
         <translation>还没有事务。每个事务将在此占一列。</translation>
     </message>
-    <message>
-        <source>epoch %1</source>
-        <translation>纪元 %1</translation>
-    </message>
-    <message>
-        <source>epoch</source>
-        <translation>纪元</translation>
-    </message>
-    <message>
-        <source>write</source>
-        <translation>写入</translation>
-    </message>
 </context>
 <context>
     <name>LossWords</name>
@@ -6781,300 +7401,12 @@ token (czxid) %4</source>
         <translation>%1 - Quorumscope</translation>
     </message>
     <message>
-        <source>Znodes</source>
-        <translation>Znode</translation>
-    </message>
-    <message>
-        <source>Promises</source>
-        <translation>保证</translation>
-    </message>
-    <message>
-        <source>Faults</source>
-        <translation>故障</translation>
-    </message>
-    <message>
-        <source>Events</source>
-        <translation>事件</translation>
-    </message>
-    <message>
-        <source>F&amp;reeze the leader</source>
-        <translation>冻结领导者(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Restart all crashe&amp;d nodes</source>
-        <translation>重启所有崩溃的节点(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Heal all links</source>
-        <translation>恢复所有链路(&amp;H)</translation>
-    </message>
-    <message>
-        <source>&amp;View</source>
-        <translation>视图(&amp;V)</translation>
-    </message>
-    <message>
-        <source>&amp;Help</source>
-        <translation>帮助(&amp;H)</translation>
-    </message>
-    <message>
-        <source>&amp;Keys</source>
-        <translation>按键(&amp;K)</translation>
-    </message>
-    <message>
-        <source>&amp;About Quorumscope</source>
-        <translation>关于 Quorumscope(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;File</source>
-        <translation>文件(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Quit</source>
-        <translation>退出(&amp;Q)</translation>
-    </message>
-    <message>
-        <source>&amp;Znode</source>
-        <translation>Znode(&amp;Z)</translation>
-    </message>
-    <message>
-        <source>Arrow keys</source>
-        <translation>方向键</translation>
-    </message>
-    <message>
-        <source>Ctrl+K, Ctrl+Shift+K</source>
-        <translation>Ctrl+K, Ctrl+Shift+K</translation>
-    </message>
-    <message>
-        <source>crash or restart the chosen node</source>
-        <translation>使所选节点崩溃或重启</translation>
-    </message>
-    <message>
-        <source>Ctrl+X, Ctrl+H</source>
-        <translation>Ctrl+X, Ctrl+H</translation>
-    </message>
-    <message>
-        <source>restart all crashed nodes</source>
-        <translation>重启所有崩溃的节点</translation>
-    </message>
-    <message>
-        <source>heal all links</source>
-        <translation>恢复所有链路</translation>
-    </message>
-    <message>
-        <source>About Quorumscope</source>
-        <translation>关于 Quorumscope</translation>
-    </message>
-    <message>
-        <source>Logs</source>
-        <translation>日志</translation>
-    </message>
-    <message>
-        <source>&amp;Presenter mode</source>
-        <translation>演示模式(&amp;P)</translation>
-    </message>
-    <message>
-        <source>pause, then to the next message</source>
-        <translation>暂停，然后前进到下一条消息</translation>
-    </message>
-    <message>
-        <source>freeze the leader</source>
-        <translation>冻结领导者</translation>
-    </message>
-    <message>
-        <source>thaw everybody</source>
-        <translation>解冻全部</translation>
-    </message>
-    <message>
-        <source>these keys</source>
-        <translation>显示这些按键</translation>
-    </message>
-    <message>
-        <source>leave presenter mode</source>
-        <translation>退出演示模式</translation>
-    </message>
-    <message>
-        <source>Presenter mode: ? shows the keys, Esc leaves.</source>
-        <translation>演示模式：? 显示按键，Esc 退出。</translation>
-    </message>
-    <message>
-        <source>In the picture</source>
-        <translation>在拓扑图中</translation>
-    </message>
-    <message>
-        <source>choose a node or a link</source>
-        <translation>选择节点或链路</translation>
-    </message>
-    <message>
-        <source>cut or heal the chosen link, or all links of the node</source>
-        <translation>切断或恢复所选链路，或该节点的所有链路</translation>
-    </message>
-    <message>
-        <source>Left, Right</source>
-        <translation>Left, Right</translation>
-    </message>
-    <message>
-        <source>the event before and after it in the lane</source>
-        <translation>同一泳道中的前一个和后一个事件</translation>
-    </message>
-    <message>
-        <source>Ctrl+Left, Ctrl+Right</source>
-        <translation>Ctrl+Left, Ctrl+Right</translation>
-    </message>
-    <message>
-        <source>its cause, and what it caused</source>
-        <translation>它的起因，以及它引发的事件</translation>
-    </message>
-    <message>
-        <source>Enter</source>
-        <translation>Enter</translation>
-    </message>
-    <message>
-        <source>show its moment in all views</source>
-        <translation>在所有视图中显示其时刻</translation>
-    </message>
-    <message>
-        <source>+, -, Home, End</source>
-        <translation>+, -, Home, End</translation>
-    </message>
-    <message>
-        <source>zoom; the begin of the run; follow its end</source>
-        <translation>缩放；运行的开头；跟随末尾</translation>
-    </message>
-    <message>
-        <source>In the znodes</source>
-        <translation>在 znode 中</translation>
-    </message>
-    <message>
-        <source>Ctrl+F, Ctrl+Shift+F, Ctrl+L</source>
-        <translation>Ctrl+F, Ctrl+Shift+F, Ctrl+L</translation>
-    </message>
-    <message>
-        <source>filter here, search below, type a path</source>
-        <translation>在此过滤，向下搜索，输入路径</translation>
-    </message>
-    <message>
-        <source>F8, Shift+F8</source>
-        <translation>F8, Shift+F8</translation>
-    </message>
-    <message>
-        <source>next and previous difference of two nodes</source>
-        <translation>两个节点的下一处和上一处差异</translation>
-    </message>
-    <message>
-        <source>In presenter mode</source>
-        <translation>在演示模式中</translation>
-    </message>
-    <message>
-        <source>P&amp;icture</source>
-        <translation>画面(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Reduced &amp;motion</source>
-        <translation>减少动效(&amp;M)</translation>
-    </message>
-    <message>
-        <source>+, -, 0</source>
-        <translation>+, -, 0</translation>
-    </message>
-    <message>
-        <source>zoom in, zoom out, the whole picture</source>
-        <translation>放大、缩小、显示整个画面</translation>
-    </message>
-    <message>
-        <source>Shift+Arrow keys</source>
-        <translation>Shift+方向键</translation>
-    </message>
-    <message>
-        <source>move the picture</source>
-        <translation>移动画面</translation>
-    </message>
-    <message>
-        <source>In the logs</source>
-        <translation>在日志中</translation>
-    </message>
-    <message>
-        <source>choose a node and a transaction</source>
-        <translation>选择节点和事务</translation>
-    </message>
-    <message>
-        <source>show the moment of the last thing that became true there</source>
-        <translation>显示该处最后一次变化的时刻</translation>
-    </message>
-    <message>
-        <source>+, -, End</source>
-        <translation>+, -, End</translation>
-    </message>
-    <message>
-        <source>wider, narrower; follow the newest</source>
-        <translation>变宽、变窄；跟随最新</translation>
-    </message>
-    <message>
-        <source>a spotlight on what is chosen, on and off</source>
-        <translation>用聚光灯照亮所选对象，打开或关闭</translation>
-    </message>
-    <message>
-        <source>Inbox</source>
-        <translation>收件箱</translation>
-    </message>
-    <message>
-        <source>&amp;Command line</source>
-        <translation>命令行(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Edit</source>
-        <translation>编辑(&amp;E)</translation>
-    </message>
-    <message>
-        <source>&amp;Undo</source>
-        <translation>撤销(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Redo</source>
-        <translation>重做(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Undo: %1</source>
-        <translation>撤销(&amp;U)：%1</translation>
-    </message>
-    <message>
-        <source>&amp;Redo: %1</source>
-        <translation>重做(&amp;R)：%1</translation>
-    </message>
-    <message>
-        <source>withhold the best candidate&apos;s votes until another wins</source>
-        <translation>拦截最佳候选者的选票，直到另一节点胜出</translation>
-    </message>
-    <message>
-        <source>&amp;Settings...</source>
-        <translation>设置(&amp;S)...</translation>
-    </message>
-    <message>
-        <source>Charts</source>
-        <translation>图表</translation>
-    </message>
-    <message>
-        <source>In the charts</source>
-        <translation>在图表中</translation>
-    </message>
-    <message>
-        <source>zoom in, zoom out, end the zoom</source>
-        <translation>放大、缩小、结束缩放</translation>
-    </message>
-    <message>
-        <source>earlier, later, while zoomed</source>
-        <translation>缩放时向前、向后</translation>
-    </message>
-    <message>
         <source>Starting server processes in %1</source>
         <translation>正在 %1 中启动服务器进程</translation>
     </message>
     <message>
         <source>Local - %1</source>
         <translation>本机 - %1</translation>
-    </message>
-    <message>
-        <source>Server logs</source>
-        <translation>服务器日志</translation>
     </message>
     <message>
         <source>The server processes in %1 go on when this window closes</source>
@@ -7085,180 +7417,8 @@ token (czxid) %4</source>
         <translation>本机，保持运行 - %1</translation>
     </message>
     <message>
-        <source>E&amp;nd the servers...</source>
-        <translation>结束服务器(&amp;N)...</translation>
-    </message>
-    <message>
-        <source>End the servers</source>
-        <translation>结束服务器</translation>
-    </message>
-    <message>
-        <source>The servers in %1 end, and their clients lose their connections. Their data stay.</source>
-        <translation>%1 中的服务器将结束，其客户端将断开连接。数据会保留。</translation>
-    </message>
-    <message>
-        <source>E&amp;nsemble</source>
-        <translation>集群(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Guide</source>
-        <translation>用户指南(&amp;G)</translation>
-    </message>
-    <message>
-        <source>&amp;Find</source>
-        <translation>查找(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Write the next value</source>
-        <translation>写入下一个值(&amp;W)</translation>
-    </message>
-    <message>
-        <source>Crash the &amp;leader</source>
-        <translation>让领导者崩溃(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Crash the leader at its next &amp;ack</source>
-        <translation>在下一个确认时让领导者崩溃(&amp;A)</translation>
-    </message>
-    <message>
-        <source>W&amp;ithhold the best candidate&apos;s votes</source>
-        <translation>拦截最佳候选者的选票(&amp;I)</translation>
-    </message>
-    <message>
-        <source>&amp;%1  %2</source>
-        <translation>&amp;%1  %2</translation>
-    </message>
-    <message>
-        <source>P&amp;anels</source>
-        <translation>面板(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;Larger</source>
-        <translation>放大(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Smaller</source>
-        <translation>缩小(&amp;S)</translation>
-    </message>
-    <message>
-        <source>C&amp;olours</source>
-        <translation>颜色(&amp;O)</translation>
-    </message>
-    <message>
-        <source>La&amp;nguage</source>
-        <translation>语言(&amp;N)</translation>
-    </message>
-    <message>
-        <source>pause and continue; Space too</source>
-        <translation>暂停与继续；空格键亦可</translation>
-    </message>
-    <message>
-        <source>write the next value</source>
-        <translation>写入下一个值</translation>
-    </message>
-    <message>
-        <source>crash the leader</source>
-        <translation>让领导者崩溃</translation>
-    </message>
-    <message>
-        <source>crash the leader at its next ack</source>
-        <translation>在下一个确认时让领导者崩溃</translation>
-    </message>
-    <message>
-        <source>disarm what is arranged</source>
-        <translation>解除已布置的故障</translation>
-    </message>
-    <message>
-        <source>In the rail</source>
-        <translation>在右侧栏中</translation>
-    </message>
-    <message>
-        <source>Up, Down</source>
-        <translation>上、下</translation>
-    </message>
-    <message>
-        <source>the panel above, the one below</source>
-        <translation>上一个面板、下一个面板</translation>
-    </message>
-    <message>
-        <source>open it, close it</source>
-        <translation>打开、关闭</translation>
-    </message>
-    <message>
-        <source>Shift+click</source>
-        <translation>Shift+点击</translation>
-    </message>
-    <message>
-        <source>open it below the open panel</source>
-        <translation>在已打开的面板下方打开</translation>
-    </message>
-    <message>
-        <source>Esc</source>
-        <translation>Esc</translation>
-    </message>
-    <message>
-        <source>from a panel back to the picture</source>
-        <translation>从面板回到图中</translation>
-    </message>
-    <message>
-        <source>Which data does the ensemble hold?</source>
-        <translation>集群里有哪些数据？</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Who is connected, and how do I connect?</source>
-        <translation>谁已连接，我如何连接？</translation>
-    </message>
-    <message>
-        <source>What can I break, and what is broken now?</source>
-        <translation>我能破坏什么，现在坏了什么？</translation>
-    </message>
-    <message>
-        <source>Which messages and timers wait?</source>
-        <translation>哪些消息和定时器在等待？</translation>
-    </message>
-    <message>
-        <source>Which node has which write?</source>
-        <translation>哪个节点有哪次写入？</translation>
-    </message>
-    <message>
-        <source>What happened, line by line? With the command line</source>
-        <translation>逐行看发生了什么？含命令行</translation>
-    </message>
-    <message>
-        <source>How fast, how often, how long?</source>
-        <translation>多快、多频繁、多久？</translation>
-    </message>
-    <message>
-        <source>Does the ensemble keep what it promises?</source>
-        <translation>集群是否守住它的保证？</translation>
-    </message>
-    <message>
-        <source>What did a server write into its log?</source>
-        <translation>服务器在日志里写了什么？</translation>
-    </message>
-    <message>
-        <source>say a sentence; a recording keeps it</source>
-        <translation>说一句话；记录会保留它</translation>
-    </message>
-    <message>
-        <source>Say</source>
-        <translation>说一句</translation>
-    </message>
-    <message>
-        <source>A sentence for the audience:</source>
-        <translation>对听众说的一句话：</translation>
-    </message>
-    <message>
         <source>Start</source>
         <translation>开始</translation>
-    </message>
-    <message>
-        <source>Start pa&amp;ge</source>
-        <translation>开始页(&amp;G)</translation>
     </message>
     <message>
         <source>Not done: %1</source>
@@ -7269,64 +7429,8 @@ token (czxid) %4</source>
         <translation>时间太慢，外部程序在等待应答。单击速度按钮即可切换到真实时间。</translation>
     </message>
     <message>
-        <source>All &amp;lanes of the timeline</source>
-        <translation>时间线的所有泳道(&amp;L)</translation>
-    </message>
-    <message>
-        <source>all lanes of the timeline, by time or by events</source>
-        <translation>时间线的所有泳道，按时间或按事件排列</translation>
-    </message>
-    <message>
-        <source>In the time band</source>
-        <translation>在时间一行中</translation>
-    </message>
-    <message>
-        <source>the mark before, the next one</source>
-        <translation>前一个、后一个标记</translation>
-    </message>
-    <message>
-        <source>Home, End</source>
-        <translation>Home、End</translation>
-    </message>
-    <message>
-        <source>the begin of the run, the present</source>
-        <translation>运行的开头、现在</translation>
-    </message>
-    <message>
-        <source>all lanes, and closes them again</source>
-        <translation>打开所有泳道，再按一次关上</translation>
-    </message>
-    <message>
-        <source>In the lanes of the timeline</source>
-        <translation>在时间线的泳道中</translation>
-    </message>
-    <message>
-        <source>&amp;Propose the next value</source>
-        <translation>提议下一个值(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Paxos chooses one value. It keeps no znodes.</source>
-        <translation>Paxos 只选定一个值，不保存 znode。</translation>
-    </message>
-    <message>
-        <source>No client connects here: Propose hands a value to a proposer.</source>
-        <translation>这里没有客户端连接：“提议”把值交给提议者。</translation>
-    </message>
-    <message>
-        <source>Which acceptor has promised and accepted what?</source>
-        <translation>哪个接收者承诺和接受了什么？</translation>
-    </message>
-    <message>
-        <source>Checks</source>
-        <translation>检查</translation>
-    </message>
-    <message>
         <source>You play now: the scenario has ended.</source>
         <translation>现在由你操作：场景已经结束。</translation>
-    </message>
-    <message>
-        <source>In the menus</source>
-        <translation>菜单中</translation>
     </message>
     <message>
         <source>Repeating the run...</source>
@@ -7337,20 +7441,8 @@ token (czxid) %4</source>
         <translation>运行停在你离开的地方。按空格从这里继续。</translation>
     </message>
     <message>
-        <source>Each node of an AP store has data of its own. A client can read them.</source>
-        <translation>AP 存储的每个节点各有自己的数据。客户端可以读取。</translation>
-    </message>
-    <message>
-        <source>Loo&amp;k into a running ZooKeeper...</source>
-        <translation>查看运行中的 ZooKeeper(&amp;K)...</translation>
-    </message>
-    <message>
         <source>There is no move to take back.</source>
         <translation>没有可以收回的操作。</translation>
-    </message>
-    <message>
-        <source>Back &amp;one move</source>
-        <translation>后退一步(&amp;O)</translation>
     </message>
     <message>
         <source>The run stands where you left it. Press Space to go on from here: the clients then ask only what you tell them.</source>
@@ -7361,74 +7453,6 @@ token (czxid) %4</source>
         <translation>
             <numerusform>这是文件中 %n 种未来里的第一种。“文件 &gt; 打开”可以选择其他的。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Works&amp;heet of this lesson...</source>
-        <translation>本课的练习纸(&amp;H)...</translation>
-    </message>
-    <message>
-        <source>Save worksheet</source>
-        <translation>保存练习纸</translation>
-    </message>
-    <message>
-        <source>PDF (*.pdf)</source>
-        <translation>PDF (*.pdf)</translation>
-    </message>
-    <message>
-        <source>Saved: %1</source>
-        <translation>已保存：%1</translation>
-    </message>
-    <message>
-        <source>In a lesson</source>
-        <translation>在课程中</translation>
-    </message>
-    <message>
-        <source>1 to 4</source>
-        <translation>1 到 4</translation>
-    </message>
-    <message>
-        <source>choose that answer</source>
-        <translation>选那个答案</translation>
-    </message>
-    <message>
-        <source>Page Down</source>
-        <translation>Page Down</translation>
-    </message>
-    <message>
-        <source>do the task for me, or go on</source>
-        <translation>替我完成任务，或者继续</translation>
-    </message>
-    <message>
-        <source>Crash servers?</source>
-        <translation>让服务器崩溃？</translation>
-    </message>
-    <message>
-        <source>C&amp;rash</source>
-        <translation>崩溃(&amp;R)</translation>
-    </message>
-    <message>
-        <source>To undo %1 kills the process of at least one server.</source>
-        <translation>撤销 %1 会终止至少一台服务器的进程。</translation>
-    </message>
-    <message>
-        <source>To redo %1 kills the process of at least one server.</source>
-        <translation>重做 %1 会终止至少一台服务器的进程。</translation>
-    </message>
-    <message>
-        <source>Could not save %1</source>
-        <translation>无法保存 %1</translation>
-    </message>
-    <message>
-        <source>Quorumscope %1
-
-A desktop application for learning, visualizing and testing consensus.
-
-The source code is licensed under the Apache License 2.0. This program links Qt Charts, so the program as a whole is licensed under the GNU General Public License 3.0.</source>
-        <translation>Quorumscope %1
-
-用于学习、可视化和测试共识协议的桌面应用程序。
-
-源代码采用 Apache License 2.0 许可。本程序链接了 Qt Charts，因此整体采用 GNU General Public License 3.0 许可。</translation>
     </message>
 </context>
 <context>
@@ -7558,19 +7582,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>It arrives now. All others wait.</source>
         <translation>它现在到达，其他消息继续等待。</translation>
-    </message>
-</context>
-<context>
-    <name>MessageListModel</name>
-    <message>
-        <source>%1 to %2</source>
-        <comment>a message</comment>
-        <translation>%1 到 %2</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <comment>a message and its way</comment>
-        <translation>%1，%2</translation>
     </message>
 </context>
 <context>
@@ -7825,6 +7836,69 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
 </context>
 <context>
+    <name>NodeInbox</name>
+    <message>
+        <source>Allow l&amp;ost and repeated messages</source>
+        <translation>允许丢失和重复消息(&amp;O)</translation>
+    </message>
+    <message>
+        <source>ZAB trusts its connections to be first in, first out. Losing or repeating a single message in one breaks what it builds on: what the lamps find after that says &quot;outside the model&quot;.</source>
+        <translation>ZAB 依赖先进先出的连接。单独丢失或重复其中一条消息，就破坏了这一前提：此后发现的问题都会标注“超出模型”。</translation>
+    </message>
+    <message>
+        <source>Messages and timers that wait, by node</source>
+        <translation>各节点等待处理的消息和定时器</translation>
+    </message>
+    <message>
+        <source>Enter delivers or fires what is chosen, Delete drops it.</source>
+        <translation>按回车投递或触发所选项，按 Delete 丢弃。</translation>
+    </message>
+    <message>
+        <source>&amp;Deliver</source>
+        <translation>投递(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Ho&amp;ld</source>
+        <translation>拦截(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Release</source>
+        <translation>放行(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Dro&amp;p</source>
+        <translation>丢弃(&amp;P)</translation>
+    </message>
+    <message>
+        <source>D&amp;uplicate</source>
+        <translation>重复(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Time stands: no timer runs out. Choose a message and deliver it: it arrives, and only it.</source>
+        <translation>时间已停住，定时器不会到期。选择一条消息并投递：只有这一条会到达。</translation>
+    </message>
+    <message>
+        <source>Messages and timers take their course. Deliver one at once, or hold it.</source>
+        <translation>消息和定时器正常运行。可以立即投递某条消息，也可以将它拦截。</translation>
+    </message>
+    <message>
+        <source>&amp;Fire</source>
+        <translation>触发(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Choose a message or a timer above.</source>
+        <translation>请先在上方选择一条消息或一个定时器。</translation>
+    </message>
+    <message>
+        <source>Dro&amp;p: outside the model</source>
+        <translation>丢弃(&amp;P)：超出模型</translation>
+    </message>
+    <message>
+        <source>D&amp;uplicate: outside the model</source>
+        <translation>重复(&amp;U)：超出模型</translation>
+    </message>
+</context>
+<context>
     <name>NoticeBar</name>
     <message>
         <source>Close the notice (Esc)</source>
@@ -7862,6 +7936,33 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Path of the chosen znode; type another and press Enter (Ctrl+L)</source>
         <translation>所选 znode 的路径；输入其他路径后按 Enter（Ctrl+L）</translation>
+    </message>
+</context>
+<context>
+    <name>PauseAction</name>
+    <message>
+        <source>Lets virtual time run (Space)</source>
+        <translation>让虚拟时间前进（空格键）</translation>
+    </message>
+    <message>
+        <source>Stops virtual time (Space)</source>
+        <translation>停住虚拟时间（空格键）</translation>
+    </message>
+    <message>
+        <source>&amp;Continue</source>
+        <translation>继续(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>暂停(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>暂停</translation>
     </message>
 </context>
 <context>
@@ -8405,10 +8506,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
 </context>
 <context>
     <name>PaxosInbox</name>
-    <message>
-        <source>&amp;By hand: each message waits for you</source>
-        <translation>手动投递：每条消息都等你(&amp;B)</translation>
-    </message>
     <message>
         <source>No message is under way.</source>
         <translation>没有消息在路上。</translation>
@@ -10512,6 +10609,17 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
 </context>
 <context>
+    <name>PlaybackControls</name>
+    <message>
+        <source>Virtual time</source>
+        <translation>虚拟时间</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+</context>
+<context>
     <name>PlotView</name>
     <message>
         <source>Plus and minus zoom, the arrow keys move, 0 ends the zoom.</source>
@@ -11183,35 +11291,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
 </context>
 <context>
-    <name>RemoteFinder</name>
-    <message>
-        <source>Enter starts it. The server is asked for each znode.</source>
-        <translation>按 Enter 开始。每个 znode 都要询问服务器。</translation>
-    </message>
-</context>
-<context>
-    <name>RemoteSearch</name>
-    <message>
-        <source>Protected, and not looked into: %1.</source>
-        <translation>受保护而未能查看：%1 个。</translation>
-    </message>
-</context>
-<context>
-    <name>RemoteTree</name>
-    <message>
-        <source>reading...</source>
-        <translation>正在读取...</translation>
-    </message>
-    <message>
-        <source>Znode</source>
-        <translation>znode</translation>
-    </message>
-    <message>
-        <source>Children</source>
-        <translation>子节点数</translation>
-    </message>
-</context>
-<context>
     <name>RemoteZnodes</name>
     <message>
         <source>Choose a znode.</source>
@@ -11232,10 +11311,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Path of a znode</source>
         <translation>znode 的路径</translation>
-    </message>
-    <message>
-        <source>Znodes</source>
-        <translation>znode</translation>
     </message>
     <message>
         <source>&amp;Data</source>
@@ -13240,92 +13315,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <source>Who led, what was decided, and the faults. Arrow keys go from mark to mark</source>
         <translation>谁领导过、决定了什么、有哪些故障。方向键在标记之间移动</translation>
     </message>
-    <message numerus="yes">
-        <source>%n write(s)</source>
-        <translation>
-            <numerusform>%n 次写入</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 deleted</source>
-        <translation>%1 已删除</translation>
-    </message>
-    <message>
-        <source>node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>nodes %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>link cut</source>
-        <translation>链路切断</translation>
-    </message>
-    <message>
-        <source>healed</source>
-        <translation>已恢复</translation>
-    </message>
-    <message>
-        <source>Split %1</source>
-        <translation>分裂 %1</translation>
-    </message>
-    <message>
-        <source>%1 crashed</source>
-        <translation>%1 崩溃</translation>
-    </message>
-    <message>
-        <source>%1 back</source>
-        <translation>%1 重启</translation>
-    </message>
-    <message>
-        <source>%1 frozen</source>
-        <translation>%1 冻结</translation>
-    </message>
-    <message>
-        <source>%1 goes on</source>
-        <translation>%1 解冻</translation>
-    </message>
-    <message>
-        <source>%1 slow</source>
-        <translation>%1 变慢</translation>
-    </message>
-    <message>
-        <source>mended</source>
-        <translation>已修复</translation>
-    </message>
-    <message>
-        <source>disk of %1</source>
-        <translation>%1 的磁盘</translation>
-    </message>
-    <message>
-        <source>clock of %1</source>
-        <translation>%1 的时钟</translation>
-    </message>
-    <message>
-        <source>messages held</source>
-        <translation>消息拦截</translation>
-    </message>
-    <message>
-        <source>released</source>
-        <translation>已放行</translation>
-    </message>
-    <message>
-        <source>slow link</source>
-        <translation>链路变慢</translation>
-    </message>
-    <message>
-        <source>no quorum</source>
-        <translation>未达法定人数</translation>
-    </message>
-    <message>
-        <source>node %1 leads, epoch %2</source>
-        <translation>节点 %1 领导，纪元 %2</translation>
-    </message>
-    <message>
-        <source>no leader</source>
-        <translation>没有领导者</translation>
-    </message>
     <message>
         <source>%1, at %2</source>
         <translation>%1，%2</translation>
@@ -13339,91 +13328,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>单击前往这一刻，双击显示所有泳道。</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 分钟</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n session(s) lost</source>
-        <translation>
-            <numerusform>%n 个会话失效</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>被拒绝</translation>
-    </message>
-    <message>
-        <source>links cut</source>
-        <translation>多条链路已切断</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n refused</source>
-        <translation>
-            <numerusform>%n 次被拒绝</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no answer</source>
-        <translation>没有答复</translation>
-    </message>
-    <message>
-        <source>chosen: %1</source>
-        <translation>选定 %1</translation>
-    </message>
-    <message>
-        <source>ballot %1</source>
-        <translation>编号 %1</translation>
-    </message>
-    <message>
-        <source>no ballot yet</source>
-        <translation>还没有编号</translation>
-    </message>
-    <message>
         <source>Who took the lock for its own. Where two bars overlap, one of them was wrong.</source>
         <translation>谁认为锁是自己的。两条重叠时，其中一个是错的。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n 个节点</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no leader is needed</source>
-        <translation>不需要领导者</translation>
-    </message>
-    <message>
-        <source>connection broken</source>
-        <translation>连接断开</translation>
-    </message>
-    <message>
-        <source>%1: connection broken</source>
-        <comment>a client</comment>
-        <translation>%1：连接断开</translation>
-    </message>
-    <message>
-        <source>%1 cut off</source>
-        <comment>a client</comment>
-        <translation>%1 被切断</translation>
-    </message>
-    <message>
-        <source>%1 delayed</source>
-        <comment>a client</comment>
-        <translation>%1 被延迟</translation>
-    </message>
-    <message>
-        <source>%1: session lost</source>
-        <comment>a client</comment>
-        <translation>%1：会话丢失</translation>
-    </message>
-    <message>
-        <source>%1 back</source>
-        <comment>a client</comment>
-        <translation>%1 恢复</translation>
     </message>
 </context>
 <context>
@@ -13440,10 +13346,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
 <context>
     <name>TimeControls</name>
     <message>
-        <source>Virtual time</source>
-        <translation>虚拟时间</translation>
-    </message>
-    <message>
         <source>real time</source>
         <translation>真实时间</translation>
     </message>
@@ -13454,10 +13356,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>%1 events/s</source>
         <translation>%1 事件/秒</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
     </message>
     <message>
         <source>Since the servers were started</source>
@@ -13664,14 +13562,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>重启</translation>
     </message>
     <message>
-        <source>Cut</source>
-        <translation>切断</translation>
-    </message>
-    <message>
-        <source>Heal</source>
-        <translation>恢复</translation>
-    </message>
-    <message>
         <source>Freeze</source>
         <translation>冻结</translation>
     </message>
@@ -13680,12 +13570,119 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>解冻</translation>
     </message>
     <message>
-        <source>Cut its power</source>
-        <translation>断电</translation>
-    </message>
-    <message>
         <source>No longer slow</source>
         <translation>不再减速</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;text</source>
+        <translation>复制为文本(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;picture</source>
+        <translation>复制图片(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Sa&amp;ve picture...</source>
+        <translation>保存图片(&amp;V)...</translation>
+    </message>
+    <message>
+        <source>Save picture</source>
+        <translation>保存图片</translation>
+    </message>
+    <message>
+        <source>Pictures (*.png)</source>
+        <translation>图片 (*.png)</translation>
+    </message>
+    <message>
+        <source>Not saved</source>
+        <translation>未保存</translation>
+    </message>
+    <message>
+        <source>Zoom &amp;in</source>
+        <translation>放大(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Zoom &amp;out</source>
+        <translation>缩小(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Whole picture</source>
+        <translation>整个画面(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Connect again</source>
+        <translation>重新连接</translation>
+    </message>
+    <message>
+        <source>Cut off</source>
+        <translation>切断</translation>
+    </message>
+    <message>
+        <source>Crash</source>
+        <translation>崩溃</translation>
+    </message>
+    <message>
+        <source>Slow down</source>
+        <translation>放慢</translation>
+    </message>
+    <message>
+        <source>Nodes and links. Left and Right choose a node, Up and Down one of its links.</source>
+        <translation>节点与链路。左右键选择节点，上下键选择其链路。</translation>
+    </message>
+</context>
+<context>
+    <name>TopologyCommands</name>
+    <message>
+        <source>Crash</source>
+        <translation>崩溃</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>重启</translation>
+    </message>
+    <message>
+        <source>Cut</source>
+        <translation>切断</translation>
+    </message>
+    <message>
+        <source>Heal</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Client %1</source>
+        <translation>客户端 %1</translation>
+    </message>
+    <message>
+        <source>Link %1 → %2</source>
+        <translation>链路 %1 → %2</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>Show its log</source>
+        <translation>查看其日志</translation>
+    </message>
+    <message>
+        <source>More faults</source>
+        <translation>更多故障</translation>
+    </message>
+    <message>
+        <source>Deliver it</source>
+        <translation>送达</translation>
+    </message>
+    <message>
+        <source>Lose it</source>
+        <translation>丢弃</translation>
+    </message>
+    <message>
+        <source>Let it come twice</source>
+        <translation>送达两次</translation>
+    </message>
+    <message>
+        <source>Cut its power</source>
+        <translation>断电</translation>
     </message>
     <message>
         <source>Disk</source>
@@ -13774,94 +13771,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>A bit of the log flips</source>
         <translation>日志翻转一位</translation>
-    </message>
-    <message>
-        <source>Copy as &amp;text</source>
-        <translation>复制为文本(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Copy &amp;picture</source>
-        <translation>复制图片(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Sa&amp;ve picture...</source>
-        <translation>保存图片(&amp;V)...</translation>
-    </message>
-    <message>
-        <source>Save picture</source>
-        <translation>保存图片</translation>
-    </message>
-    <message>
-        <source>Pictures (*.png)</source>
-        <translation>图片 (*.png)</translation>
-    </message>
-    <message>
-        <source>Not saved</source>
-        <translation>未保存</translation>
-    </message>
-    <message>
-        <source>Zoom &amp;in</source>
-        <translation>放大(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Zoom &amp;out</source>
-        <translation>缩小(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;Whole picture</source>
-        <translation>整个画面(&amp;W)</translation>
-    </message>
-    <message>
-        <source>Link %1 → %2</source>
-        <translation>链路 %1 → %2</translation>
-    </message>
-    <message>
-        <source>Node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>Show its log</source>
-        <translation>查看其日志</translation>
-    </message>
-    <message>
-        <source>More faults</source>
-        <translation>更多故障</translation>
-    </message>
-    <message>
-        <source>Connect again</source>
-        <translation>重新连接</translation>
-    </message>
-    <message>
-        <source>Cut off</source>
-        <translation>切断</translation>
-    </message>
-    <message>
-        <source>Crash</source>
-        <translation>崩溃</translation>
-    </message>
-    <message>
-        <source>Slow down</source>
-        <translation>放慢</translation>
-    </message>
-    <message>
-        <source>Client %1</source>
-        <translation>客户端 %1</translation>
-    </message>
-    <message>
-        <source>Nodes and links. Left and Right choose a node, Up and Down one of its links.</source>
-        <translation>节点与链路。左右键选择节点，上下键选择其链路。</translation>
-    </message>
-    <message>
-        <source>Deliver it</source>
-        <translation>送达</translation>
-    </message>
-    <message>
-        <source>Lose it</source>
-        <translation>丢弃</translation>
-    </message>
-    <message>
-        <source>Let it come twice</source>
-        <translation>送达两次</translation>
     </message>
 </context>
 <context>
@@ -14656,6 +14565,55 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
 </context>
 <context>
+    <name>TraceZnodeSource</name>
+    <message>
+        <source>Znode</source>
+        <translation>znode</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>差异</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>数据</translation>
+    </message>
+    <message>
+        <source>%1  (protected)</source>
+        <translation>%1（受保护）</translation>
+    </message>
+    <message>
+        <source>+ only on %1</source>
+        <translation>+ 仅在 %1</translation>
+    </message>
+    <message>
+        <source>− only on %1</source>
+        <translation>− 仅在 %1</translation>
+    </message>
+    <message>
+        <source>≠ data</source>
+        <translation>≠ 数据</translation>
+    </message>
+    <message>
+        <source>≠ ACL</source>
+        <translation>≠ ACL</translation>
+    </message>
+    <message>
+        <source>≠ versions</source>
+        <translation>≠ 版本</translation>
+    </message>
+    <message numerus="yes">
+        <source>↓ %n below</source>
+        <translation>
+            <numerusform>↓ 以下 %n 处</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 | %2</source>
+        <translation>%1 | %2</translation>
+    </message>
+</context>
+<context>
     <name>Transport</name>
     <message>
         <source>calm pace</source>
@@ -14756,32 +14714,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>更快(&amp;A)</translation>
     </message>
     <message>
-        <source>&amp;Continue</source>
-        <translation>继续(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Pause</source>
-        <translation>暂停(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Continue</source>
-        <translation>继续</translation>
-    </message>
-    <message>
-        <source>Pause</source>
-        <translation>暂停</translation>
-    </message>
-    <message>
         <source>Server processes run in real time, which cannot stand still</source>
         <translation>服务器进程按真实时间运行，时间不能停住</translation>
-    </message>
-    <message>
-        <source>Lets virtual time run (Space)</source>
-        <translation>让虚拟时间前进（空格键）</translation>
-    </message>
-    <message>
-        <source>Stops virtual time (Space)</source>
-        <translation>停住虚拟时间（空格键）</translation>
     </message>
     <message>
         <source>Save &amp;recording...</source>
@@ -14814,10 +14748,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
 </context>
 <context>
     <name>TreePage</name>
-    <message>
-        <source>Znodes</source>
-        <translation>Znode</translation>
-    </message>
     <message numerus="yes">
         <source>%1 of %n child(ren)</source>
         <translation>
@@ -15031,6 +14961,260 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Drag it, or double click: all lanes of the timeline</source>
         <translation>拖动或双击：时间线的所有泳道</translation>
+    </message>
+</context>
+<context>
+    <name>WindowMenus</name>
+    <message>
+        <source>E&amp;nsemble</source>
+        <translation>集群(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Znode</source>
+        <translation>Znode(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>文件(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Start pa&amp;ge</source>
+        <translation>开始页(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Loo&amp;k into a running ZooKeeper...</source>
+        <translation>查看运行中的 ZooKeeper(&amp;K)...</translation>
+    </message>
+    <message>
+        <source>Works&amp;heet of this lesson...</source>
+        <translation>本课的练习纸(&amp;H)...</translation>
+    </message>
+    <message>
+        <source>&amp;Quit</source>
+        <translation>退出(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>Save worksheet</source>
+        <translation>保存练习纸</translation>
+    </message>
+    <message>
+        <source>PDF (*.pdf)</source>
+        <translation>PDF (*.pdf)</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>已保存：%1</translation>
+    </message>
+    <message>
+        <source>Could not save %1</source>
+        <translation>无法保存 %1</translation>
+    </message>
+    <message>
+        <source>&amp;Edit</source>
+        <translation>编辑(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Find</source>
+        <translation>查找(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Settings...</source>
+        <translation>设置(&amp;S)...</translation>
+    </message>
+    <message>
+        <source>&amp;View</source>
+        <translation>视图(&amp;V)</translation>
+    </message>
+    <message>
+        <source>P&amp;anels</source>
+        <translation>面板(&amp;A)</translation>
+    </message>
+    <message>
+        <source>All &amp;lanes of the timeline</source>
+        <translation>时间线的所有泳道(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Command line</source>
+        <translation>命令行(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Presenter mode</source>
+        <translation>演示模式(&amp;P)</translation>
+    </message>
+    <message>
+        <source>P&amp;icture</source>
+        <translation>画面(&amp;I)</translation>
+    </message>
+    <message>
+        <source>&amp;Larger</source>
+        <translation>放大(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Smaller</source>
+        <translation>缩小(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Reduced &amp;motion</source>
+        <translation>减少动效(&amp;M)</translation>
+    </message>
+    <message>
+        <source>C&amp;olours</source>
+        <translation>颜色(&amp;O)</translation>
+    </message>
+    <message>
+        <source>La&amp;nguage</source>
+        <translation>语言(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;%1  %2</source>
+        <translation>&amp;%1  %2</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>帮助(&amp;H)</translation>
+    </message>
+    <message>
+        <source>&amp;Guide</source>
+        <translation>用户指南(&amp;G)</translation>
+    </message>
+    <message>
+        <source>&amp;Keys</source>
+        <translation>按键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;About Quorumscope</source>
+        <translation>关于 Quorumscope(&amp;A)</translation>
+    </message>
+    <message>
+        <source>all lanes of the timeline, by time or by events</source>
+        <translation>时间线的所有泳道，按时间或按事件排列</translation>
+    </message>
+    <message>
+        <source>a spotlight on what is chosen, on and off</source>
+        <translation>用聚光灯照亮所选对象，打开或关闭</translation>
+    </message>
+    <message>
+        <source>these keys</source>
+        <translation>显示这些按键</translation>
+    </message>
+    <message>
+        <source>leave presenter mode</source>
+        <translation>退出演示模式</translation>
+    </message>
+    <message>
+        <source>Presenter mode: ? shows the keys, Esc leaves.</source>
+        <translation>演示模式：? 显示按键，Esc 退出。</translation>
+    </message>
+    <message>
+        <source>About Quorumscope</source>
+        <translation>关于 Quorumscope</translation>
+    </message>
+    <message>
+        <source>Quorumscope %1
+
+A desktop application for learning, visualizing and testing consensus.
+
+The source code is licensed under the Apache License 2.0. This program links Qt Charts, so the program as a whole is licensed under the GNU General Public License 3.0.</source>
+        <translation>Quorumscope %1
+
+用于学习、可视化和测试共识协议的桌面应用程序。
+
+源代码采用 Apache License 2.0 许可。本程序链接了 Qt Charts，因此整体采用 GNU General Public License 3.0 许可。</translation>
+    </message>
+</context>
+<context>
+    <name>WindowPanels</name>
+    <message>
+        <source>Znodes</source>
+        <translation>Znode</translation>
+    </message>
+    <message>
+        <source>Which data does the ensemble hold?</source>
+        <translation>集群里有哪些数据？</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Who is connected, and how do I connect?</source>
+        <translation>谁已连接，我如何连接？</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>What can I break, and what is broken now?</source>
+        <translation>我能破坏什么，现在坏了什么？</translation>
+    </message>
+    <message>
+        <source>Inbox</source>
+        <translation>收件箱</translation>
+    </message>
+    <message>
+        <source>Which messages and timers wait?</source>
+        <translation>哪些消息和定时器在等待？</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Which node has which write?</source>
+        <translation>哪个节点有哪次写入？</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>What happened, line by line? With the command line</source>
+        <translation>逐行看发生了什么？含命令行</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>图表</translation>
+    </message>
+    <message>
+        <source>How fast, how often, how long?</source>
+        <translation>多快、多频繁、多久？</translation>
+    </message>
+    <message>
+        <source>Promises</source>
+        <translation>保证</translation>
+    </message>
+    <message>
+        <source>Does the ensemble keep what it promises?</source>
+        <translation>集群是否守住它的保证？</translation>
+    </message>
+    <message>
+        <source>Paxos chooses one value. It keeps no znodes.</source>
+        <translation>Paxos 只选定一个值，不保存 znode。</translation>
+    </message>
+    <message>
+        <source>No client connects here: Propose hands a value to a proposer.</source>
+        <translation>这里没有客户端连接：“提议”把值交给提议者。</translation>
+    </message>
+    <message>
+        <source>Which acceptor has promised and accepted what?</source>
+        <translation>哪个接收者承诺和接受了什么？</translation>
+    </message>
+    <message>
+        <source>Checks</source>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>Each node of an AP store has data of its own. A client can read them.</source>
+        <translation>AP 存储的每个节点各有自己的数据。客户端可以读取。</translation>
+    </message>
+    <message>
+        <source>Server logs</source>
+        <translation>服务器日志</translation>
+    </message>
+    <message>
+        <source>What did a server write into its log?</source>
+        <translation>服务器在日志里写了什么？</translation>
     </message>
 </context>
 <context>
@@ -15464,26 +15648,25 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
 </context>
 <context>
+    <name>ZnodeBrowser</name>
+    <message>
+        <source>Znodes</source>
+        <translation>Znode</translation>
+    </message>
+    <message>
+        <source>Znodes that were found</source>
+        <translation>找到的 znode</translation>
+    </message>
+    <message>
+        <source>Enter starts it. The server is asked for each znode.</source>
+        <translation>按 Enter 开始。每个 znode 都要询问服务器。</translation>
+    </message>
+</context>
+<context>
     <name>ZnodeEditor</name>
     <message>
         <source>Save</source>
         <translation>保存</translation>
-    </message>
-    <message>
-        <source>Data of the znode</source>
-        <translation>znode 的数据</translation>
-    </message>
-    <message>
-        <source>Show the data as</source>
-        <translation>数据显示为</translation>
-    </message>
-    <message>
-        <source>Text</source>
-        <translation>文本</translation>
-    </message>
-    <message>
-        <source>Hex</source>
-        <translation>十六进制</translation>
     </message>
     <message>
         <source>This znode is gone on the chosen node.</source>
@@ -15502,56 +15685,16 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>未保存：%1</translation>
     </message>
     <message>
-        <source>Sent to the ensemble; saved once a quorum has it.</source>
-        <translation>已发给集群；法定人数写入后即保存。</translation>
-    </message>
-    <message>
-        <source>Not hex yet: pairs of the digits 0-9 and a-f are needed.</source>
-        <translation>还不是十六进制：需要成对的 0-9 和 a-f。</translation>
-    </message>
-    <message>
-        <source>These bytes are not text; shown as text, saving would change them.</source>
-        <translation>这些字节不是文本；按文本显示，保存会改变它们。</translation>
-    </message>
-    <message>
         <source>Save (Ctrl+S)</source>
         <translation>保存（Ctrl+S）</translation>
-    </message>
-    <message>
-        <source>Merge…</source>
-        <translation>合并…</translation>
-    </message>
-    <message>
-        <source>JSON</source>
-        <translation>JSON</translation>
-    </message>
-    <message>
-        <source>XML</source>
-        <translation>XML</translation>
-    </message>
-    <message>
-        <source>Pretty</source>
-        <translation>美化</translation>
-    </message>
-    <message>
-        <source>Mine, theirs and what both began from, side by side</source>
-        <translation>我的、对方的和共同起点，并排显示</translation>
     </message>
     <message>
         <source>Choose a znode to see its data.</source>
         <translation>选择一个 znode 查看其数据。</translation>
     </message>
     <message>
-        <source>⚠ &lt;a href=&quot;problem&quot;&gt;Line %1, column %2&lt;/a&gt;: %3</source>
-        <translation>⚠ &lt;a href=&quot;problem&quot;&gt;第 %1 行第 %2 列&lt;/a&gt;：%3</translation>
-    </message>
-    <message>
         <source>Save (Ctrl+S): %1</source>
         <translation>保存（Ctrl+S）：%1</translation>
-    </message>
-    <message>
-        <source>One value or element a line; what you do not touch is saved as it was</source>
-        <translation>每行一个值或元素；未改动的部分按原样保存</translation>
     </message>
     <message>
         <source>Saved as version %1.</source>
@@ -15562,48 +15705,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>你最后的修改随后保存。</translation>
     </message>
     <message>
-        <source>⚠ %1 bytes: this znode can hold %2, so the text cannot be saved.</source>
-        <translation>⚠ %1 字节：此 znode 最多容纳 %2 字节，因此无法保存。</translation>
-    </message>
-    <message>
-        <source>Show the data in this form; remembered for this znode</source>
-        <translation>以这种形式显示数据；会为该 znode 记住</translation>
-    </message>
-    <message>
-        <source>Single bytes</source>
-        <translation>逐字节</translation>
-    </message>
-    <message>
-        <source>Unpacked (gzip)</source>
-        <translation>解压后 (gzip)</translation>
-    </message>
-    <message>
-        <source>Decoded (base64)</source>
-        <translation>解码后 (base64)</translation>
-    </message>
-    <message>
-        <source>Numbers</source>
-        <translation>数字</translation>
-    </message>
-    <message>
-        <source>Data of the znode, read-only</source>
-        <translation>znode 的数据，只读</translation>
-    </message>
-    <message>
         <source>Your unsaved text waits in the present.</source>
         <translation>你未保存的文本在当前时刻等着你。</translation>
-    </message>
-    <message>
-        <source>These data cannot be read in this form.</source>
-        <translation>这些数据不能以这种形式阅读。</translation>
-    </message>
-    <message>
-        <source>Not UTF-8, or with line ends or spaces that would not survive here: choose Hex to change it.</source>
-        <translation>不是 UTF-8，或含有在此编辑会丢失的换行符或空格：要修改请选择“十六进制”。</translation>
-    </message>
-    <message>
-        <source>For reading only: choose Text or Hex to change the data.</source>
-        <translation>仅供阅读：要修改数据请选择“文本”或“十六进制”。</translation>
     </message>
     <message>
         <source>This znode was deleted and created again meanwhile, with other data. Your text is kept.</source>
@@ -15612,18 +15715,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Perhaps not saved: %1</source>
         <translation>可能未保存：%1</translation>
-    </message>
-    <message>
-        <source>Create it again</source>
-        <translation>重新创建</translation>
-    </message>
-    <message>
-        <source>Discard…</source>
-        <translation>放弃…</translation>
-    </message>
-    <message>
-        <source>The znode stays as it is.</source>
-        <translation>znode 保持不变。</translation>
     </message>
     <message>
         <source>Not saved yet. Ctrl+Z takes this back while you stay at this znode.</source>
@@ -15642,40 +15733,12 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>你为 %1 输入的文本尚未保存。%2</translation>
     </message>
     <message>
-        <source>Start of %1 bytes: click for all.</source>
-        <translation>这是 %1 字节的开头。单击即显示全部。</translation>
-    </message>
-    <message>
-        <source>For reading only: this editor does not pack. Hex changes the packed bytes.</source>
-        <translation>仅供阅读：此编辑器不做压缩。用十六进制可修改压缩后的字节。</translation>
-    </message>
-    <message>
-        <source>For reading only: choose Hex to change the data.</source>
-        <translation>仅供阅读：要修改数据，请选择十六进制。</translation>
-    </message>
-    <message>
-        <source>Not in this value.</source>
-        <translation>此值中没有。</translation>
-    </message>
-    <message>
-        <source>The text has a syntax error, see below. Save again to save it all the same.</source>
-        <translation>文本有语法错误，见下方。再次保存则仍按原样保存。</translation>
-    </message>
-    <message>
         <source>the text has a syntax error</source>
         <translation>文本有语法错误</translation>
     </message>
     <message>
         <source>%1 is not saved: its text has a syntax error.</source>
         <translation>%1 未保存：文本有语法错误。</translation>
-    </message>
-    <message>
-        <source>Discard mine…</source>
-        <translation>放弃我的…</translation>
-    </message>
-    <message>
-        <source>Their version takes its place.</source>
-        <translation>将改用对方的版本。</translation>
     </message>
     <message>
         <source>The znode has been deleted since.</source>
@@ -15688,10 +15751,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Somebody has saved version %1 since.</source>
         <translation>此后又有人保存了版本 %1。</translation>
-    </message>
-    <message>
-        <source>Create it again with this text and the ACL that it had</source>
-        <translation>用此文本和它原有的 ACL 重新创建</translation>
     </message>
     <message>
         <source>Version %1 has the text that you had sent, without your later changes.</source>
@@ -15848,8 +15907,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>数据</translation>
     </message>
     <message>
-        <source>Znodes that were found</source>
-        <translation>找到的 znode</translation>
+        <source>Protected, and not looked into: %1.</source>
+        <translation>受保护而未能查看：%1 个。</translation>
     </message>
 </context>
 <context>
@@ -16029,55 +16088,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <source>unknown</source>
         <comment>an ACL</comment>
         <translation>未知</translation>
-    </message>
-</context>
-<context>
-    <name>ZnodeTreeModel</name>
-    <message>
-        <source>Znode</source>
-        <translation>Znode</translation>
-    </message>
-    <message>
-        <source>Data</source>
-        <translation>数据</translation>
-    </message>
-    <message>
-        <source>+ only on %1</source>
-        <translation>+ 仅在 %1</translation>
-    </message>
-    <message>
-        <source>− only on %1</source>
-        <translation>− 仅在 %1</translation>
-    </message>
-    <message>
-        <source>≠ data</source>
-        <translation>≠ 数据</translation>
-    </message>
-    <message>
-        <source>≠ ACL</source>
-        <translation>≠ ACL</translation>
-    </message>
-    <message>
-        <source>≠ versions</source>
-        <translation>≠ 版本</translation>
-    </message>
-    <message numerus="yes">
-        <source>↓ %n below</source>
-        <translation>
-            <numerusform>↓ 以下 %n 处</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 | %2</source>
-        <translation>%1 | %2</translation>
-    </message>
-    <message>
-        <source>Difference</source>
-        <translation>差异</translation>
-    </message>
-    <message>
-        <source>%1  (protected)</source>
-        <translation>%1（受保护）</translation>
     </message>
 </context>
 </TS>
