@@ -125,8 +125,8 @@ Result<ServerLine> parseServerLine(NodeId id, std::string_view value) {
     const auto halves = split(value, ';');
     const auto parts = split(halves.front(), ':');
     if (halves.size() > 2 || parts.size() < 3 || parts.size() > 4) {
-        return Error{{},
-                     "expected server.N=HOST:PORT:PORT[:participant|:observer][;[HOST:]PORT], found " + inQuotes(value)};
+        return Error{
+            {}, "expected server.N=HOST:PORT:PORT[:participant|:observer][;[HOST:]PORT], found " + inQuotes(value)};
     }
     if (value.find('|') != std::string_view::npos)
         return Error{{}, "several addresses of one server are not served here"};
