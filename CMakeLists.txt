@@ -58,7 +58,7 @@ function(qs_precompile name)
     file(CONFIGURE OUTPUT empty.cpp CONTENT "")
     add_library(precompiled_${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/empty.cpp)
     set_target_properties(precompiled_${name} PROPERTIES AUTOMOC OFF UNITY_BUILD OFF)
-    target_link_libraries(precompiled_${name} PRIVATE qs_options ${arg_LINKS})
+    target_link_libraries(precompiled_${name} PRIVATE qs_options fmt::fmt ${arg_LINKS})
     target_precompile_headers(precompiled_${name} PRIVATE <algorithm> <array> <chrono> <deque> <filesystem> <functional>
                               <map> <memory> <optional> <ranges> <set> <span> <string> <variant> <vector> ${arg_HEADERS})
   endif()
@@ -108,6 +108,8 @@ function(qs_module directory)
     target_link_libraries(${target} INTERFACE ${libraries})
   endif()
 endfunction()
+
+find_package(fmt REQUIRED)
 
 enable_testing()
 add_subdirectory(engine)

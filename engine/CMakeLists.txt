@@ -26,11 +26,11 @@ if(NOT QS_SANITIZE)
   target_compile_definitions(qs_allocator INTERFACE QS_MIMALLOC=1)
 endif()
 
-qs_precompile(std)
-qs_precompile(trace HEADERS "\"engine/trace/record/record.h\"")
+qs_precompile(std HEADERS <fmt/format.h>)
+qs_precompile(trace HEADERS <fmt/format.h> "\"engine/trace/record/record.h\"")
 
 set(precompiled std)
-qs_module(base)
+qs_module(base LINKS fmt::fmt)
 qs_module(base/io USES base)
 
 qs_module(zookeeper/tree USES base LINKS PkgConfig::libdeflate PkgConfig::nettle)
@@ -89,7 +89,3 @@ endif()
 
 add_executable(quorumscope-replica server/process/main.cpp)
 target_link_libraries(quorumscope-replica PRIVATE engine_server_process CLI11::CLI11)
-if(NOT QS_SANITIZE)
-  # The server uses only a small part of the C++ library, so it links that part statically.
-  target_link_options(quorumscope-replica PRIVATE -static-libstdc++ -static-libgcc)
-endif()
