@@ -87,6 +87,13 @@ trace::GivenUp outcomeOf(const NamedAnswer& answer, const Membership& membership
     return membership.isQuorum(reached) ? trace::GivenUp::NoLeader : trace::GivenUp::NoQuorum;
 }
 
+std::size_t payloadBytes(const NamedAnswer& answer) {
+    std::size_t bytes = answer.data.size();
+    for (const std::string& child : answer.children)
+        bytes += sizeof child + child.size();
+    return bytes;
+}
+
 Text line(const NamedAnswer& answer) {
     const Text result = answer.withdrawn        ? say<Phrase::NeverSent>()
                         : answer.connectionLoss ? say<Phrase::OutcomeUnknown>()

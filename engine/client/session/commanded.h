@@ -39,6 +39,8 @@ struct NamedAnswer {
     bool withdrawn = false;    ///< the request was never sent, and never will be
     NodeId server = {};        ///< server in use, being dialled or next in turn when the request ended
 };
+/// Returns the memory that the data and the child names of `answer` occupy, in bytes.
+std::size_t payloadBytes(const NamedAnswer& answer);
 NamedAnswer named(const std::string& client, const Answer& answer);
 /// Outcome of a request that ended without a reply. `running`: nodes whose processes run and are not frozen; `cuts`:
 /// links that are cut, by direction. Requires: the answer is a withdrawal or a loss of the connection.

@@ -49,11 +49,7 @@ void Observed::take(const std::vector<trace::Record>& records, const trace::Tabl
 
 void Observed::take(std::vector<client::NamedAnswer> answers) {
     if (answers.empty()) return;
-    const auto count = [this](const client::NamedAnswer& answer) {
-        m_responseBytes += answer.data.size();
-        for (const std::string& child : answer.children)
-            m_responseBytes += sizeof child + child.size();
-    };
+    const auto count = [this](const client::NamedAnswer& answer) { m_responseBytes += client::payloadBytes(answer); };
     for (client::NamedAnswer& a : answers) {
         auto& of = m_answers[a.client];
         --m_pending[a.client];

@@ -36,7 +36,8 @@ void Runner::collect() {
     m_suite.observe(batch, m_lab.tables());
     m_judge.take(batch.records, m_lab.tables());
     auto answers = m_lab.takeClientAnswers();
-    m_answers.insert(m_answers.end(), answers.begin(), answers.end());
+    for (const client::NamedAnswer& answer : answers)
+        keepAnswer(answer);
     m_judge.take(std::move(answers));
     if (m_keeps == Keeps::Transcript) m_transcript.add(batch, m_lab.tables());
     if (!batch.records.empty()) m_lastSeq = batch.records.back().seq;
@@ -53,6 +54,22 @@ void Runner::collect() {
     } else if (auto exceeded = exceededLimit()) {
         fail(std::move(*exceeded));
     }
+}
+
+void Runner::keepAnswer(client::NamedAnswer answer) {
+    constexpr std::size_t MaxBytes = std::size_t{16} << 20U;
+    m_answerBytes += client::payloadBytes(answer);
+    if (m_answerBytes > MaxBytes) {
+        // Assigning to the members would keep their buffers allocated.
+        if (!answer.data.empty()) std::string("...").swap(answer.data);
+        if (!answer.children.empty()) std::vector<std::string>{"..."}.swap(answer.children);
+    }
+    m_answers.push_back(std::move(answer));
+}
+
+std::vector<client::NamedAnswer> Runner::takeAnswers() {
+    m_answerBytes = 0;
+    return std::exchange(m_answers, {});
 }
 
 void Runner::limitTrace(std::uint64_t records, std::string purpose) {

@@ -93,8 +93,9 @@ public:
     const Scenario& scenario() const { return m_scenario; }
     /// Commands that the scenario has executed since the last call, and its texts, with the reason of a failure.
     std::vector<ExecutedCommand> takeCommands() { return std::exchange(m_commands, {}); }
-    /// Answers to simulated clients since the last call.
-    std::vector<client::NamedAnswer> takeAnswers() { return std::exchange(m_answers, {}); }
+    /// Returns the responses to simulated clients since the last call, for display. After the first 16 MiB, an ellipsis
+    /// replaces the data and the child names, so memory stays bounded when the caller cannot take them in between.
+    std::vector<client::NamedAnswer> takeAnswers();
     /// Processes the trace records of commands that were executed on lab() directly.
     void collect();
     /// Trace records, findings, sayings and the state of all checks since the last call.
@@ -115,6 +116,7 @@ private:
     LessonProgress::Remaining remaining() const {
         return {m_scenario.steps.begin() + static_cast<std::ptrdiff_t>(m_next), m_scenario.steps.end()};
     }
+    void keepAnswer(client::NamedAnswer answer);
     void skipToQuestion();
     bool waitForEvent(VirtualTime deadline, VirtualTime until);
     void takeSteps();
@@ -155,6 +157,7 @@ private:
     trace::CommandSource m_source = trace::CommandSource::Scenario;
     std::vector<ExecutedCommand> m_commands;
     std::vector<client::NamedAnswer> m_answers;
+    std::size_t m_answerBytes = 0;  ///< The payload of all responses since the last takeAnswers().
     std::uint64_t m_lastSeq = 0;
     TraceLimit m_traceLimit;
     std::function<bool()> m_isCanceled;
