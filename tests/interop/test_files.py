@@ -106,14 +106,20 @@ class Files(unittest.TestCase):
         config.write_text("dataDir=%s\nclientPort=%s\n" % (self.home, self.port))
         self.assertIn("would overwrite", self.run_program([REPLICA, config, "--inputs", self.home / "myid"]).stderr)
         self.assertEqual((self.home / "myid").read_text(), "1\n")
+        snapshot = self.home / "version-2" / "snapshot.0"
+        snapshot.parent.mkdir(mode=0o700)
+        self.assertIn("among the server's", self.run_program([REPLICA, config, "--inputs", snapshot]).stderr)
 
     def test_window_keeps_no_copy_of_each_large_read(self):
         scenario = self.home / "reads.scenario"
-        scenario.write_text("expect leader\nclient a at 1\nclient a: create /x %s\nwait 1s\n"
-                            "repeat 2000 client a: get /x\nfreeze client a\nwait 20s\n" % ("x" * 1_000_000))
-        result = self.run_program([PROGRAM, "--scenario", scenario, "--at", "20s", "--screenshot", self.home / "x.png"])
-        self.assertEqual(result.returncode, 0, result.stderr)
-        self.assertLess(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss, 1500 << 10)  # in KiB
+        for reads in "repeat 2000 client a: get /x\nfreeze client a\n", \
+                "repeat 50 client a: get /x\nexpect answers a ok\n" * 40:
+            scenario.write_text("expect leader\nclient a at 1\nclient a: create /x %s\nwait 1s\n%swait 20s\n"
+                                % ("x" * 1_000_000, reads))
+            result = self.run_program([PROGRAM, "--scenario", scenario, "--at", "20s", "--screenshot",
+                                       self.home / "x.png"])
+            self.assertEqual(result.returncode, 0, result.stderr)
+            self.assertLess(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss, 1500 << 10)  # in KiB
 
     def test_output_never_replaces_the_input(self):
         scenario = self.home / "short.scenario"

@@ -149,6 +149,17 @@ bool holdsOtherData(const std::string& path) {
     return count > 0 && !replay::isStartOfInputLog(start);
 }
 
+/// Returns true if `path` is in a directory that holds the server's snapshots or logs. Neither has to exist yet.
+bool isAmongDataFiles(const std::string& path, const config::ZooConfig& config) {
+    const auto resolved = [](const std::filesystem::path& each) {
+        std::error_code ignored;
+        return std::filesystem::weakly_canonical(std::filesystem::absolute(each, ignored), ignored);
+    };
+    const std::filesystem::path parent = resolved(path).parent_path();
+    return parent == resolved(host::versionDirectory(config.dataDir)) ||
+           parent == resolved(host::versionDirectory(config.dataLogDir));
+}
+
 /// Reads the configuration file and runs the server, again with another history if it asks for one. Returns its exit
 /// code.
 int serve(const std::string& file, const std::string& inputs) {
@@ -159,6 +170,8 @@ int serve(const std::string& file, const std::string& inputs) {
         if (!text) return refuse(text.error());
         const auto config = config::parseZooConfig(*text, file, readText);
         if (!config) return refuse(config.error());
+        if (!inputs.empty() && isAmongDataFiles(inputs, *config))
+            return refuse({inputs, "--inputs must not name a file among the server's snapshots and logs"});
         for (const config::Warning& warning : config->warnings)
             host::logLine(host::Level::Warn, warning.message());
         const auto self = idOf(*config);
