@@ -11,6 +11,7 @@
 #include <cerrno>
 #include <climits>
 #include <cstring>
+#include <deque>
 
 namespace qs::io {
 
@@ -45,20 +46,7 @@ bool isWritableByOthers(const fs::path& path, const struct stat& entry) {
 /// What a component of a path must satisfy. A symbolic link must always have a trusted owner.
 enum class Rule { Any, PrivateOrSticky, Private };
 
-std::optional<Error> checkComponents(const fs::path& path, Rule rule);
-
-std::optional<Error> checkLastComponent(const fs::path& path, Rule rule) {
-    struct stat entry {};
-    if (::lstat(path.c_str(), &entry) != 0) return std::nullopt;  // Whoever uses the path reports this error.
-    if (S_ISLNK(entry.st_mode)) {
-        if (!isTrustedOwner(entry.st_uid))
-            return Error{path.string(), "refusing to follow a symbolic link that another user owns"};
-        if (::stat(path.c_str(), &entry) != 0 && errno == ELOOP) return Error{path.string(), std::strerror(ELOOP)};
-        std::error_code error;
-        const fs::path target = fs::read_symlink(path, error);
-        if (error) return Error{path.string(), error.message()};
-        return checkComponents(path.parent_path() / target, rule);
-    }
+std::optional<Error> checkComponent(const fs::path& path, const struct stat& entry, Rule rule) {
     if (rule == Rule::Any) return std::nullopt;
     if (!isTrustedOwner(entry.st_uid)) return Error{path.string(), OwnedByAnotherUser};
     const bool isProtected = rule == Rule::PrivateOrSticky && (entry.st_mode & S_ISVTX) != 0;
@@ -66,14 +54,34 @@ std::optional<Error> checkLastComponent(const fs::path& path, Rule rule) {
     return Error{path.string(), "other users can write to this path; choose a private directory, or run chmod go-w"};
 }
 
+/// Walks `path` as the kernel does. `rule` applies to the last component.
 std::optional<Error> checkComponents(const fs::path& path, Rule rule) {
     if (path.native().size() >= PATH_MAX) return Error{path.string(), std::strerror(ENAMETOOLONG)};
-    fs::path prefix;
-    for (const fs::path& component : path.parent_path()) {
-        prefix /= component;
-        if (auto error = checkLastComponent(prefix, std::min(rule, Rule::PrivateOrSticky))) return error;
+    std::deque<fs::path> remaining(path.begin(), path.end());
+    fs::path directory;  // Contains no symbolic link.
+    for (int links = 0; !remaining.empty();) {
+        const fs::path next = directory / remaining.front();
+        remaining.pop_front();
+        struct stat entry {};
+        if (::lstat(next.c_str(), &entry) != 0) {
+            if (errno == ENAMETOOLONG) return Error{path.string(), std::strerror(ENAMETOOLONG)};
+            return std::nullopt;  // Whoever uses the path reports this error.
+        }
+        if (!S_ISLNK(entry.st_mode)) {
+            const Rule applicable = remaining.empty() ? rule : std::min(rule, Rule::PrivateOrSticky);
+            if (auto error = checkComponent(next, entry, applicable)) return error;
+            directory = next;
+            continue;
+        }
+        if (!isTrustedOwner(entry.st_uid))
+            return Error{next.string(), "refusing to follow a symbolic link that another user owns"};
+        if (++links > MaxSymbolicLinks) return Error{path.string(), std::strerror(ELOOP)};
+        std::error_code error;
+        const fs::path target = fs::read_symlink(next, error);
+        if (error) return Error{next.string(), error.message()};
+        remaining.insert(remaining.begin(), target.begin(), target.end());
     }
-    return checkLastComponent(path, rule);
+    return std::nullopt;
 }
 
 }  // namespace

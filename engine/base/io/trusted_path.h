@@ -10,6 +10,9 @@
 
 namespace qs::io {
 
+/// The number of symbolic links that Linux follows in one path.
+constexpr int MaxSymbolicLinks = 40;
+
 /// Returns true if `uid` is this user or root.
 bool isTrustedOwner(uid_t uid);
 

@@ -63,6 +63,15 @@ private slots:
         QVERIFY(checkTrustedPath(m_parent / "loop"));
     }
 
+    /// Checking the whole prefix again at each link would take 2^39 steps.
+    void checksEachLinkOnce() {
+        fs::create_symlink(".", m_path / "link");
+        fs::path path = m_path;
+        for (int i = 0; i < 39; ++i)
+            path /= "link";
+        QCOMPARE(placeOf(checkTrustedPath(path)), "");
+    }
+
     void survivesVeryDeepPaths() {
         fs::path deep = m_path;
         for (int i = 0; i < 1500; ++i)
