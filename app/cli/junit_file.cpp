@@ -29,11 +29,10 @@ bool renameBeside(const io::DirectoryEntry& entry, const std::string& from, cons
 }  // namespace
 
 QString JunitFile::renameEarlierReport() {
-    // A path below /dev/fd or /dev/std names a descriptor, which the caller may have opened for appending.
-    const bool isDescriptor = m_path.startsWith(u"/dev/fd/") || m_path.startsWith(u"/dev/std");
-    if (isDescriptor || !isJunitReport(m_path)) return {};
+    if (!isJunitReport(m_path)) return {};
     Result<io::DirectoryEntry> file = io::DirectoryEntry::resolve(nativePath(m_path));
     if (!file) return QString::fromStdString(file.error().message());
+    if (file->isDescriptor()) return {};  // The caller may have opened it for appending.
     if (!renameBeside(*file, file->name(), file->name() + EarlierReportSuffix))
         return m_path + QStringLiteral(": cannot replace the earlier report: ") +
                QString::fromLocal8Bit(std::strerror(errno));

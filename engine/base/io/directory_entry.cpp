@@ -23,15 +23,13 @@ namespace {
 
 bool isDescriptorLink(int directory, const std::string& name) {
     struct statfs system {};
-    struct stat target {};
     return ::fstatfs(directory, &system) == 0 && system.f_type == PROC_SUPER_MAGIC &&
-           ::fstatat(directory, name.c_str(), &target, 0) == 0 && !S_ISREG(target.st_mode);
+           name.find_first_not_of("0123456789") == std::string::npos;
 }
 
 }  // namespace
 
 Result<DirectoryEntry> DirectoryEntry::resolve(const fs::path& path) {
-    constexpr int MaxLinks = 40;
     const auto failure = [&](int code) { return Error{path.string(), std::strerror(code)}; };
     std::deque<fs::path> remaining(path.begin(), path.end());
     DirectoryEntry at(AT_FDCWD);
@@ -53,7 +51,7 @@ Result<DirectoryEntry> DirectoryEntry::resolve(const fs::path& path) {
                          "refusing to follow the symbolic link " + at.m_name + ", which another user owns"};
         at.m_isDescriptor = remaining.empty() && isDescriptorLink(at.m_directory, at.m_name);
         if (at.m_isDescriptor) return at;
-        if (++links > MaxLinks) return failure(ELOOP);
+        if (++links > MaxSymbolicLinks) return failure(ELOOP);
         std::array<char, PATH_MAX> text{};
         if (::readlinkat(next.m_directory, "", text.data(), text.size() - 1) < 0) return failure(errno);
         const fs::path target(text.data());

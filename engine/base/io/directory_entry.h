@@ -24,8 +24,8 @@ public:
     /// The directory, for openat() and related calls. It is opened with O_PATH.
     int directory() const { return m_directory; }
     const std::string& name() const { return m_name; }
-    /// True if the name is the kernel's link to an open pipe or terminal, as in /dev/fd/3. Only the kernel can follow
-    /// such a link. Callers must not follow any other entry.
+    /// True if the name is the kernel's link to an open file, as in /dev/fd/3. Only the kernel can follow such a link.
+    /// Callers must not follow any other entry.
     bool isDescriptor() const { return m_isDescriptor; }
 
 private:

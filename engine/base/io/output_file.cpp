@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 #include <random>
 #include <utility>
@@ -22,13 +23,24 @@ Error systemError(const fs::path& path) {
     return {path.string(), std::strerror(code)};
 }
 
+bool refersTo(int fd, const struct stat& file) {
+    struct stat opened {};
+    return ::fstat(fd, &opened) == 0 && opened.st_dev == file.st_dev && opened.st_ino == file.st_ino;
+}
+
 /// Returns the descriptor of the standard stream that writes to `file`, or nullopt if neither does.
 std::optional<int> standardStreamOf(const struct stat& file) {
     for (const int fd : {STDOUT_FILENO, STDERR_FILENO}) {
-        struct stat stream {};
-        if (::fstat(fd, &stream) == 0 && stream.st_dev == file.st_dev && stream.st_ino == file.st_ino) return fd;
+        if (refersTo(fd, file)) return fd;
     }
     return std::nullopt;
+}
+
+/// Returns the descriptor that `link` names if this process inherited it for writing to `file`, or nullopt otherwise.
+std::optional<int> inheritedDescriptor(const DirectoryEntry& link, const struct stat& file) {
+    const int fd = std::atoi(link.name().c_str());
+    const bool isInherited = refersTo(fd, file) && (::fcntl(fd, F_GETFD) & FD_CLOEXEC) == 0;
+    return isInherited && (::fcntl(fd, F_GETFL) & O_ACCMODE) != O_RDONLY ? std::optional(fd) : std::nullopt;
 }
 
 /// Returns true if another user could have created `file` in advance, in a shared directory.
@@ -54,12 +66,14 @@ void copyAccess(int fd, const struct stat& old) {
 }  // namespace
 
 Result<OutputFile> OutputFile::create(const fs::path& path, Access access) {
-    struct stat old {};
-    if (const std::optional<int> stream = ::stat(path.c_str(), &old) == 0 ? standardStreamOf(old) : std::nullopt) {
-        const int fd = ::fcntl(*stream, F_DUPFD_CLOEXEC, 0);
+    const auto duplicate = [&](int original) -> Result<OutputFile> {
+        const int fd = ::fcntl(original, F_DUPFD_CLOEXEC, 0);
         if (fd < 0) return systemError(path);
         return OutputFile(fd, path);
-    }
+    };
+    struct stat old {};
+    if (const std::optional<int> stream = ::stat(path.c_str(), &old) == 0 ? standardStreamOf(old) : std::nullopt)
+        return duplicate(*stream);
     Result<DirectoryEntry> resolved = DirectoryEntry::resolve(path);
     if (!resolved) return resolved.error();
     DirectoryEntry target = std::move(resolved).value();
@@ -74,10 +88,12 @@ Result<OutputFile> OutputFile::create(const fs::path& path, Access access) {
         const int fd = ::openat(target.directory(), name, O_WRONLY | O_CLOEXEC | (follow ? 0 : O_NOFOLLOW));
         if (fd < 0) return systemError(path);
         OutputFile direct(fd, path);
-        struct stat opened {};
-        if (::fstat(fd, &opened) != 0 || opened.st_dev != old.st_dev || opened.st_ino != old.st_ino)
-            return Error{path.string(), "the file was replaced while it was being opened"};
+        if (!refersTo(fd, old)) return Error{path.string(), "the file was replaced while it was being opened"};
         return direct;
+    }
+    if (follow) {
+        if (const std::optional<int> fd = inheritedDescriptor(target, old)) return duplicate(*fd);
+        return Error{path.string(), "this descriptor was not passed to the program for writing"};
     }
     if (exists && ::faccessat(target.directory(), name, W_OK, 0) != 0) return systemError(path);
     std::random_device random;

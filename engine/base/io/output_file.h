@@ -26,8 +26,8 @@ enum class Access {
 class OutputFile {
 public:
     /// Starts writing a file that the user named. Fails if the file is read-only, if another user owns a symbolic link
-    /// in the path, or if another user created the file in a shared directory. Devices, pipes and the process's
-    /// standard output are written directly.
+    /// in the path, or if another user created the file in a shared directory. Devices, pipes, the process's
+    /// standard output and inherited descriptors such as /dev/fd/3 are written directly.
     static Result<OutputFile> create(const std::filesystem::path& path, Access access = Access::Default);
     /// Starts replacing `path` by way of the file `temporary`, a new file in the same directory. Never follows a
     /// symbolic link. If `mode` is nullopt, the file gets the permissions that the umask allows.

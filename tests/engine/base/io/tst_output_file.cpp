@@ -120,6 +120,21 @@ private slots:
         QVERIFY(fs::is_fifo(pipe));
     }
 
+    void writesToAnInheritedDescriptorWithoutReplacingItsFile() {
+        const fs::path log = m_directory / "log";
+        QVERIFY(!saveFile(log, "old"));
+        const auto saveThrough = [&](int flags) {
+            const int fd = ::open(log.c_str(), flags);
+            const bool saved = !saveFile("/dev/fd/" + std::to_string(fd), " new");
+            ::close(fd);
+            return saved;
+        };
+        QVERIFY(!saveThrough(O_RDONLY));
+        QVERIFY(!saveThrough(O_WRONLY | O_CLOEXEC));  // One of the program's own files.
+        QVERIFY(saveThrough(O_WRONLY | O_APPEND));
+        QCOMPARE(contentOf(log), "old new");
+    }
+
     void reportsUnwritableTargets() {
         fs::create_symlink("loop", m_directory / "loop");
         for (const fs::path& path : {m_directory, m_directory / "missing/file", m_directory / "loop"})
