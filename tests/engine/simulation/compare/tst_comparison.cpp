@@ -190,7 +190,6 @@ private slots:
         QCOMPARE(oldReadsIn({op(true, "1", 10), op(true, "2", 20), op(false, "1", 30)}).count, 1U);
     }
 
-    /// GRAMMAR.md describes this case.
     void overlappingQuorumsMissWritesUnderClockSkew() {
         const auto staleReads = [](const QString& skew) {
             const Comparison comparison =
@@ -199,6 +198,13 @@ private slots:
         };
         QCOMPARE(staleReads({}), 0U);
         QVERIFY(staleReads("skew 1 5s") > 0);
+
+        // The reference must name this exception where it explains overlapping quorums.
+        QFile grammar(QS_SOURCE_DIR "/resources/scenarios/GRAMMAR.md");
+        QVERIFY(grammar.open(QIODevice::ReadOnly));
+        const QStringList paragraphs = QString::fromUtf8(grammar.readAll()).split("\n\n").filter("`r` + `w`");
+        QVERIFY(!paragraphs.isEmpty());
+        QCOMPARE(paragraphs.filter("clock skew"), paragraphs);
     }
 
     void anObserverHasADistance() {
