@@ -33,6 +33,8 @@ target_compile_options(qs_options INTERFACE -Wall -Wextra -Wconversion -Wshadow 
                        -fstack-protector-strong
                        # GCC 12 sees uninitialised members behind every moved std::variant (GCC PR 105562).
                        $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+# GCC otherwise spends a tenth of its time collecting garbage. The unit is KiB.
+target_compile_options(qs_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
 target_include_directories(qs_options INTERFACE ${CMAKE_SOURCE_DIR})
 if(QS_SANITIZE)
   target_compile_options(qs_options INTERFACE -fsanitize=${QS_SANITIZE} -fno-sanitize-recover=all
@@ -67,11 +69,22 @@ endfunction()
 function(qs_use_precompiled target name)
   if(CMAKE_UNITY_BUILD)
     target_precompile_headers(${target} REUSE_FROM precompiled_${name})
+    # This generated file is empty, because the sources include the output of moc themselves.
+    set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp
+                                PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
   endif()
 endfunction()
 
-# qs_module(DIRECTORY [USES MODULE...] [LINKS LIBRARY...]) builds the sources in a directory of engine/ or app/ as a
-# static library. The target is named after the path: engine/protocols/zab becomes engine_protocols_zab.
+# Returns the library that contains a module. Each module of the engine is a library: engine/protocols/zab becomes
+# engine_protocols_zab. The application has one library per top-level directory: app/views/topology is in app_views.
+function(qs_library_of module result)
+  string(REGEX MATCH "^engine/.*|^app/[a-z]+" directory ${module})
+  string(REPLACE "/" "_" ${result} ${directory})
+  return(PROPAGATE ${result})
+endfunction()
+
+# qs_module(DIRECTORY [USES MODULE...] [LINKS LIBRARY...]) adds the sources in a directory of engine/ or app/ to their
+# static library.
 #
 # USES lists the modules whose headers the module may include, which tests/tidy/layers.py enforces. They must be
 # declared earlier, so there can be no cycle. "model/*" stands for all modules below model/. LINKS lists third-party
@@ -79,7 +92,7 @@ endfunction()
 function(qs_module directory)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "USES;LINKS")
   cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME side)
-  string(REPLACE "/" "_" target "${side}/${directory}")
+  qs_library_of(${side}/${directory} target)
   get_property(declared GLOBAL PROPERTY QS_MODULES)
   set(libraries qs_options ${arg_LINKS})
   foreach(used ${arg_USES})
@@ -92,21 +105,27 @@ function(qs_module directory)
     if(NOT matches)
       message(FATAL_ERROR "${side}/${directory} uses ${used}, which is not declared before it.")
     endif()
-    string(REPLACE "/" "_" matches "${matches}")
-    list(APPEND libraries ${matches})
+    foreach(match ${matches})
+      qs_library_of(${match} library)
+      list(APPEND libraries ${library})
+    endforeach()
   endforeach()
+  list(REMOVE_ITEM libraries ${target})
   set_property(GLOBAL APPEND PROPERTY QS_MODULES "${side}/${directory}")
 
+  if(NOT TARGET ${target})
+    add_library(${target} STATIC)
+    set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
+    qs_use_precompiled(${target} ${precompiled})
+  endif()
   file(GLOB sources CONFIGURE_DEPENDS ${directory}/*.cpp ${directory}/*.h)
   list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
-  if(sources MATCHES "\\.cpp")
-    add_library(${target} STATIC ${sources})
-    target_link_libraries(${target} PUBLIC ${libraries})
-    qs_use_precompiled(${target} ${precompiled})
-  else()
-    add_library(${target} INTERFACE)
-    target_link_libraries(${target} INTERFACE ${libraries})
-  endif()
+  target_sources(${target} PRIVATE ${sources})
+  target_link_libraries(${target} PUBLIC ${libraries})
+  # Every unit instantiates many of the same templates, so a unity build compiles a library's sibling modules together.
+  string(REGEX REPLACE "/[a-z_]+$" "" parent ${directory})
+  string(MAKE_C_IDENTIFIER ${parent} unit)
+  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${unit})
 endfunction()
 
 find_package(fmt REQUIRED)

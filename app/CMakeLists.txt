@@ -93,18 +93,18 @@ qs_use_precompiled(quorumscope qt_widgets)
 qt_add_resources(quorumscope resources PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
                  FILES ${CMAKE_SOURCE_DIR}/resources/quorumscope.svg)
 
-target_link_libraries(app_ui_style PRIVATE Qt6::Svg)
+target_link_libraries(app_ui PRIVATE Qt6::Svg)
 file(GLOB icons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/icons/*.svg)
-qt_add_resources(app_ui_style icons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${icons})
+qt_add_resources(app_ui icons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${icons})
 
 file(GLOB guide CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/guide/*/*.md)
 qt_add_resources(app_shell guide PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${guide})
 
 file(GLOB code CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/code/*)
-qt_add_resources(app_workspaces_recipes code PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${code})
+qt_add_resources(app_workspaces code PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${code})
 
 file(GLOB comparisons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/comparisons/*)
-qt_add_resources(app_workspaces_compare comparisons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${comparisons})
+qt_add_resources(app_workspaces comparisons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${comparisons})
 
 # Translations: tests/tidy/translations.py --update brings the .ts files up to date with the sources.
 file(GLOB translations CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/translations/*.ts)

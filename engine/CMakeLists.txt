@@ -89,3 +89,9 @@ endif()
 
 add_executable(quorumscope-replica server/process/main.cpp)
 target_link_libraries(quorumscope-replica PRIVATE engine_server_process CLI11::CLI11)
+
+# These targets mostly parse and format text, and are on no hot path. -O1 compiles much faster than -O2.
+foreach(target engine_zookeeper_config engine_trace_command engine_trace_text engine_server_replay
+               engine_simulation_scenario engine_simulation_cli quorumscope-sim quorumscope-replica)
+  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
+endforeach()

@@ -19,6 +19,12 @@ function(qs_test_program name)
   target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   target_compile_definitions(${name} PRIVATE QS_SOURCE_DIR="${CMAKE_SOURCE_DIR}" QS_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+  if(arg_LIBRARIES MATCHES "app_")
+    target_link_libraries(${name} PRIVATE Qt6::Widgets Qt6::Network)
+    qs_use_precompiled(${name} app_test)
+  else()
+    qs_use_precompiled(${name} engine_test)
+  endif()
 endfunction()
 
 # qs_add_test(NAME LABELS COMMAND... [ENVIRONMENT NAME=VALUE...]) adds a test. The label "full" or "slow" keeps the test
@@ -36,17 +42,19 @@ function(qs_add_test name labels)
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${seconds} ENVIRONMENT "${environment}")
 endfunction()
 
-# tests/MODULE/tst_*.cpp are the unit tests of MODULE. They are linked into one program, such as
-# test_engine_protocols_zab, whose first argument names the test file to run. Each file has its own namespace.
+# tests/MODULE/tst_*.cpp are the unit tests of MODULE. The tests below one top-level directory are linked into one
+# program, such as test_engine_protocols, whose first argument names the test file to run. Each file has its own
+# namespace.
 get_property(modules GLOBAL PROPERTY QS_MODULES)
-foreach(module ${modules})
-  file(GLOB sources CONFIGURE_DEPENDS ${module}/tst_*.cpp)
+list(TRANSFORM modules REPLACE "^([a-z]+/[a-z]+).*" "\\1" OUTPUT_VARIABLE directories)
+list(REMOVE_DUPLICATES directories)
+foreach(directory ${directories})
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${directory}/tst_*.cpp)
   if(NOT sources)
     continue()
   endif()
-  string(REPLACE "/" "_" library ${module})
-  string(REGEX MATCH "^[a-z]+" side ${module})
-  set(program test_${library})
+  string(REGEX MATCH "^[a-z]+" side ${directory})
+  string(REPLACE "/" "_" program test_${directory})
   set(declarations "")
   set(entries "")
   foreach(source ${sources})
@@ -56,34 +64,30 @@ foreach(module ${modules})
     qs_add_test(${name} ${side} ${program} ${name})
   endforeach()
   configure_file(main.cpp.in ${program}.cpp @ONLY)
-  qs_test_program(${program} ${sources} ${CMAKE_CURRENT_BINARY_DIR}/${program}.cpp LIBRARIES ${library})
+  set(libraries "")
+  foreach(module ${modules})
+    if(module MATCHES "^${directory}(/|$)")
+      qs_library_of(${module} library)
+      list(APPEND libraries ${library})
+    endif()
+  endforeach()
+  qs_test_program(${program} ${sources} ${CMAKE_CURRENT_BINARY_DIR}/${program}.cpp LIBRARIES ${libraries})
+  set_target_properties(${program} PROPERTIES UNITY_BUILD_BATCH_SIZE 16)
   list(APPEND ${side}_programs ${program})
-  qs_use_precompiled(${program} ${side}_test)
-  if(side STREQUAL "app")
-    target_link_libraries(${program} PRIVATE Qt6::Widgets Qt6::Network)
-  endif()
-  if(module MATCHES "^app/(model|views|workspaces)")  # these tests obtain their traces from the simulator
-    target_link_libraries(${program} PRIVATE app_model_run engine_simulation_scenario)
-  endif()
 endforeach()
 
-# Tests that span several modules.
-target_link_libraries(test_engine_protocols_zab PRIVATE engine_trace_text)
-target_link_libraries(test_engine_protocols_paxos PRIVATE engine_trace_text)
-target_link_libraries(test_engine_simulation_fuzz PRIVATE engine_simulation_cli)
-target_link_libraries(test_app_views_clients PRIVATE app_views_znodes_browser)
-target_link_libraries(test_app_views_faults PRIVATE app_backend_local)
-target_link_libraries(test_app_views_playback PRIVATE app_views_faults)
-target_link_libraries(test_app_workspaces_explore PRIVATE app_backend_simulator)
-target_link_libraries(test_app_workspaces_remote PRIVATE app_backend_simulator)
+# Tests that use other directories, mostly to obtain traces from the simulator.
+target_link_libraries(test_engine_protocols PRIVATE engine_trace_text)
+target_link_libraries(test_app_model PRIVATE engine_simulation_scenario)
+target_link_libraries(test_app_views PRIVATE app_backend)
 
 # Longer runs of randomized tests. MALLOC_PERTURB_ overwrites freed memory, so that a use after free fails reliably.
 set_property(TEST tst_random_events APPEND PROPERTY ENVIRONMENT MALLOC_PERTURB_=165 QS_UI_EVENTS=1500)
 qs_add_test(random_events_full "app;full" test_app_shell tst_random_events ENVIRONMENT MALLOC_PERTURB_=165)
 qs_add_test(random_events_long "app;slow" test_app_shell tst_random_events
             ENVIRONMENT MALLOC_PERTURB_=165 QS_UI_SEED=2 QS_UI_EVENTS=200000)
-qs_add_test(saved_runs_long "app;slow" test_app_backend_simulator tst_saved_runs ENVIRONMENT QS_RUNS=2000)
-qs_add_test(nothing_is_lost_long "app;slow" test_app_views_znodes_browser tst_nothing_is_lost
+qs_add_test(saved_runs_long "app;slow" test_app_backend tst_saved_runs ENVIRONMENT QS_RUNS=2000)
+qs_add_test(nothing_is_lost_long "app;slow" test_app_views tst_nothing_is_lost
             ENVIRONMENT QS_TEXT_SEED=100 QS_TEXT_SEEDS=100 QS_TEXT_STEPS=2000)
 
 # Builds what the tests with the label "app" need. The sanitizer stages of `installer/bootstrap test --full` use it.

@@ -2,12 +2,8 @@
 # servers are measured by hand on a quiet machine, with build/bench/bin/bench_engine and bench_servers from the preset
 # "bench".
 if(QS_BUILD_APP)
-  foreach(bench "canvas views_topology" "loggrid views_history_txn_log" "timeline views_history_timeline"
-                "znodes workspaces_remote" "window shell")
-    separate_arguments(bench)
-    list(GET bench 0 name)
-    list(GET bench 1 module)
-    qs_test_program(bench_${name} bench_${name}.cpp LIBRARIES app_${module} Qt6::Widgets)
+  foreach(name canvas loggrid timeline znodes window)
+    qs_test_program(bench_${name} bench_${name}.cpp LIBRARIES app_shell)
     qs_add_test(bench_${name} "bench;full" bench_${name})
   endforeach()
   qs_test_program(bench_lab bench_lab.cpp LIBRARIES engine_simulation_simulator)

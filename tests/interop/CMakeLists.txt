@@ -4,15 +4,16 @@
 # missing peer fails the test.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Charts)
 add_executable(lock_words lock_words.cpp)
-target_link_libraries(lock_words PRIVATE app_model_recipes app_model_run)
+target_link_libraries(lock_words PRIVATE app_model)
 set_target_properties(lock_words PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 add_executable(look_into look_into.cpp)
-target_link_libraries(look_into PRIVATE app_workspaces_remote)
+target_link_libraries(look_into PRIVATE app_workspaces)
 set_target_properties(look_into PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES app_workspaces_remote Qt6::Widgets Qt6::Charts)
+qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES app_workspaces Qt6::Charts)
 # This window lies beside quorumscope-replica, where it looks for its servers.
 add_executable(press_in_debug press_in_debug.cpp)
-target_link_libraries(press_in_debug PRIVATE app_shell Qt6::Widgets Qt6::Test)
+target_link_libraries(press_in_debug PRIVATE app_shell Qt6::Test)
+qs_use_precompiled(press_in_debug app_test)
 
 set(python /usr/bin/python3 -B -W ignore)
 set(port 23100)

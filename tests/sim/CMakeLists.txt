@@ -4,7 +4,7 @@ set(python ${Python3_EXECUTABLE} -B)
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 set(root ${CMAKE_SOURCE_DIR})
 
-qs_test_program(tst_scrubbing tst_scrubbing.cpp LIBRARIES app_backend_simulator app_model_text)
+qs_test_program(tst_scrubbing tst_scrubbing.cpp LIBRARIES app_backend app_model)
 qs_add_test(tst_scrubbing sim tst_scrubbing)
 qs_add_test(swarm_of_3 sim ${python} ${here}/swarm.py ${sim} 200)
 qs_add_test(swarm_of_4 sim ${sim} swarm --seeds 1..10 --replicas 4)
@@ -39,5 +39,5 @@ qs_add_test(swarm_of_eventual_long "sim;slow" ${sim} swarm --protocol eventual -
 qs_add_test(swarm_of_recipes_long "sim;slow" ${sim} swarm --recipes --seeds 1..5000 --replicas 5)
 qs_add_test(operators_long "sim;slow" ${sim} operators --seeds 1..10000)
 # Counts 2.8 million states and compares with the known number. Hash collisions or a full table would change the count.
-qs_add_test(paxos_of_four_ballots "engine;slow" test_engine_simulation_model_check tst_explore_paxos
+qs_add_test(paxos_of_four_ballots "engine;slow" test_engine_simulation tst_explore_paxos
             countsAreThoseOfTheOracle ENVIRONMENT QS_SLOW=1)
