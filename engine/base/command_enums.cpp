@@ -1,33 +1,17 @@
 #include "engine/base/command_enums.h"
 
+#include "engine/base/enum_names.h"
+
 namespace qs::command {
 
 std::string_view toString(Spread spread) {
-    switch (spread) {
-        case Spread::None:
-            return "exactly";
-        case Spread::Exponential:
-            return "exp";
-        case Spread::Pareto:
-            return "pareto";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"exactly", "exp", "pareto"};
+    return enumName(spread, Names);
 }
 
 std::string_view toString(Recipe recipe) {
-    switch (recipe) {
-        case Recipe::Lock:
-            return "lock";
-        case Recipe::Election:
-            return "election";
-        case Recipe::Registry:
-            return "registry";
-        case Recipe::Config:
-            return "config";
-        case Recipe::Names:
-            return "names";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"lock", "election", "registry", "config", "names"};
+    return enumName(recipe, Names);
 }
 
 }  // namespace qs::command

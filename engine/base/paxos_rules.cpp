@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/enum_names.h"
+
 namespace qs {
 
 namespace {
@@ -16,21 +18,12 @@ NodeSet nodesFrom(int first, int count) {
 }  // namespace
 
 std::string_view toString(Backoff v) {
-    switch (v) {
-        case Backoff::None:
-            return "none";
-        case Backoff::Fixed:
-            return "fixed";
-        case Backoff::Random:
-            return "random";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"none", "fixed", "random"};
+    return enumName(v, Names);
 }
 
 std::optional<Backoff> parseBackoff(std::string_view text) {
-    for (const Backoff v : {Backoff::None, Backoff::Fixed, Backoff::Random})
-        if (toString(v) == text) return v;
-    return std::nullopt;
+    return parseEnum<Backoff>(text);
 }
 
 PaxosRules PaxosRules::apart(int proposers, int acceptors, int learners) {

@@ -1,5 +1,7 @@
 #include "engine/base/protocol.h"
 
+#include "engine/base/enum_names.h"
+
 namespace qs {
 
 std::string_view toString(Protocol v) {
@@ -15,26 +17,12 @@ std::string_view toString(Protocol v) {
 }
 
 std::string_view toString(ProtocolVariant v) {
-    switch (v) {
-        case ProtocolVariant::None:
-            return "none";
-        case ProtocolVariant::EarlyAck:
-            return "early-ack";
-        case ProtocolVariant::Notes:
-            return "notes";
-        case ProtocolVariant::Forgetful:
-            return "forgetful";
-        case ProtocolVariant::Half:
-            return "half";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"none", "early-ack", "notes", "forgetful", "half"};
+    return enumName(v, Names);
 }
 
 std::optional<ProtocolVariant> parseVariant(std::string_view text) {
-    using enum ProtocolVariant;
-    for (const ProtocolVariant v : {None, EarlyAck, Notes, Forgetful, Half})
-        if (toString(v) == text) return v;
-    return std::nullopt;
+    return parseEnum<ProtocolVariant>(text);
 }
 
 bool hasVariant(Protocol protocol, ProtocolVariant variant) {

@@ -1,45 +1,18 @@
 #include "engine/base/timer_kind.h"
 
+#include "engine/base/enum_names.h"
+
 namespace qs {
 
 std::string_view toString(TimerKind v) {
-    switch (v) {
-        case TimerKind::Notification:
-            return "notification";
-        case TimerKind::FinalizeWait:
-            return "finalizeWait";
-        case TimerKind::Init:
-            return "initLimit";
-        case TimerKind::LeaderTick:
-            return "leaderTick";
-        case TimerKind::LearnerSilence:
-            return "syncLimit";
-        case TimerKind::Redial:
-            return "redial";
-        case TimerKind::SessionTick:
-            return "sessionTick";
-        case TimerKind::ContainerTick:
-            return "containers";
-        case TimerKind::ReadOnlyWait:
-            return "readOnlyWait";
-        case TimerKind::Repeat:
-            return "repeat";
-        case TimerKind::Backoff:
-            return "backoff";
-        case TimerKind::Ask:
-            return "ask";
-        case TimerKind::Compare:
-            return "compare";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {
+        "notification", "finalizeWait", "initLimit", "leaderTick", "syncLimit", "redial", "sessionTick",
+        "containers",   "readOnlyWait", "repeat",    "backoff",    "ask",       "compare"};
+    return enumName(v, Names);
 }
 
 std::optional<TimerKind> parseTimerKind(std::string_view text) {
-    for (int i = 0; i <= static_cast<int>(LastTimerKind); ++i) {
-        const auto kind = static_cast<TimerKind>(i);
-        if (toString(kind) == text) return kind;
-    }
-    return std::nullopt;
+    return parseEnum<TimerKind>(text);
 }
 
 }  // namespace qs

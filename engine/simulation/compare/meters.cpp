@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/enum_names.h"
 #include "engine/simulation/compare/any_order.h"
 #include "engine/simulation/compare/linearizable.h"
 #include "engine/simulation/compare/workload.h"
@@ -153,19 +154,9 @@ OldReads oldReadsIn(const History& history) {
 }
 
 std::string_view toString(Consistency v) {
-    switch (v) {
-        case Consistency::None:
-            return "none";
-        case Consistency::PerSession:
-            return "per session";
-        case Consistency::Undecided:
-            return "per session, perhaps sequential";
-        case Consistency::Sequential:
-            return "sequential";
-        case Consistency::Linearizable:
-            return "linearizable";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"none", "per session", "per session, perhaps sequential", "sequential",
+                                                 "linearizable"};
+    return enumName(v, Names);
 }
 
 Consistency consistencyOf(const History& history, const Lineage& lineage) {

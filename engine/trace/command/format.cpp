@@ -1,3 +1,4 @@
+#include "engine/base/enum_names.h"
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/command/tokens.h"
@@ -160,46 +161,10 @@ std::string actText(const ClientAct& a) {
 }  // namespace
 
 std::string_view toString(DiskFault::What what) {
-    using enum DiskFault::What;
-    switch (what) {
-        case Full:
-            return "full";
-        case NoFiles:
-            return "nofiles";
-        case Failing:
-            return "failing";
-        case Short:
-            return "short";
-        case Lying:
-            return "lying";
-        case Ok:
-            return "ok";
-        case Slow:
-            return "slow";
-        case Hold:
-            return "hold";
-        case Sync:
-            return "sync";
-        case Crash:
-            return "crash";
-        case PowerOff:
-            return "poweroff";
-        case Rot:
-            return "rot";
-        case Garbage:
-            return "garbage";
-        case Misdirected:
-            return "misdirected";
-        case Vanish:
-            return "vanish";
-        case Tail:
-            return "tail";
-        case Wipe:
-            return "wipe";
-        case Swap:
-            return "swap";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"full",    "nofiles",     "failing", "short", "lying",    "ok",
+                                                 "slow",    "hold",        "sync",    "crash", "poweroff", "rot",
+                                                 "garbage", "misdirected", "vanish",  "tail",  "wipe",     "swap"};
+    return enumName(what, Names);
 }
 
 std::string format(const Command& command) {

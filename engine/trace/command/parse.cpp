@@ -1,19 +1,10 @@
 #include <algorithm>
-#include <array>
 
+#include "engine/base/enum_names.h"
 #include "engine/trace/command/parser.h"
 #include "engine/trace/command/words.h"
 
 namespace qs::command {
-
-namespace {
-
-constexpr std::array DiskFaults = [] {
-    using enum DiskFault::What;
-    return std::array{Full,  NoFiles,  Failing, Short,   Lying,       Ok,     Slow, Hold, Sync,
-                      Crash, PowerOff, Rot,     Garbage, Misdirected, Vanish, Tail, Wipe, Swap};
-}();
-}  // namespace
 
 bool Parser::take(std::string_view word) {
     if (!nextIs(word)) return false;
@@ -120,19 +111,19 @@ Command Parser::disk() {
     DiskFault out;
     out.nodes = nodes();
     const Token what = keyword(Phrase::ADiskFault);
-    for (const auto w : DiskFaults) {
-        if (what.text != toString(w)) continue;
-        out.what = w;
-        if (w == DiskFault::What::Rot && !atEnd()) out.zxid = zxidIn(next("zxid="));
-        if (w == DiskFault::What::Swap) out.other = nodes();
-        if (!out.hasNumber()) return out;
-        const Token n = next(Phrase::ANumber);
-        const bool isFactor = w == DiskFault::What::Slow;
-        if (!number(n.text, out.number) || out.number > (isFactor ? 1000 : 1000000) || (isFactor && out.number < 2))
-            fail(n, isFactor ? Phrase::AFactor : Phrase::ANumberOfOperations);
+    const auto known = parseEnum<DiskFault::What>(what.text);
+    if (!known) {
+        fail(what, Phrase::ADiskFault);
         return out;
     }
-    fail(what, Phrase::ADiskFault);
+    out.what = *known;
+    if (out.what == DiskFault::What::Rot && !atEnd()) out.zxid = zxidIn(next("zxid="));
+    if (out.what == DiskFault::What::Swap) out.other = nodes();
+    if (!out.hasNumber()) return out;
+    const Token n = next(Phrase::ANumber);
+    const bool isFactor = out.what == DiskFault::What::Slow;
+    if (!number(n.text, out.number) || out.number > (isFactor ? 1000 : 1000000) || (isFactor && out.number < 2))
+        fail(n, isFactor ? Phrase::AFactor : Phrase::ANumberOfOperations);
     return out;
 }
 
@@ -178,11 +169,8 @@ Command Parser::connection() {
 Command Parser::nameClient() {
     const Token word = keyword("conn");
     if (word.text != "conn") fail(word, "conn");
-    NameClient out{connectionId(), {}};
-    const Token name = next(Phrase::TheNameOfAClient);
-    checkName(name, name.text);
-    out.name = name.text;
-    return out;
+    const ConnectionId id = connectionId();
+    return NameClient{id, clientName()};
 }
 
 std::string Parser::hexBytes(const Token& token) {

@@ -1,4 +1,5 @@
 // The part of the parser for messages, links and clocks.
+#include "engine/base/enum_names.h"
 #include "engine/trace/command/parser.h"
 
 namespace qs::command {
@@ -91,9 +92,7 @@ Command Parser::delay() {
     out.by = duration();
     if (atEnd()) return out;
     const Token t = keyword(Phrase::ADistribution);
-    for (const Spread spread : {Spread::Exponential, Spread::Pareto}) {
-        if (t.text == toString(spread)) out.spread = spread;
-    }
+    out.spread = parseEnum<Spread>(t.text).value_or(Spread::None);
     if (out.spread == Spread::None) fail(t, Phrase::ADistribution);
     if (out.by.us == 0) out.spread = Spread::None;  // a delay of 0 has no distribution
     return out;

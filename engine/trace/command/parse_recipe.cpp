@@ -1,15 +1,11 @@
 // The part of the parser for recipes and for the processes of clients.
-#include <algorithm>
-#include <array>
-
+#include "engine/base/enum_names.h"
 #include "engine/trace/command/parser.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::command {
 
 namespace {
-
-constexpr std::array Recipes{Recipe::Lock, Recipe::Election, Recipe::Registry, Recipe::Config, Recipe::Names};
 
 Phrase settingsOf(Recipe recipe) {
     switch (recipe) {
@@ -31,8 +27,8 @@ Phrase settingsOf(Recipe recipe) {
 
 Command Parser::recipe() {
     const Token kind = keyword(Phrase::ARecipe);
-    const auto known = std::ranges::find(Recipes, std::string_view(kind.text), [](Recipe r) { return toString(r); });
-    if (known == Recipes.end()) {
+    const auto known = parseEnum<Recipe>(kind.text);
+    if (!known) {
         fail(kind, Phrase::ARecipe);
         return HealAll{};
     }
@@ -82,9 +78,7 @@ std::optional<Command> Parser::clientAct(std::string_view verb) {
     const bool hasHolder = what == Kill || what == Freeze;
     if (hasHolder && !m_bindings.contains("holder") && take("holder")) return ClientAct{what, {}};
     if (m_bindings.contains("client") || !take("client")) return std::nullopt;
-    const Token name = next(Phrase::TheNameOfAClient);
-    checkName(name, name.text);
-    return ClientAct{what, name.text};
+    return ClientAct{what, clientName()};
 }
 
 }  // namespace qs::command

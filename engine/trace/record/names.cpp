@@ -1,35 +1,18 @@
-#include "engine/base/overload.h"
+#include "engine/base/enum_names.h"
+#include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/record/record.h"
 
 namespace qs::trace {
 
 std::string_view toString(Channel v) {
-    switch (v) {
-        case Channel::Quorum:
-            return "quorum";
-        case Channel::Election:
-            return "election";
-        case Channel::Datagram:
-            return "datagram";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"quorum", "election", "datagram"};
+    return enumName(v, Names);
 }
 
 std::string_view toString(Role v) {
-    switch (v) {
-        case Role::Down:
-            return "DOWN";
-        case Role::Looking:
-            return "LOOKING";
-        case Role::Following:
-            return "FOLLOWING";
-        case Role::Leading:
-            return "LEADING";
-        case Role::Observing:
-            return "OBSERVING";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"DOWN", "LOOKING", "FOLLOWING", "LEADING", "OBSERVING"};
+    return enumName(v, Names);
 }
 
 std::string standingWords(NodeId node, Role role, Epoch epoch, Zxid lastZxid, bool serving, bool frozen) {
@@ -37,112 +20,44 @@ std::string standingWords(NodeId node, Role role, Epoch epoch, Zxid lastZxid, bo
     for (const char c : toString(role))
         out += static_cast<char>(c | 0x20);
     if (role == Role::Down) return out;
-    return out + " epoch " + toString(epoch) + " zxid " + toString(lastZxid) + (serving ? " serving" : "") +
-           (frozen ? " frozen" : "");
+    return fmt::format("{} epoch {} zxid {}{}{}", out, epoch, lastZxid, serving ? " serving" : "",
+                       frozen ? " frozen" : "");
 }
 
 std::string_view toString(Phase v) {
-    switch (v) {
-        case Phase::None:
-            return "none";
-        case Phase::Election:
-            return "election";
-        case Phase::Discovery:
-            return "discovery";
-        case Phase::Synchronization:
-            return "synchronization";
-        case Phase::Broadcast:
-            return "broadcast";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"none", "election", "discovery", "synchronization", "broadcast"};
+    return enumName(v, Names);
 }
 
 std::string_view toString(DurableKind v) {
-    switch (v) {
-        case DurableKind::Txn:
-            return "txn";
-        case DurableKind::Truncation:
-            return "truncation";
-        case DurableKind::Snapshot:
-            return "snapshot";
-        case DurableKind::AcceptedEpoch:
-            return "acceptedEpoch";
-        case DurableKind::CurrentEpoch:
-            return "currentEpoch";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"txn", "truncation", "snapshot", "acceptedEpoch", "currentEpoch"};
+    return enumName(v, Names);
 }
 
 std::string_view toString(DiskState v) {
-    switch (v) {
-        case DiskState::Ok:
-            return "ok";
-        case DiskState::Full:
-            return "full";
-        case DiskState::Failing:
-            return "failing";
-        case DiskState::Lying:
-            return "lying";
-        case DiskState::Slow:
-            return "slow";
-        case DiskState::Held:
-            return "held";
-        case DiskState::NoFiles:
-            return "nofiles";
-        case DiskState::Short:
-            return "short";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"ok", "full", "failing", "lying", "slow", "held", "nofiles", "short"};
+    return enumName(v, Names);
 }
 
 std::string_view toString(SyncMode v) {
-    switch (v) {
-        case SyncMode::Diff:
-            return "DIFF";
-        case SyncMode::Trunc:
-            return "TRUNC";
-        case SyncMode::Snap:
-            return "SNAP";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"DIFF", "TRUNC", "SNAP"};
+    return enumName(v, Names);
 }
 
 std::string_view toString(CommandSource v) {
-    switch (v) {
-        case CommandSource::User:
-            return "user";
-        case CommandSource::Scenario:
-            return "scenario";
-        case CommandSource::OutsideClient:
-            return "outside client";
-        case CommandSource::Campaign:
-            return "campaign";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"user", "scenario", "outside client", "campaign"};
+    return enumName(v, Names);
 }
 
 std::string_view toString(DropReason v) {
-    switch (v) {
-        case DropReason::ConnectionBroken:
-            return "connection broken";
-        case DropReason::ReceiverDown:
-            return "receiver down";
-        case DropReason::Superseded:
-            return "superseded";
-        case DropReason::Lost:
-            return "dropped by a command";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"connection broken", "receiver down", "superseded",
+                                                 "dropped by a command"};
+    return enumName(v, Names);
 }
 
 std::string_view toString(LinkState v) {
-    switch (v) {
-        case LinkState::Up:
-            return "up";
-        case LinkState::Cut:
-            return "cut";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"up", "cut"};
+    return enumName(v, Names);
 }
 
 std::string_view toString(Refusal v) {
@@ -169,29 +84,14 @@ Phrase phraseOf(Refusal v) {
 }
 
 std::string_view toString(GivenUp v) {
-    switch (v) {
-        case GivenUp::Unknown:
-            return "it may or may not be done";
-        case GivenUp::NoServer:
-            return "this node does not answer";
-        case GivenUp::NoQuorum:
-            return "this node reaches no quorum";
-        case GivenUp::NoLeader:
-            return "this node has no leader yet";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"it may or may not be done", "this node does not answer",
+                                                 "this node reaches no quorum", "this node has no leader yet"};
+    return enumName(v, Names);
 }
 
 std::string_view toString(ClientState v) {
-    switch (v) {
-        case ClientState::Running:
-            return "running";
-        case ClientState::Frozen:
-            return "frozen";
-        case ClientState::Dead:
-            return "dead";
-    }
-    return "?";
+    static constexpr std::string_view Names[] = {"running", "frozen", "dead"};
+    return enumName(v, Names);
 }
 
 bool isHeartbeat(MessageKind kind) {
@@ -199,74 +99,21 @@ bool isHeartbeat(MessageKind kind) {
 }
 
 std::string opcodeName(std::int32_t opcode) {
-    switch (opcode) {
-        case -11:
-            return "closeSession";
-        case -10:
-            return "createSession";
-        case 0:
-            return "notification";
-        case 1:
-            return "create";
-        case 2:
-            return "delete";
-        case 3:
-            return "exists";
-        case 4:
-            return "getData";
-        case 5:
-            return "setData";
-        case 6:
-            return "getACL";
-        case 7:
-            return "setACL";
-        case 8:
-            return "getChildren";
-        case 9:
-            return "sync";
-        case 11:
-            return "ping";
-        case 12:
-            return "getChildren2";
-        case 13:
-            return "check";
-        case 14:
-            return "multi";
-        case 15:
-            return "create2";
-        case 16:
-            return "reconfig";
-        case 17:
-            return "checkWatches";
-        case 18:
-            return "removeWatches";
-        case 19:
-            return "createContainer";
-        case 20:
-            return "deleteContainer";
-        case 21:
-            return "createTTL";
-        case 22:
-            return "multiRead";
-        case 100:
-            return "auth";
-        case 101:
-            return "setWatches";
-        case 102:
-            return "sasl";
-        case 103:
-            return "getEphemerals";
-        case 104:
-            return "getAllChildrenNumber";
-        case 105:
-            return "setWatches2";
-        case 106:
-            return "addWatch";
-        case 107:
-            return "whoAmI";
-        default:
-            return "opcode " + std::to_string(opcode);
-    }
+    // clang-format off
+    static constexpr std::pair<std::int32_t, std::string_view> Names[] = {
+        {-11, "closeSession"}, {-10, "createSession"}, {0, "notification"}, {1, "create"},
+        {2, "delete"}, {3, "exists"}, {4, "getData"}, {5, "setData"},
+        {6, "getACL"}, {7, "setACL"}, {8, "getChildren"}, {9, "sync"},
+        {11, "ping"}, {12, "getChildren2"}, {13, "check"}, {14, "multi"},
+        {15, "create2"}, {16, "reconfig"}, {17, "checkWatches"}, {18, "removeWatches"},
+        {19, "createContainer"}, {20, "deleteContainer"}, {21, "createTTL"}, {22, "multiRead"},
+        {100, "auth"}, {101, "setWatches"}, {102, "sasl"}, {103, "getEphemerals"},
+        {104, "getAllChildrenNumber"}, {105, "setWatches2"}, {106, "addWatch"}, {107, "whoAmI"},
+    };
+    // clang-format on
+    for (const auto& [code, name] : Names)
+        if (code == opcode) return std::string(name);
+    return fmt::format("opcode {}", opcode);
 }
 
 }  // namespace qs::trace
