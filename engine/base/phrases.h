@@ -69,14 +69,28 @@ Text partOf(T&& value) {
     }
 }
 
+namespace detail {
+
+/// A type-erased reference to an argument of say(). It keeps the code of the many instantiations of say() small.
+struct PhraseArgument {
+    const void* value;
+    Text (*toText)(const void* value);
+};
+
+template <class T>
+Text argumentToText(const void* value) {
+    return partOf(*static_cast<const T*>(value));
+}
+
+Text composeText(Phrase phrase, std::initializer_list<PhraseArgument> arguments);
+
+}  // namespace detail
+
 /// Composes a text, as in say<Phrase::NodeIsDead>(node).
 template <Phrase P, class... Parts>
-Text say(Parts&&... parts) {
+Text say(const Parts&... parts) {
     static_assert(placesOf(P) == sizeof...(Parts), "one part for each place of the phrase");
-    std::vector<Text> texts;
-    texts.reserve(sizeof...(Parts));
-    (texts.push_back(partOf(std::forward<Parts>(parts))), ...);
-    return Text(P, std::move(texts));
+    return detail::composeText(P, {detail::PhraseArgument{&parts, detail::argumentToText<Parts>}...});
 }
 
 }  // namespace qs

@@ -38,8 +38,27 @@ Text::Text(Phrase ofPhrase, std::vector<Text> ofParts) : phrase(ofPhrase), parts
     english.append(words);
 }
 
+Text::Text(std::string_view words) : english(words) {}
+Text::Text(const char* words) : english(words) {}
+Text::Text(const Text& other) = default;
+Text& Text::operator=(const Text& other) = default;
+Text& Text::operator=(Text&& other) noexcept = default;
+Text::~Text() = default;
+
+bool Text::operator==(const Text& other) const {
+    return english == other.english && phrase == other.phrase && parts == other.parts;
+}
+
 bool Text::operator<(const Text& other) const {
     return std::tie(english, phrase, parts) < std::tie(other.english, other.phrase, other.parts);
+}
+
+Text detail::composeText(Phrase phrase, std::initializer_list<PhraseArgument> arguments) {
+    std::vector<Text> parts;
+    parts.reserve(arguments.size());
+    for (const PhraseArgument& argument : arguments)
+        parts.push_back(argument.toText(argument.value));
+    return Text(phrase, std::move(parts));
 }
 
 std::optional<Phrase> phraseNamed(std::string_view name) {

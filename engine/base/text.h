@@ -20,13 +20,20 @@ struct Text {
 
     Text() = default;
     Text(std::string words) : english(std::move(words)) {}
-    Text(std::string_view words) : english(words) {}
-    Text(const char* words) : english(words) {}
+    Text(std::string_view words);
+    Text(const char* words);
     /// Composes the English words. phrases.h has a shorter form, say(). Requires: a part for each place of the phrase.
     Text(Phrase ofPhrase, std::vector<Text> ofParts);
 
+    // These are recursive, so inlining them would add much code wherever a Text or an Error is used.
+    Text(const Text& other);
+    Text(Text&& other) noexcept = default;
+    Text& operator=(const Text& other);
+    Text& operator=(Text&& other) noexcept;
+    ~Text();
+
     bool empty() const { return english.empty(); }
-    bool operator==(const Text&) const = default;
+    bool operator==(const Text& other) const;
     bool operator<(const Text& other) const;
 };
 
