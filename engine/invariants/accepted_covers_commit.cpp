@@ -18,7 +18,6 @@ public:
                 "A voter applies a transaction only after it handed it to its own log, or has it from a snapshot.",
                 trace::Kinds::of<trace::TxnLogged, trace::Applied>() | FirstRead::kinds()),
           m_membership(membership) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<AcceptedCoversCommit>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         if (const auto* logged = trace::as<trace::TxnLogged>(r)) {
@@ -42,7 +41,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> acceptedCoversCommit(const Membership& membership) {
-    return std::make_unique<AcceptedCoversCommit>(membership);
+    return makeCheck<AcceptedCoversCommit>(membership);
 }
 
 }  // namespace qs::check

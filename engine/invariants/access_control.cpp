@@ -31,7 +31,6 @@ public:
                     std::move(tree),
                     ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
                         trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<AccessControl>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -178,7 +177,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> accessControl(SharedTree tree) {
-    return std::make_unique<AccessControl>(std::move(tree));
+    return makeCheck<AccessControl>(std::move(tree));
 }
 
 }  // namespace qs::check

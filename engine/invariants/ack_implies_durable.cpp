@@ -15,7 +15,6 @@ public:
                    "A voter acknowledges a proposal, or the history of a new leader, only when its disk holds it.",
                    trace::Kinds::of<trace::MessageSent, trace::ProposalAcked>()),
           m_membership(membership) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<AckImpliesDurable>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (!r.node || !m_membership.voters.contains(r.node)) return;
@@ -68,7 +67,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> ackImpliesDurable(const Membership& membership) {
-    return std::make_unique<AckImpliesDurable>(membership);
+    return makeCheck<AckImpliesDurable>(membership);
 }
 
 }  // namespace qs::check

@@ -17,7 +17,6 @@ public:
         : Check("Z-03", "Agreement", "Of the transactions any two nodes delivered, one list is a prefix of the other.",
                 trace::Kinds::of<trace::Applied, trace::TreeReset, trace::ServingStarted, trace::ServingStopped,
                                  trace::NodeKilled>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<Agreement>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* applied = trace::as<trace::Applied>(r)) {
@@ -74,7 +73,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> agreement() {
-    return std::make_unique<Agreement>();
+    return makeCheck<Agreement>();
 }
 
 }  // namespace qs::check

@@ -14,7 +14,6 @@ public:
               "S-04", "Multi is atomic",
               "A replica that applies a multi has all of its parts, under one zxid, or none where it was refused.",
               std::move(tree), ReplicaDigests::kinds()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<AtomicMulti>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -36,7 +35,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> atomicMulti(SharedTree tree) {
-    return std::make_unique<AtomicMulti>(std::move(tree));
+    return makeCheck<AtomicMulti>(std::move(tree));
 }
 
 }  // namespace qs::check

@@ -31,11 +31,7 @@ Shared Shared::copy() const {
 }
 
 Check::Check(std::string_view id, std::string_view name, std::string_view words, const trace::Kinds& kinds)
-    : m_kinds(kinds) {
-    m_status.id = id;
-    m_status.name = name;
-    m_status.words = words;
-}
+    : m_status{id, name, words}, m_kinds(kinds) {}
 
 void Check::evaluated(bool premise) {
     ++m_status.evaluated;

@@ -39,6 +39,7 @@ public:
     virtual ~Check() = default;
     /// Judges one record. The caller may leave out records whose event type is not in kinds().
     virtual void observe(const trace::Record& record, const trace::Tables& tables) = 0;
+    /// Implemented by makeCheck().
     virtual std::unique_ptr<Check> clone() const = 0;
     /// Sets the ghost state that this check shares with other checks of its Suite; does nothing in a check that uses
     /// none of it. Every clone needs this call: until then the clone shares the state of its original.
@@ -61,6 +62,16 @@ private:
     trace::Kinds m_kinds;
     std::vector<trace::Finding> m_findings;
 };
+
+/// Creates a check of type C, and adds the implementation of clone() to it.
+template <class C, class... Arguments>
+std::unique_ptr<Check> makeCheck(Arguments&&... arguments) {
+    struct Cloneable final : C {
+        using C::C;
+        std::unique_ptr<Check> clone() const override { return std::unique_ptr<Check>(new Cloneable(*this)); }
+    };
+    return std::unique_ptr<Check>(new Cloneable(std::forward<Arguments>(arguments)...));
+}
 
 /// The checks for an ensemble with this setting, in the order of their ids: those of its protocol, then those of the
 /// service, which judge every protocol that tells Committed, Applied, and the calls and answers of clients.

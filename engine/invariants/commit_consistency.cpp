@@ -14,7 +14,6 @@ public:
         : Check("Z-09", "Commit consistency",
                 "A node that serves in an epoch has delivered the whole history that the epoch began with.",
                 trace::Kinds::of<trace::EpochEstablished, trace::ServingStarted>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<CommitConsistency>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
@@ -36,7 +35,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> commitConsistency() {
-    return std::make_unique<CommitConsistency>();
+    return makeCheck<CommitConsistency>();
 }
 
 }  // namespace qs::check

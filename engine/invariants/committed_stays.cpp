@@ -20,7 +20,6 @@ public:
               "No truncation and no snapshot takes a transaction from a disk that was committed when it was ordered.",
               CommittedOrder::kinds() | trace::Kinds::of<trace::SyncChosen, trace::NodeKilled>()),
           m_membership(membership) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<CommittedStays>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         for (const trace::TxnRef ref : m_order.advance(r, tables))
@@ -61,7 +60,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> committedStays(const Membership& membership) {
-    return std::make_unique<CommittedStays>(membership);
+    return makeCheck<CommittedStays>(membership);
 }
 
 }  // namespace qs::check

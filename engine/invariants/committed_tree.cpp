@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/overload.h"
+#include "engine/invariants/partition_point.h"
 #include "engine/zookeeper/tree/acl.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
@@ -30,7 +31,7 @@ SessionId ownerOf(const tree::Txn& txn, const tree::CreateTxn& b) {
 
 }  // namespace
 
-CommittedTree::CommittedTree(std::int32_t firstSequence) : m_oldestDigest(tree::Tree().digest()) {
+CommittedTree::CommittedTree(std::int32_t firstSequence) {
     Node fresh;
     fresh.exists = true;
     fresh.znode.data = tree::Data("");
@@ -72,17 +73,7 @@ void CommittedTree::commit(trace::TxnRef ref, const tree::Txn& txn, std::uint64_
 
 /// Number of transactions in m_steps with a lower zxid.
 std::size_t CommittedTree::stepsBefore(Zxid zxid) const {
-    std::size_t low = 0;
-    std::size_t high = m_steps.size();
-    while (low < high) {
-        const std::size_t middle = (low + high) / 2;
-        if (m_steps[middle].zxid < zxid) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low;
+    return partitionPoint(m_steps.size(), [&](std::size_t i) { return m_steps[i].zxid < zxid; });
 }
 
 const CommittedTree::Step* CommittedTree::step(Zxid zxid) const {
@@ -95,18 +86,12 @@ const CommittedTree::Step* CommittedTree::step(trace::TxnRef txn, const trace::T
     return found && found->txn == txn ? found : nullptr;
 }
 
-std::uint64_t CommittedTree::digestBefore(const Step& step) const {
-    const std::size_t place = stepsBefore(step.zxid);
-    return place == 0 ? m_oldestDigest : m_steps[place - 1].digest;
-}
-
 void CommittedTree::forgetBefore(Zxid served) {
     constexpr std::size_t AtOnce = 1'024;
     if (m_steps.size() < LeastSteps + AtOnce) return;
     const std::size_t count = std::min(m_steps.size() - LeastSteps, stepsBefore(served));
     if (count < AtOnce) return;
     m_oldest = m_steps[count - 1].zxid;
-    m_oldestDigest = m_steps[count - 1].digest;
     m_stepsGone += count;
     m_steps.dropFront(count);
     for (; !m_removed.empty() && m_removed[0].first <= m_oldest; m_removed.dropFront(1)) {
@@ -118,17 +103,7 @@ void CommittedTree::forgetBefore(Zxid served) {
 
 std::size_t CommittedTree::countUpTo(const Versions& versions, Zxid zxid) {
     if (!versions.empty() && versions.back().zxid <= zxid) return versions.size();  // the usual case
-    std::size_t low = 0;
-    std::size_t high = versions.size();
-    while (low < high) {
-        const std::size_t middle = (low + high) / 2;
-        if (versions[middle].zxid <= zxid) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low;
+    return partitionPoint(versions.size(), [&](std::size_t i) { return versions[i].zxid <= zxid; });
 }
 
 const CommittedTree::Node* CommittedTree::find(std::string_view path, Zxid zxid) const {

@@ -61,8 +61,6 @@ public:
     const Step* step(Zxid zxid) const;
     /// The step of that transaction; null: it is not committed.
     const Step* step(trace::TxnRef txn, const trace::Tables& tables) const;
-    /// Digest of the tree before `step`.
-    std::uint64_t digestBefore(const Step& step) const;
     /// The znode after all transactions up to `zxid`; null: it did not exist.
     const Node* find(std::string_view path, Zxid zxid) const;
     /// The states that transactions above `from` and up to `to` gave the znode, oldest first. A deletion gives a state
@@ -95,9 +93,8 @@ private:
     CommittedOrder m_order;
     std::uint64_t m_seen = 0;  ///< seq of the last record passed to advance()
     PersistentVector<Step> m_steps;
-    std::size_t m_stepsGone = 0;   ///< number of transactions that forgetBefore() has forgotten
-    Zxid m_oldest;                 ///< the last of them; states from there on are known
-    std::uint64_t m_oldestDigest;  ///< digest of the tree after m_oldest
+    std::size_t m_stepsGone = 0;  ///< number of transactions that forgetBefore() has forgotten
+    Zxid m_oldest;                ///< the last of them; states from there on are known
     /// Deleted znodes whose versions are still known, each with the zxid of its deletion.
     PersistentVector<std::pair<Zxid, std::string>> m_removed;
     PersistentMap<std::string, Versions> m_paths;

@@ -18,7 +18,6 @@ public:
               "Each change adds one to the version, cversion or aversion that counts it; mzxid and pzxid of every "
               "replica's znodes are those of the last change and of the last change of children.",
               std::move(tree), ReplicaDigests::kinds()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<Counters>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -46,7 +45,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> countersOfZnodes(SharedTree tree) {
-    return std::make_unique<Counters>(std::move(tree));
+    return makeCheck<Counters>(std::move(tree));
 }
 
 }  // namespace qs::check

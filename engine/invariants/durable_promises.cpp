@@ -13,7 +13,6 @@ public:
                    "The epochs on a disk never decrease, neither its history nor currentEpoch is ahead of the "
                    "acceptedEpoch, and a start can go on from it.",
                    trace::Kinds::of<trace::DiskFailed>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<DurablePromises>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* failed = trace::as<trace::DiskFailed>(r); failed && failed->unreadable)
@@ -42,7 +41,7 @@ public:
 }  // namespace
 
 std::unique_ptr<Check> durablePromises() {
-    return std::make_unique<DurablePromises>();
+    return makeCheck<DurablePromises>();
 }
 
 }  // namespace qs::check

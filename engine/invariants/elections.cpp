@@ -23,7 +23,6 @@ public:
               trace::Kinds::all()),
           m_membership(membership),
           m_limits(limits) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<Elections>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (!r.node || m_disks->observe(r, tables)) return;
@@ -179,7 +178,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> elections(const Membership& membership, const TimeLimits& limits) {
-    return std::make_unique<Elections>(membership, limits);
+    return makeCheck<Elections>(membership, limits);
 }
 
 }  // namespace qs::check

@@ -18,7 +18,6 @@ public:
                     "The transaction that closes a session deletes exactly the ephemerals that are its own, on every "
                     "replica.",
                     std::move(tree), ReplicaDigests::kinds()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<EphemeralsEndWithSession>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -79,7 +78,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> ephemeralsEndWithSession(SharedTree tree) {
-    return std::make_unique<EphemeralsEndWithSession>(std::move(tree));
+    return makeCheck<EphemeralsEndWithSession>(std::move(tree));
 }
 
 }  // namespace qs::check

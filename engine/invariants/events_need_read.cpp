@@ -25,7 +25,6 @@ public:
               std::move(tree),
               ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
                   trace::Kinds::of<trace::Applied, trace::TreeReset, trace::WatchFired>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<EventsNeedRead>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -66,7 +65,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> eventsNeedRead(SharedTree tree) {
-    return std::make_unique<EventsNeedRead>(std::move(tree));
+    return makeCheck<EventsNeedRead>(std::move(tree));
 }
 
 }  // namespace qs::check

@@ -20,7 +20,6 @@ public:
                 "the receiver saw its end.",
                 trace::Kinds::of<trace::MessageSent, trace::MessageReceived, trace::MessageDropped,
                                  trace::MessageRepeated, trace::ConnectionClosed>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<Fifo>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         if (const auto* sent = trace::as<trace::MessageSent>(r)) {
@@ -101,7 +100,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> fifo() {
-    return std::make_unique<Fifo>();
+    return makeCheck<Fifo>();
 }
 
 }  // namespace qs::check

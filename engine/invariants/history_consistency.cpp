@@ -21,7 +21,6 @@ public:
               "the other.",
               trace::Kinds::of<trace::RoleChanged, trace::MessageSent, trace::NodeKilled>()),
           m_membership(membership) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<HistoryConsistency>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (!r.node || !m_membership.voters.contains(r.node)) return;
@@ -72,7 +71,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> historyConsistency(const Membership& membership) {
-    return std::make_unique<HistoryConsistency>(membership);
+    return makeCheck<HistoryConsistency>(membership);
 }
 
 }  // namespace qs::check

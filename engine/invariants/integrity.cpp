@@ -14,7 +14,6 @@ public:
     Integrity()
         : Check("Z-02", "Integrity", "What a node delivers was proposed by the leader of its epoch.",
                 trace::Kinds::of<trace::Proposed, trace::Applied>() | FirstRead::kinds()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<Integrity>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* proposed = trace::as<trace::Proposed>(r)) {
@@ -36,7 +35,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> integrity() {
-    return std::make_unique<Integrity>();
+    return makeCheck<Integrity>();
 }
 
 }  // namespace qs::check

@@ -17,7 +17,6 @@ public:
               "A new epoch begins with all that was committed in earlier epochs, and nothing else of an earlier epoch "
               "is committed later.",
               trace::Kinds::of<trace::EpochEstablished, trace::Committed>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<LeaderCompleteness>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
@@ -57,7 +56,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> leaderCompleteness() {
-    return std::make_unique<LeaderCompleteness>();
+    return makeCheck<LeaderCompleteness>();
 }
 
 }  // namespace qs::check

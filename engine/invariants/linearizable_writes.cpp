@@ -25,7 +25,6 @@ public:
               std::move(tree),
               ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn,
                                                           trace::ClientDisconnected, trace::Proposed>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<LinearizableWrites>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -103,7 +102,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> linearizableWrites(SharedTree tree) {
-    return std::make_unique<LinearizableWrites>(std::move(tree));
+    return makeCheck<LinearizableWrites>(std::move(tree));
 }
 
 }  // namespace qs::check

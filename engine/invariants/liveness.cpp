@@ -26,7 +26,6 @@ public:
                 "the same data and every request is answered."),
           m_faults(membership),
           m_limits(limits) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<Liveness>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (r.at > m_due) judge(r, tables);
@@ -53,20 +52,15 @@ private:
         bool leads = false;
         Epoch epoch;
         trace::TxnRef applied;
-        Zxid zxid;
         std::map<ConnectionId, std::deque<VirtualTime>> asked;  ///< times of the requests without a reply
     };
 
     /// Updates the state of the record's node. Returns false if the record cannot have made isSettled() true.
     bool fold(const trace::Record& r) {
         if (const auto* applied = trace::as<trace::Applied>(r)) {
-            Node& node = m_nodes[r.node];
-            node.applied = applied->txn;
-            node.zxid = applied->zxid;
+            m_nodes[r.node].applied = applied->txn;
         } else if (const auto* reset = trace::as<trace::TreeReset>(r)) {
-            Node& node = m_nodes[r.node];
-            node.applied = reset->txn;
-            node.zxid = reset->zxid;
+            m_nodes[r.node].applied = reset->txn;
         } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
             m_nodes[r.node].leads = role->role == trace::Role::Leading;
         } else if (const auto* serving = trace::as<trace::ServingStarted>(r)) {
@@ -242,7 +236,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> liveness(const Membership& membership, const TimeLimits& limits) {
-    return std::make_unique<Liveness>(membership, limits);
+    return makeCheck<Liveness>(membership, limits);
 }
 
 }  // namespace qs::check

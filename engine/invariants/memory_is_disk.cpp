@@ -22,22 +22,19 @@ public:
                    "When a node begins to serve, the tree in its memory is what a replay of its own log gives.",
                    trace::Kinds::of<trace::Persisted, trace::TxnLogged, trace::NodeKilled, trace::ServingStarted,
                                     trace::DiskLost>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<MemoryIsDisk>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
+        m_disks->observe(r, tables);
         if (const auto* persisted = trace::as<trace::Persisted>(r)) {
             auto& waiting = m_waiting[r.node];
             const bool txn = persisted->what == trace::DurableKind::Txn;
             if (txn && !waiting.empty() && waiting.front() == persisted->txn) waiting.pop_front();
-            m_disks->observe(r, tables);
         } else if (const auto* logged = trace::as<trace::TxnLogged>(r)) {
             m_waiting[r.node].push_back(logged->txn);
         } else if (trace::as<trace::NodeKilled>(r)) {
             m_waiting.erase(r.node);
         } else if (const auto* serving = trace::as<trace::ServingStarted>(r)) {
             onServing(r, *serving, tables);
-        } else {
-            m_disks->observe(r, tables);
         }
     }
 
@@ -82,7 +79,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> memoryIsDisk() {
-    return std::make_unique<MemoryIsDisk>();
+    return makeCheck<MemoryIsDisk>();
 }
 
 }  // namespace qs::check

@@ -101,7 +101,6 @@ public:
                 "Every message finds a receiver that expects it, and nothing is dropped in silence."),
           m_membership(membership),
           m_nodes(static_cast<std::size_t>(NodeId::Max) + 1) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<MessageLegality>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         if (!r.node) return;
@@ -253,7 +252,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> messageLegality(const Membership& membership) {
-    return std::make_unique<MessageLegality>(membership);
+    return makeCheck<MessageLegality>(membership);
 }
 
 }  // namespace qs::check

@@ -27,7 +27,6 @@ public:
               ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
                   trace::Kinds::of<trace::WatchRestored, trace::WatchSet, trace::WatchFired, trace::ClientReturn,
                                    trace::ClientDisconnected>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<NoEventLost>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -107,7 +106,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> noEventLost(SharedTree tree) {
-    return std::make_unique<NoEventLost>(std::move(tree));
+    return makeCheck<NoEventLost>(std::move(tree));
 }
 
 }  // namespace qs::check

@@ -11,7 +11,6 @@ public:
     NoHole()
         : LogCheck("Z-17", "No hole",
                    "On every disk each transaction stands right behind the one that its proposer had before it.", {}) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<NoHole>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_disks->observe(r, tables);
@@ -30,7 +29,7 @@ public:
 }  // namespace
 
 std::unique_ptr<Check> noHole() {
-    return std::make_unique<NoHole>();
+    return makeCheck<NoHole>();
 }
 
 }  // namespace qs::check

@@ -6,16 +6,24 @@ namespace qs::check {
 
 namespace {
 
-class PromisesRise : public Check {
+/// Base class of the checks that compare the messages of an acceptor with its votes.
+class AcceptorCheck : public Check {
+protected:
+    AcceptorCheck(std::string_view id, std::string_view name, std::string_view words, const PaxosRules& rules)
+        : Check(id, name, words, PaxosVotes::kinds() | trace::Kinds::of<trace::MessageSent>()), m_rules(rules) {}
+
+    PaxosRules m_rules;
+    PaxosVotes m_votes;
+};
+
+class PromisesRise : public AcceptorCheck {
 public:
     explicit PromisesRise(const PaxosRules& rules)
-        : Check(
+        : AcceptorCheck(
               "P-03", "Promises rise",
               "An acceptor promises no ballot below one that it has promised, not even after a restart, and tells of a "
               "promise only once it holds.",
-              PaxosVotes::kinds() | trace::Kinds::of<trace::MessageSent>()),
-          m_rules(rules) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<PromisesRise>(*this); }
+              rules) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         const Ballot before = m_votes.of(r.node).promised;
@@ -30,21 +38,16 @@ public:
             violated(r, say<Phrase::TellsUnwritten>(m_rules.nameOf(r.node), sent->ballot()->ballot));
         m_votes.observe(r);
     }
-
-private:
-    PaxosRules m_rules;
-    PaxosVotes m_votes;
 };
 
-class AcceptsNothingLower : public Check {
+class AcceptsNothingLower : public AcceptorCheck {
 public:
     explicit AcceptsNothingLower(const PaxosRules& rules)
-        : Check("P-04", "Accepts nothing lower",
-                "An acceptor accepts nothing below its promise, and an acceptance is a promise, too. It tells of one "
-                "only once its disk has it.",
-                PaxosVotes::kinds() | trace::Kinds::of<trace::MessageSent>()),
-          m_rules(rules) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<AcceptsNothingLower>(*this); }
+        : AcceptorCheck(
+              "P-04", "Accepts nothing lower",
+              "An acceptor accepts nothing below its promise, and an acceptance is a promise, too. It tells of one "
+              "only once its disk has it.",
+              rules) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         const PaxosVotes::Acceptor& before = m_votes.of(r.node);
@@ -66,24 +69,18 @@ public:
         }
         m_votes.observe(r);
     }
-
-private:
-    PaxosRules m_rules;
-    PaxosVotes m_votes;
 };
 
 /// A promise may be under way while its acceptor accepts in the same ballot or in a higher one, so only proposals below
 /// the ballot count.
-class PromisesTellAll : public Check {
+class PromisesTellAll : public AcceptorCheck {
 public:
     explicit PromisesTellAll(const PaxosRules& rules)
-        : Check(
+        : AcceptorCheck(
               "P-07", "Promises tell all",
               "A promise names the proposal with the highest ballot that its acceptor has ever accepted below it, and "
               "none that it has not accepted.",
-              PaxosVotes::kinds() | trace::Kinds::of<trace::MessageSent>()),
-          m_rules(rules) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<PromisesTellAll>(*this); }
+              rules) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_votes.observe(r);
@@ -103,21 +100,16 @@ public:
             violated(r, say<Phrase::ReportsLess>(m_rules.nameOf(r.node), promise.other, report->first));
         }
     }
-
-private:
-    PaxosRules m_rules;
-    PaxosVotes m_votes;
 };
 
 /// Promises from before the start that found the damage may still be repeated; those of higher ballots are new.
-class LostVotesAreTold : public Check {
+class LostVotesAreTold : public AcceptorCheck {
 public:
     explicit LostVotesAreTold(const PaxosRules& rules)
-        : Check("P-12", "Lost votes are told",
-                "An acceptor that cannot read what it has accepted says so, and never that it has accepted nothing.",
-                PaxosVotes::kinds() | trace::Kinds::of<trace::MessageSent>()),
-          m_rules(rules) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<LostVotesAreTold>(*this); }
+        : AcceptorCheck(
+              "P-12", "Lost votes are told",
+              "An acceptor that cannot read what it has accepted says so, and never that it has accepted nothing.",
+              rules) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         m_votes.observe(r);
@@ -130,25 +122,21 @@ public:
         if (cannotKnow && !sent->ballot()->isFaulty)
             violated(r, say<Phrase::HidesLostVote>(m_rules.nameOf(r.node), ballot));
     }
-
-private:
-    PaxosRules m_rules;
-    PaxosVotes m_votes;
 };
 
 }  // namespace
 
 std::unique_ptr<Check> promisesRise(const PaxosRules& rules) {
-    return std::make_unique<PromisesRise>(rules);
+    return makeCheck<PromisesRise>(rules);
 }
 std::unique_ptr<Check> acceptsNothingLower(const PaxosRules& rules) {
-    return std::make_unique<AcceptsNothingLower>(rules);
+    return makeCheck<AcceptsNothingLower>(rules);
 }
 std::unique_ptr<Check> promisesTellAll(const PaxosRules& rules) {
-    return std::make_unique<PromisesTellAll>(rules);
+    return makeCheck<PromisesTellAll>(rules);
 }
 std::unique_ptr<Check> lostVotesAreTold(const PaxosRules& rules) {
-    return std::make_unique<LostVotesAreTold>(rules);
+    return makeCheck<LostVotesAreTold>(rules);
 }
 
 }  // namespace qs::check

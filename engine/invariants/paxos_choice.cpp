@@ -36,7 +36,6 @@ public:
     explicit OneValue(const PaxosRules& rules)
         : Check("P-01", "One value", "At most one value is ever chosen.", trace::Kinds::of<trace::ValueAccepted>()),
           m_chosen(rules) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<OneValue>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         const auto* accepted = trace::as<trace::ValueAccepted>(r);
@@ -59,7 +58,6 @@ public:
         : Check("P-02", "Chosen was proposed", "Only a value that a client has handed to a proposer is chosen.",
                 trace::Kinds::of<trace::ValueOffered, trace::ValueAccepted>()),
           m_chosen(rules) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<ChosenWasProposed>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* offered = trace::as<trace::ValueOffered>(r)) m_offered.insert(offered->value);
@@ -84,7 +82,6 @@ public:
                 trace::Kinds::of<trace::ValueAccepted, trace::ValueLearned>()),
           m_rules(rules),
           m_chosen(rules) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<LearnsTheChosen>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) m_chosen.completes(r.node, *accepted);
@@ -109,13 +106,13 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> oneValue(const PaxosRules& rules) {
-    return std::make_unique<OneValue>(rules);
+    return makeCheck<OneValue>(rules);
 }
 std::unique_ptr<Check> chosenWasProposed(const PaxosRules& rules) {
-    return std::make_unique<ChosenWasProposed>(rules);
+    return makeCheck<ChosenWasProposed>(rules);
 }
 std::unique_ptr<Check> learnsTheChosen(const PaxosRules& rules) {
-    return std::make_unique<LearnsTheChosen>(rules);
+    return makeCheck<LearnsTheChosen>(rules);
 }
 
 }  // namespace qs::check

@@ -15,7 +15,6 @@ public:
     OneValueABallot()
         : Check("P-05", "One value a ballot", "All proposals with the same ballot have the same value.",
                 trace::Kinds::of<trace::ValueProposed, trace::ValueAccepted>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<OneValueABallot>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* proposed = trace::as<trace::ValueProposed>(r))
@@ -44,7 +43,6 @@ public:
                 PaxosVotes::kinds() | trace::Kinds::of<trace::ValueProposed>()),
           m_rules(setting.paxos),
           m_membership(setting.membership) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<ProposalsAreSafe>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_votes.observe(r);
@@ -112,7 +110,6 @@ public:
         const std::int64_t ballots = setting.membership.voters.size() + 2;
         m_patience.us = ballots * (4 * setting.limits.tick.us + 3 * setting.limits.connectTimeout.us);
     }
-    std::unique_ptr<Check> clone() const override { return std::make_unique<AloneItDecides>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (m_waiting.size() == 1 && !m_judged && r.at > m_since + m_patience) judge(r);
@@ -164,13 +161,13 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> oneValueABallot() {
-    return std::make_unique<OneValueABallot>();
+    return makeCheck<OneValueABallot>();
 }
 std::unique_ptr<Check> proposalsAreSafe(const trace::Setting& setting) {
-    return std::make_unique<ProposalsAreSafe>(setting);
+    return makeCheck<ProposalsAreSafe>(setting);
 }
 std::unique_ptr<Check> aloneItDecides(const trace::Setting& setting) {
-    return std::make_unique<AloneItDecides>(setting);
+    return makeCheck<AloneItDecides>(setting);
 }
 
 }  // namespace qs::check

@@ -18,7 +18,6 @@ public:
                 "ever delivers.",
                 trace::Kinds::of<trace::Proposed, trace::Applied, trace::ServingStarted, trace::ServingStopped,
                                  trace::NodeKilled>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<PrimaryIntegrity>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* proposed = trace::as<trace::Proposed>(r)) {
@@ -84,7 +83,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> primaryIntegrity() {
-    return std::make_unique<PrimaryIntegrity>();
+    return makeCheck<PrimaryIntegrity>();
 }
 
 }  // namespace qs::check

@@ -24,7 +24,6 @@ public:
                 "A node that delivers a proposal has delivered every earlier proposal of the same leader.",
                 trace::Kinds::of<trace::TreeReset, trace::Applied>()),
           m_start(start) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<LocalPrimaryOrder>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* reset = trace::as<trace::TreeReset>(r)) {
@@ -49,7 +48,6 @@ public:
     GlobalPrimaryOrder()
         : Check("Z-06", "Global primary order", "The epochs of what a node delivers never decrease.",
                 trace::Kinds::of<trace::TreeReset, trace::Applied>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<GlobalPrimaryOrder>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* reset = trace::as<trace::TreeReset>(r)) {
@@ -71,10 +69,10 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> localPrimaryOrder(std::uint32_t startCounter) {
-    return std::make_unique<LocalPrimaryOrder>(startCounter);
+    return makeCheck<LocalPrimaryOrder>(startCounter);
 }
 std::unique_ptr<Check> globalPrimaryOrder() {
-    return std::make_unique<GlobalPrimaryOrder>();
+    return makeCheck<GlobalPrimaryOrder>();
 }
 
 }  // namespace qs::check

@@ -13,7 +13,6 @@ public:
                    "A transaction is committed only when a quorum of the voters has it on disk.",
                    trace::Kinds::of<trace::Committed, trace::EpochEstablished>()),
           m_membership(membership) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<CommitIsQuorumDurable>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (m_disks->observe(r, tables)) return;
@@ -55,7 +54,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> commitIsQuorumDurable(const Membership& membership) {
-    return std::make_unique<CommitIsQuorumDurable>(membership);
+    return makeCheck<CommitIsQuorumDurable>(membership);
 }
 
 }  // namespace qs::check

@@ -22,7 +22,6 @@ public:
                     std::move(tree),
                     ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn,
                                                                 trace::ClientDisconnected, trace::Committed>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<ReadsOfAPrefix>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -112,7 +111,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> readsOfAPrefix(SharedTree tree) {
-    return std::make_unique<ReadsOfAPrefix>(std::move(tree));
+    return makeCheck<ReadsOfAPrefix>(std::move(tree));
 }
 
 }  // namespace qs::check

@@ -22,7 +22,6 @@ public:
               "A write that was answered ok is committed, and is part of every later epoch; one that was refused never "
               "happens.",
               std::move(tree), ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<Reliability>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -104,7 +103,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> reliability(SharedTree tree) {
-    return std::make_unique<Reliability>(std::move(tree));
+    return makeCheck<Reliability>(std::move(tree));
 }
 
 }  // namespace qs::check

@@ -1,8 +1,7 @@
-#include <array>
 #include <charconv>
-#include <cstdio>
 #include <map>
 
+#include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/opcodes.h"
 #include "engine/invariants/properties.h"
@@ -21,7 +20,6 @@ public:
               "The numbers of sequential znodes under one parent strictly increase for as long as that parent lives; "
               "after 2147483647 they go on from the negative end.",
               std::move(tree), trace::Kinds::of<trace::ClientCall>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<SequentialNames>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -64,10 +62,8 @@ private:
     }
 
     static bool parse(std::string_view suffix, std::int32_t& number) {
-        const auto [end, error] = std::from_chars(suffix.data(), suffix.data() + suffix.size(), number);
-        std::array<char, 16> text{};
-        std::snprintf(text.data(), text.size(), "%010d", number);
-        return error == std::errc{} && end == suffix.data() + suffix.size() && suffix == text.data();
+        const std::errc error = std::from_chars(suffix.data(), suffix.data() + suffix.size(), number).ec;
+        return error == std::errc{} && suffix == fmt::format("{:010}", number);
     }
     /// Compares modulo 2^32, because the numbers overflow from 2147483647 to the lowest negative one.
     static bool isAfter(std::int32_t number, std::int32_t last) {
@@ -83,7 +79,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> sequentialNames(SharedTree tree) {
-    return std::make_unique<SequentialNames>(std::move(tree));
+    return makeCheck<SequentialNames>(std::move(tree));
 }
 
 }  // namespace qs::check

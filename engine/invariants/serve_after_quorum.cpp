@@ -16,7 +16,6 @@ public:
                    "Nobody serves in an epoch before a quorum of the voters acknowledged its leader.",
                    trace::Kinds::of<trace::MessageSent, trace::ServingStarted>()),
           m_membership(membership) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<ServeAfterQuorum>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (m_disks->observe(r, tables)) return;
@@ -49,7 +48,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> serveAfterQuorum(const Membership& membership) {
-    return std::make_unique<ServeAfterQuorum>(membership);
+    return makeCheck<ServeAfterQuorum>(membership);
 }
 
 }  // namespace qs::check

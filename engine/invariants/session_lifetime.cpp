@@ -15,7 +15,6 @@ public:
         : Check("S-08", "Session lifetime",
                 "A session begins once, and nothing of it is committed after it was closed or expired.",
                 CommittedOrder::kinds()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<SessionLifetime>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         for (const trace::TxnRef ref : m_order.advance(r, tables))
@@ -46,7 +45,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> sessionLifetime() {
-    return std::make_unique<SessionLifetime>();
+    return makeCheck<SessionLifetime>();
 }
 
 }  // namespace qs::check

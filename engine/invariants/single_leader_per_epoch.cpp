@@ -12,7 +12,6 @@ public:
     SingleLeaderPerEpoch()
         : Check("Z-01", "Single leader per epoch", "At most one leader is ever established for an epoch.",
                 trace::Kinds::of<trace::EpochEstablished>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<SingleLeaderPerEpoch>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         const auto* e = trace::as<trace::EpochEstablished>(r);
@@ -30,7 +29,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> singleLeaderPerEpoch() {
-    return std::make_unique<SingleLeaderPerEpoch>();
+    return makeCheck<SingleLeaderPerEpoch>();
 }
 
 }  // namespace qs::check

@@ -17,7 +17,6 @@ public:
                 "No answer to a client shows an older state than one it had before, whichever server it moved to.",
                 trace::Kinds::of<trace::SessionOpened, trace::ClientReturn, trace::ClientDisconnected,
                                  trace::NodeKilled>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<SingleSystemImage>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         if (const auto* opened = trace::as<trace::SessionOpened>(r)) {
@@ -60,7 +59,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> singleSystemImage() {
-    return std::make_unique<SingleSystemImage>();
+    return makeCheck<SingleSystemImage>();
 }
 
 }  // namespace qs::check

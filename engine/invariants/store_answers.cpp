@@ -26,7 +26,6 @@ public:
                 "it.",
                 StoreGhost::kinds() | trace::Kinds::of<trace::ClientReturn, trace::VersionsRead, trace::NodeKilled>()) {
     }
-    std::unique_ptr<Check> clone() const override { return std::make_unique<AnsweredIsOnDisk>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_ghost.observe(r, tables);
@@ -67,7 +66,6 @@ public:
               "its server, timestamps never decrease.",
               StoreGhost::kinds() |
                   trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<ReadsTheNewest>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_ghost.observe(r, tables);
@@ -131,7 +129,6 @@ public:
                 "A server that runs answers each request at once, whomever it reaches."),
           m_faults(setting.membership),
           m_patience{10 * setting.limits.connectTimeout.us} {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<EveryServerAnswers>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_faults.observe(r, tables);
@@ -181,7 +178,6 @@ public:
                                                      trace::NodeKilled>()),
           m_rules(setting.store),
           m_servers(setting.membership.all().nodes()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<EnoughTakePart>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_ghost.observe(r, tables);
@@ -283,7 +279,6 @@ public:
               "written one in its place.",
               StoreGhost::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn>()),
           m_keepsSiblings(setting.store.keepsSiblings) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<UnreadStays>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (!m_keepsSiblings) return;  // the newest wins
@@ -353,19 +348,19 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> answeredIsOnDisk() {
-    return std::make_unique<AnsweredIsOnDisk>();
+    return makeCheck<AnsweredIsOnDisk>();
 }
 std::unique_ptr<Check> readsTheNewest() {
-    return std::make_unique<ReadsTheNewest>();
+    return makeCheck<ReadsTheNewest>();
 }
 std::unique_ptr<Check> everyServerAnswers(const trace::Setting& setting) {
-    return std::make_unique<EveryServerAnswers>(setting);
+    return makeCheck<EveryServerAnswers>(setting);
 }
 std::unique_ptr<Check> unreadStays(const trace::Setting& setting) {
-    return std::make_unique<UnreadStays>(setting);
+    return makeCheck<UnreadStays>(setting);
 }
 std::unique_ptr<Check> enoughTakePart(const trace::Setting& setting) {
-    return std::make_unique<EnoughTakePart>(setting);
+    return makeCheck<EnoughTakePart>(setting);
 }
 
 }  // namespace qs::check

@@ -19,7 +19,6 @@ public:
                 "the same writes show the same data.",
                 StoreGhost::kinds() |
                     trace::Kinds::of<trace::MessageSent, trace::MessageReceived, trace::MessageDropped>()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<NewestWins>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* sent = trace::as<trace::MessageSent>(r)) {
@@ -70,7 +69,6 @@ public:
         : Check("A-04", "Deleted stays deleted",
                 "A znode that was deleted reappears only through a write with a later timestamp.",
                 StoreGhost::kinds()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<DeletedStaysDeleted>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* kept = trace::as<trace::VersionKept>(r)) {
@@ -95,7 +93,6 @@ public:
           m_limits(setting.limits),
           m_all(setting.membership.all()),
           m_faults(setting.membership) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<AgreeLater>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (!m_judged && r.at > m_since + patience()) judge(r);
@@ -144,13 +141,13 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> newestWins() {
-    return std::make_unique<NewestWins>();
+    return makeCheck<NewestWins>();
 }
 std::unique_ptr<Check> deletedStaysDeleted() {
-    return std::make_unique<DeletedStaysDeleted>();
+    return makeCheck<DeletedStaysDeleted>();
 }
 std::unique_ptr<Check> serversAgreeLater(const trace::Setting& setting) {
-    return std::make_unique<AgreeLater>(setting);
+    return makeCheck<AgreeLater>(setting);
 }
 
 }  // namespace qs::check

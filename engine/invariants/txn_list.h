@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <vector>
 
+#include "engine/invariants/partition_point.h"
 #include "engine/invariants/range_set.h"
 #include "engine/trace/record/tables.h"
 
@@ -27,16 +28,7 @@ public:
     /// is false for all behind that one.
     template <class Predicate>
     std::size_t countWhile(std::size_t count, Predicate isBefore) const {
-        std::size_t low = 0;
-        for (std::size_t high = count; low < high;) {
-            const std::size_t middle = (low + high) / 2;
-            if (isBefore((*this)[middle])) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return partitionPoint(count, [&](std::size_t i) { return isBefore((*this)[i]); });
     }
     /// Place of the transaction in the list; size() if it is not there. Requires: the list is a part of one history,
     /// whose transactions have ascending numbers.

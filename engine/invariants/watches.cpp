@@ -171,97 +171,94 @@ bool wasOwed(Judgement j) {
     return j == Judgement::Owed || j == Judgement::Overtook;
 }
 
-class WatchesFireOnce : public Check {
+/// Base class of the checks that evaluate the judgements of a WatchLedger.
+class WatchCheck : public Check {
 public:
-    WatchesFireOnce()
-        : Check("S-10", "Watches fire once", "A one-shot watch fires at most once after it was set.",
-                WatchLedger::kinds()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<WatchesFireOnce>(*this); }
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         std::string path;
         const Judgement j = m_ledger.fold(r, tables, path);
-        if (!wasOwed(j) && j != Judgement::Again) return;
-        evaluated(true);
-        if (j == Judgement::Again) violated(r, say<Phrase::WatchFiresAgain>(path));
+        if (j != Judgement::Nothing) judge(r, j, path);
     }
+
+protected:
+    WatchCheck(std::string_view id, std::string_view name, std::string_view words)
+        : Check(id, name, words, WatchLedger::kinds()) {}
+    virtual void judge(const trace::Record& r, Judgement j, const std::string& path) = 0;
 
 private:
     WatchLedger m_ledger;
 };
 
-class EventsBeforeAnswers : public Check {
+class WatchesFireOnce : public WatchCheck {
+public:
+    WatchesFireOnce()
+        : WatchCheck("S-10", "Watches fire once", "A one-shot watch fires at most once after it was set.") {}
+
+    void judge(const trace::Record& r, Judgement j, const std::string& path) override {
+        if (!wasOwed(j) && j != Judgement::Again) return;
+        evaluated(true);
+        if (j == Judgement::Again) violated(r, say<Phrase::WatchFiresAgain>(path));
+    }
+};
+
+class EventsBeforeAnswers : public WatchCheck {
 public:
     EventsBeforeAnswers()
-        : Check("S-11", "Events before answers",
-                "A connection hears of a change it watches before it gets any answer that may reflect the change.",
-                WatchLedger::kinds()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<EventsBeforeAnswers>(*this); }
-    void observe(const trace::Record& r, const trace::Tables& tables) override {
-        std::string path;
-        const Judgement j = m_ledger.fold(r, tables, path);
+        : WatchCheck(
+              "S-11", "Events before answers",
+              "A connection hears of a change it watches before it gets any answer that may reflect the change.") {}
+
+    void judge(const trace::Record& r, Judgement j, const std::string& path) override {
         if (j == Judgement::Answer || j == Judgement::TooSoon) evaluated(true);
         if (j == Judgement::TooSoon) {
             violated(r, say<Phrase::AnswerBeforeEvent>(r.node, path));
         }
     }
-
-private:
-    WatchLedger m_ledger;
 };
 
-class EventsInOrder : public Check {
+class EventsInOrder : public WatchCheck {
 public:
     EventsInOrder()
-        : Check("S-12", "Events in order",
-                "A connection hears of changes in the order of their transactions. Replay after a reconnect has no "
-                "order.",
-                WatchLedger::kinds()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<EventsInOrder>(*this); }
-    void observe(const trace::Record& r, const trace::Tables& tables) override {
-        std::string path;
-        const Judgement j = m_ledger.fold(r, tables, path);
+        : WatchCheck(
+              "S-12", "Events in order",
+              "A connection hears of changes in the order of their transactions. Replay after a reconnect has no "
+              "order.") {}
+
+    void judge(const trace::Record& r, Judgement j, const std::string& path) override {
         if (!wasOwed(j)) return;
         evaluated(true);
         if (j == Judgement::Overtook) {
             violated(r, say<Phrase::EventOvertakes>(path));
         }
     }
-
-private:
-    WatchLedger m_ledger;
 };
 
-class NoEventWithoutCause : public Check {
+class NoEventWithoutCause : public WatchCheck {
 public:
     NoEventWithoutCause()
-        : Check("S-13", "No event without cause", "A watch event tells of a change that was made and was watched.",
-                WatchLedger::kinds()) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<NoEventWithoutCause>(*this); }
-    void observe(const trace::Record& r, const trace::Tables& tables) override {
-        std::string path;
-        const Judgement j = m_ledger.fold(r, tables, path);
+        : WatchCheck("S-13", "No event without cause",
+                     "A watch event tells of a change that was made and was watched.") {}
+
+    void judge(const trace::Record& r, Judgement j, const std::string& path) override {
         if (!wasOwed(j) && j != Judgement::NoCause) return;
         evaluated(true);
         if (j == Judgement::NoCause) violated(r, say<Phrase::EventWithoutCause>(path));
     }
-
-private:
-    WatchLedger m_ledger;
 };
 
 }  // namespace
 
 std::unique_ptr<Check> watchesFireOnce() {
-    return std::make_unique<WatchesFireOnce>();
+    return makeCheck<WatchesFireOnce>();
 }
 std::unique_ptr<Check> eventsBeforeAnswers() {
-    return std::make_unique<EventsBeforeAnswers>();
+    return makeCheck<EventsBeforeAnswers>();
 }
 std::unique_ptr<Check> eventsInOrder() {
-    return std::make_unique<EventsInOrder>();
+    return makeCheck<EventsInOrder>();
 }
 std::unique_ptr<Check> noEventWithoutCause() {
-    return std::make_unique<NoEventWithoutCause>();
+    return makeCheck<NoEventWithoutCause>();
 }
 
 }  // namespace qs::check

@@ -14,7 +14,6 @@ public:
                 "Within an epoch the zxids grow by one from its start, never wrap, and no zxid names two transactions.",
                 trace::Kinds::of<trace::Proposed>()),
           m_start(start) {}
-    std::unique_ptr<Check> clone() const override { return std::make_unique<ZxidDiscipline>(*this); }
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         const auto* e = trace::as<trace::Proposed>(r);
@@ -62,7 +61,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Check> zxidDiscipline(std::uint32_t startCounter) {
-    return std::make_unique<ZxidDiscipline>(startCounter);
+    return makeCheck<ZxidDiscipline>(startCounter);
 }
 
 }  // namespace qs::check
