@@ -22,6 +22,12 @@ public:
     template <class Id>
     requires requires(const Id& id) { id.value; }
     void add(const Id& id) { add(id.value); }
+    /// Adds several values in order.
+    template <class First, class Second, class... Rest>
+    void add(const First& first, const Second& second, const Rest&... rest) {
+        add(first);
+        add(second, rest...);
+    }
     /// Adds the length of a text and its bytes.
     void addText(std::string_view text);
     void append(const StateWords& other) { m_words.insert(m_words.end(), other.m_words.begin(), other.m_words.end()); }

@@ -85,10 +85,7 @@ void appendState(const Message& message, StateWords& out) {
                        appendState(m.accepted, out);
                        out.add(m.isFaulty);
                    },
-                   [&](const Reject& m) {
-                       out.add(m.ballot);
-                       out.add(m.promised);
-                   },
+                   [&](const Reject& m) { out.add(m.ballot, m.promised); },
                    [&](const Accept& m) { appendState(m.proposal, out); },
                    [&](const Accepted& m) { appendState(m.proposal, out); },
                    [&](const Chosen& m) {

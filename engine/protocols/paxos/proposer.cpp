@@ -125,9 +125,7 @@ void Proposer::send(Core& core, Effects& out) {
 }
 
 void Proposer::appendState(StateWords& out) const {
-    out.add(m_phase);
-    out.add(m_round);
-    out.add(m_ballot);
+    out.add(m_phase, m_round, m_ballot);
     out.addText(m_own.value_or(Value()));
     out.add(m_knows);
     paxos::appendState(m_highest, out);

@@ -280,8 +280,7 @@ SnapshotPtr Core::snapshotNow() const {
 }
 
 void Core::appendState(StateWords& out) const {
-    out.add(m_acceptedEpoch);
-    out.add(m_currentEpoch);
+    out.add(m_acceptedEpoch, m_currentEpoch);
     zab::appendState(m_history.base().last, out);
     zab::appendState(m_history.base().tree, out);
     out.add(m_history.log().size());
@@ -292,8 +291,7 @@ void Core::appendState(StateWords& out) const {
     out.add(behind(m_lastPersist));
     fit.appendState(out);
     if (mayChange()) {
-        out.add(m_inForce->version());
-        out.add(m_proposed ? m_proposed->version() : 0);
+        out.add(m_inForce->version(), m_proposed ? m_proposed->version() : 0);
     }
     mutant.appendState(out);
 }

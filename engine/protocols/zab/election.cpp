@@ -207,9 +207,7 @@ void Election::appendState(StateWords& out) const {
     zab::appendState(m_vote, out);
     appendVotes(m_received, out);
     appendVotes(m_settled, out);
-    out.add(m_waiting);
-    out.add(m_unreachable.bits());
-    out.add(m_winner.has_value());
+    out.add(m_waiting, m_unreachable.bits(), m_winner.has_value());
 }
 
 }  // namespace qs::zab

@@ -38,10 +38,7 @@ public:
     /// Whether a quorum has all transactions up to the base of the history.
     bool isCommitted() const { return m_isCommitted; }
 
-    void appendState(StateWords& out) const {
-        out.add(m_asks);
-        out.add(m_isCommitted);
-    }
+    void appendState(StateWords& out) const { out.add(m_asks, m_isCommitted); }
 
 private:
     /// Number of transactions in a row with another digest that show other data. A few are no sign: Apache's leader

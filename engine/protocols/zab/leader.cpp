@@ -14,6 +14,10 @@ using trace::TimerKind;
 
 namespace {
 
+/// The packets that only a leader sends.
+using SentByLeader =
+    trace::Family<LeaderInfo, Diff, Trunc, Snap, SnapData, NewLeader, UpToDate, Proposal, Commit, Inform, Sync>;
+
 /// A snapshot is sent in pieces, so that a simulated connection can break half way through.
 constexpr std::size_t ZnodesPerPiece = 100;
 constexpr std::size_t LeastPieces = 2;
@@ -115,22 +119,9 @@ void Leader::onPacket(Core& core, NodeId from, std::uint32_t connection, const Q
     std::visit(overload{
                    [&](const LearnerInfo& m) { onLearnerInfo(core, from, m, out); },
                    [&](const AckEpoch& m) { onAckEpoch(core, from, m, out); },
-                   [&](const Ack& m) { onAck(core, from, m.zxid, now, out); },
-                   [&](const Request& m) { passUp(m); },
-                   [&](const Ping& m) { passUp(m); },
-                   [&](const Revalidate& m) { passUp(m); },
-                   // inTurn() refuses these.
-                   [](const LeaderInfo&) {},
-                   [](const Diff&) {},
-                   [](const Trunc&) {},
-                   [](const Snap&) {},
-                   [](const SnapData&) {},
-                   [](const NewLeader&) {},
-                   [](const UpToDate&) {},
-                   [](const Proposal&) {},
-                   [](const Commit&) {},
-                   [](const Inform&) {},
-                   [](const Sync&) {},
+                   [&](const Ack& m) { onAck(core, from, m.zxid, now, out); }, [&](const Request& m) { passUp(m); },
+                   [&](const Ping& m) { passUp(m); }, [&](const Revalidate& m) { passUp(m); },
+                   [](const trace::Of<SentByLeader> auto&) {},  // inTurn() refuses these
                },
                packet);
 }
@@ -150,17 +141,7 @@ bool Leader::inTurn(const LearnerState& learner, const QuorumPacket& packet) con
                           [&](const Request&) { return synced && serving(); },
                           [&](const Ping&) { return synced && serving(); },
                           [&](const Revalidate&) { return synced && serving(); },
-                          [](const LeaderInfo&) { return false; },
-                          [](const Diff&) { return false; },
-                          [](const Trunc&) { return false; },
-                          [](const Snap&) { return false; },
-                          [](const SnapData&) { return false; },
-                          [](const NewLeader&) { return false; },
-                          [](const UpToDate&) { return false; },
-                          [](const Proposal&) { return false; },
-                          [](const Commit&) { return false; },
-                          [](const Inform&) { return false; },
-                          [](const Sync&) { return false; },
+                          [](const trace::Of<SentByLeader> auto&) { return false; },
                       },
                       packet);
 }
@@ -579,32 +560,19 @@ void Leader::stop(Effects& out) {
 // --- State ---------------------------------------------------------------------------------------------------------
 
 void Leader::appendState(const Core& core, StateWords& out) const {
-    out.add(m_stage);
-    out.add(m_learners.size());
+    out.add(m_stage, m_learners.size());
     for (const auto& [node, learner] : m_learners) {
-        out.add(node);
-        out.add(learner.stage);
-        out.add(learner.observer);
-        out.add(learner.lastZxid);
+        out.add(node, learner.stage, learner.observer, learner.lastZxid);
     }
-    for (const NodeSet set : {m_infos, m_epochAcks, m_newLeaderAcks})
-        out.add(set.bits());
-    for (const Epoch epoch : {m_highestHeard, m_epoch, m_before.currentEpoch})
-        out.add(epoch);
-    for (const Zxid zxid : {m_before.lastZxid, m_initialEnd, m_committed})
-        out.add(zxid);
-    out.add(core.behind(m_acceptedPersist));
-    out.add(core.behind(m_currentPersist));
-    out.add(m_counter);
-    out.add(m_outstanding.size());
+    out.add(m_infos.bits(), m_epochAcks.bits(), m_newLeaderAcks.bits());
+    out.add(m_highestHeard, m_epoch, m_before.currentEpoch);
+    out.add(m_before.lastZxid, m_initialEnd, m_committed);
+    out.add(core.behind(m_acceptedPersist), core.behind(m_currentPersist), m_counter, m_outstanding.size());
     for (const Outstanding& p : m_outstanding) {
         zab::appendState(p.txn, out);
-        out.add(p.acks.bits());
-        out.add(core.behind(p.persist));
+        out.add(p.acks.bits(), core.behind(p.persist));
     }
-    out.add(m_ticks % 2);
-    out.add(m_halfTicksLeft.value_or(0));
-    out.add(m_failure.has_value());
+    out.add(m_ticks % 2, m_halfTicksLeft.value_or(0), m_failure.has_value());
 }
 
 }  // namespace qs::zab

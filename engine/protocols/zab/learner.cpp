@@ -318,19 +318,11 @@ void Learner::deliverCommitted(Core& core, Effects& out) {
 }
 
 void Learner::appendState(const Core& core, StateWords& out) const {
-    out.add(m_leader);
-    out.add(m_dials);
-    out.add(m_stage);
-    out.add(m_epoch);
-    out.add(m_committed);
-    out.add(m_unacked.size());
+    out.add(m_leader, m_dials, m_stage, m_epoch, m_committed, m_unacked.size());
     for (const auto& [zxid, persist] : m_unacked) {
-        out.add(zxid);
-        out.add(core.behind(persist));
+        out.add(zxid, core.behind(persist));
     }
-    out.add(m_incoming != nullptr);
-    out.add(m_piecesLeft);
-    out.add(m_uncommitted.size());
+    out.add(m_incoming != nullptr, m_piecesLeft, m_uncommitted.size());
     for (const Zxid zxid : m_uncommitted)
         out.add(zxid);
     out.add(m_failure.has_value());

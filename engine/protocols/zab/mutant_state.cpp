@@ -36,10 +36,7 @@ bool MutantState::inWindow(Zxid zxid) const {
 }
 
 void MutantState::appendState(StateWords& out) const {
-    out.add(m_holdingBack);
-    out.add(m_heldBack.size());
-    out.add(m_outOfWindow.size());
-    out.add(m_deaf);
+    out.add(m_holdingBack, m_heldBack.size(), m_outOfWindow.size(), m_deaf);
 }
 
 }  // namespace qs::zab

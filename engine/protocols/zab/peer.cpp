@@ -307,8 +307,7 @@ void Peer::appendState(StateWords& out) const {
                m_role);
     out.add(m_round);
     zab::appendState(m_finalVote, out);
-    out.add(m_wasServing);
-    out.add(m_early.size());
+    out.add(m_wasServing, m_early.size());
     for (const auto& [node, n] : m_early) {
         out.add(node);
         zab::appendState(n, out);
