@@ -2,6 +2,8 @@
 
 #include <optional>
 
+#include "engine/base/format.h"
+#include "engine/base/little_endian.h"
 #include "engine/trace/stream/stream_writer.h"
 #include "engine/zookeeper/codec/txn_record.h"
 
@@ -11,12 +13,6 @@ namespace {
 
 constexpr std::string_view LogMagic = "QSSTORE1";
 
-template <class T>
-void put(std::string& out, T value) {
-    for (std::size_t i = 0; i < sizeof value; ++i)
-        out += static_cast<char>(static_cast<std::uint64_t>(value) >> (8 * i));
-}
-
 /// Reads values from the front of a view. Once a value lies beyond the end, `ok` is false.
 struct Bytes {
     std::string_view left;
@@ -24,11 +20,7 @@ struct Bytes {
 
     template <class T>
     T number() {
-        const std::string_view raw = take(sizeof(T));
-        std::uint64_t out = 0;
-        for (std::size_t i = 0; i < raw.size(); ++i)
-            out |= std::uint64_t{static_cast<unsigned char>(raw[i])} << (8 * i);
-        return static_cast<T>(out);
+        return static_cast<T>(readLittleEndian(take(sizeof(T))));
     }
     std::string_view take(std::size_t count) {
         ok = ok && count <= left.size();
@@ -46,15 +38,15 @@ struct Bytes {
     }
 };
 
-void put(std::string& out, const Stamp& stamp) {
-    put(out, stamp.timeMs);
-    put(out, stamp.counter);
-    put(out, stamp.node.value);
+void appendStamp(std::string& out, const Stamp& stamp) {
+    appendLittleEndian(out, stamp.timeMs);
+    appendLittleEndian(out, stamp.counter);
+    appendLittleEndian(out, stamp.node.value);
 }
 
 std::string record(const std::string& content) {
     std::string out;
-    put(out, static_cast<std::uint32_t>(content.size()));
+    appendLittleEndian(out, static_cast<std::uint32_t>(content.size()));
     return out + content;
 }
 
@@ -138,10 +130,10 @@ std::string encodeRecord(const DurableOp& op) {
         const Known& known = kept->known;
         if (known.seen.empty()) return record('V' + codec::encodeTxn(*known.newest()));
         std::string content = "B";
-        put(content, static_cast<std::uint16_t>(known.seen.size()));
+        appendLittleEndian(content, static_cast<std::uint16_t>(known.seen.size()));
         for (const auto& [server, counter] : known.seen) {
-            put(content, server.value);
-            put(content, counter);
+            appendLittleEndian(content, server.value);
+            appendLittleEndian(content, counter);
         }
         for (const tree::TxnPtr& version : known.versions)
             content += record(codec::encodeTxn(*version));
@@ -149,23 +141,23 @@ std::string encodeRecord(const DurableOp& op) {
     }
     const auto& forget = std::get<ForgetDeletions>(op);
     std::string content = "F";
-    put(content, forget.upTo);
-    put(content, static_cast<std::uint8_t>(forget.everywhere ? 1 : 0));
+    appendStamp(content, forget.upTo);
+    appendLittleEndian(content, static_cast<std::uint8_t>(forget.everywhere ? 1 : 0));
     return record(content);
 }
 
 std::string encodeWrite(const std::string& records) {
     std::string out;
-    put(out, static_cast<std::uint32_t>(records.size()));
-    put(out, trace::sealOf(records));
+    appendLittleEndian(out, static_cast<std::uint32_t>(records.size()));
+    appendLittleEndian(out, trace::sealOf(records));
     return out + records;
 }
 
 std::string encodeState(const Durable& state) {
     std::string stamps = "S";
-    put(stamps, state.settled);
-    put(stamps, state.newest);
-    put(stamps, state.counter);
+    appendStamp(stamps, state.settled);
+    appendStamp(stamps, state.newest);
+    appendLittleEndian(stamps, state.counter);
     std::string records = record(stamps);
     state.versions.forEach([&](const Known& known) { records += encodeRecord(KeepVersion{known}); });
     return std::string(LogMagic) + encodeWrite(records);
@@ -185,8 +177,7 @@ Result<ReadLog> decodeLog(std::string_view bytes) {
     for (std::size_t at = out.size + 1; at < bytes.size() && !isRot; ++at)
         isRot = !writeAt(bytes, at).empty();
     if (isRot)
-        return Error{std::string(StoreFile) + ", byte " + std::to_string(out.size),
-                     "damaged, and not by a write that was cut short"};
+        return Error{fmt::format("{}, byte {}", StoreFile, out.size), "damaged, and not by a write that was cut short"};
     return out;
 }
 

@@ -1,5 +1,6 @@
 #include "engine/protocols/paxos/state_file.h"
 
+#include "engine/base/little_endian.h"
 #include "engine/trace/stream/stream_writer.h"
 
 namespace qs::paxos {
@@ -11,16 +12,8 @@ constexpr std::size_t SealBytes = 4;
 enum class Held : std::uint8_t { Nothing, Proposal, Unreadable };
 
 template <class T>
-void put(std::string& out, T value) {
-    for (std::size_t i = 0; i < sizeof value; ++i)
-        out += static_cast<char>(static_cast<std::uint64_t>(value) >> (8 * i));
-}
-
-template <class T>
 T get(std::string_view& in) {
-    std::uint64_t out = 0;
-    for (std::size_t i = 0; i < sizeof(T); ++i)
-        out |= std::uint64_t{static_cast<unsigned char>(in[i])} << (8 * i);
+    const std::uint64_t out = readLittleEndian(in.substr(0, sizeof(T)));
     in.remove_prefix(sizeof(T));
     return static_cast<T>(out);
 }
@@ -28,7 +21,7 @@ T get(std::string_view& in) {
 void putSector(std::string& out, std::string content) {
     QS_CHECK(content.size() <= SectorBytes - SealBytes);
     content.resize(SectorBytes - SealBytes);
-    put(out, trace::sealOf(content));
+    appendLittleEndian(out, trace::sealOf(content));
     out += content;
 }
 
@@ -43,10 +36,12 @@ std::optional<std::string_view> sector(std::string_view bytes, std::size_t numbe
 
 std::string encode(char letter, const std::optional<Proposal>& proposal, bool isFaulty) {
     std::string out(1, letter);
-    put(out, static_cast<std::uint8_t>(isFaulty ? Held::Unreadable : proposal ? Held::Proposal : Held::Nothing));
+    appendLittleEndian(out, static_cast<std::uint8_t>(isFaulty   ? Held::Unreadable
+                                                      : proposal ? Held::Proposal
+                                                                 : Held::Nothing));
     if (isFaulty || !proposal) return out;
-    put(out, proposal->ballot.value);
-    put(out, static_cast<std::uint16_t>(proposal->value.size()));
+    appendLittleEndian(out, proposal->ballot.value);
+    appendLittleEndian(out, static_cast<std::uint16_t>(proposal->value.size()));
     return out + proposal->value;
 }
 
@@ -66,8 +61,8 @@ bool decode(std::optional<std::string_view> in, std::optional<Proposal>& out) {
 
 std::string encodeState(const Durable& state) {
     std::string promise = "P";
-    put(promise, state.round);
-    put(promise, state.promised.value);
+    appendLittleEndian(promise, state.round);
+    appendLittleEndian(promise, state.promised.value);
     std::string out;
     putSector(out, promise);
     putSector(out, encode('A', state.accepted, state.isFaulty));

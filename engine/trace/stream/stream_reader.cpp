@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "engine/base/check.h"
+#include "engine/base/format.h"
+#include "engine/base/little_endian.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/record/fields.h"
@@ -20,6 +22,12 @@ constexpr VirtualTime LongestTime = VirtualTime::ofMs(24LL * 3600 * 1000);  ///<
 constexpr std::uint32_t MostTicks = 1'000'000;
 constexpr int DeepestText = 4;  ///< how many phrases may stand inside each other
 
+#ifdef FUZZING_BUILD_MODE_UNSAFE_FOR_PRODUCTION
+constexpr bool VerifiesSeals = false;  // a fuzzer cannot guess a checksum, and would never get past it
+#else
+constexpr bool VerifiesSeals = true;
+#endif
+
 /// Reads little-endian values from a view. It keeps the first problem; every read after that one returns 0.
 class Cursor {
 public:
@@ -28,13 +36,7 @@ public:
     template <class T>
     T integer() {
         m_valueAt = m_at;
-        std::make_unsigned_t<T> bits = 0;
-        const std::string_view raw = take(sizeof(T));
-        for (std::size_t i = raw.size(); i-- > 0;) {
-            if constexpr (sizeof(T) > 1) bits = static_cast<decltype(bits)>(bits << 8);
-            bits = static_cast<decltype(bits)>(bits | static_cast<unsigned char>(raw[i]));
-        }
-        return static_cast<T>(bits);
+        return static_cast<T>(readLittleEndian(take(sizeof(T))));
     }
     std::string_view text() {
         const auto length = integer<std::uint32_t>();
@@ -46,33 +48,18 @@ public:
     void seal(std::size_t begin) {
         const std::uint32_t expected = sealOf(m_bytes.substr(begin, m_at - begin));
         const auto found = integer<std::uint32_t>();
-#ifdef FUZZING_BUILD_MODE_UNSAFE_FOR_PRODUCTION
-        (void)expected;  // a fuzzer cannot guess a checksum, and would never get past it
-        (void)found;
-#else
-        if (found != expected) refuse("damaged: the checksum is another", begin);
-#endif
+        if (VerifiesSeals && found != expected) refuse("damaged: the checksum is another", begin);
     }
 
     /// Reports a problem with the value that was read last.
-    void refuse(std::string problem) {
-        refuse(std::move(problem), m_valueAt);
-    }
+    void refuse(std::string problem) { refuse(std::move(problem), m_valueAt); }
     void refuse(std::string problem, std::size_t at) {
-        if (ok()) m_problem = Error{"byte " + std::to_string(at), std::move(problem)};
+        if (ok()) m_problem = Error{fmt::format("byte {}", at), std::move(problem)};
     }
-    bool ok() const {
-        return !m_problem;
-    }
-    const Error& problem() const {
-        return *m_problem;
-    }
-    std::size_t at() const {
-        return m_at;
-    }
-    bool atEnd() const {
-        return m_at == m_bytes.size();
-    }
+    bool ok() const { return !m_problem; }
+    const Error& problem() const { return *m_problem; }
+    std::size_t at() const { return m_at; }
+    bool atEnd() const { return m_at == m_bytes.size(); }
 
 private:
     std::string_view take(std::size_t count) {
@@ -139,7 +126,7 @@ public:
 private:
     std::uint32_t index(std::uint32_t count, const char* what) {
         const auto v = m_cursor.integer<std::uint32_t>();
-        if (v >= count) m_cursor.refuse(std::string("no such ") + what + " so far");
+        if (v >= count) m_cursor.refuse(fmt::format("no such {} so far", what));
         return m_cursor.ok() ? v : 0;
     }
 
@@ -322,7 +309,7 @@ Result<StreamReader> StreamReader::open(std::string_view bytes) {
     const std::string_view family = StreamMagic.substr(0, StreamMagic.size() - 1);
     if (bytes.substr(0, family.size()) != family) return Error{"byte 0", "not a trace: it does not begin QSTRACE"};
     if (bytes.substr(0, StreamMagic.size()) != StreamMagic)
-        return Error{"byte " + std::to_string(family.size()), "a trace of another version; this build reads version 7"};
+        return Error{fmt::format("byte {}", family.size()), "a trace of another version; this build reads version 7"};
     Cursor c(bytes, StreamMagic.size());
     Setting setting;
     readMembership(c, setting.membership);

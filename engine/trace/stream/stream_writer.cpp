@@ -4,6 +4,7 @@
 
 #include <type_traits>
 
+#include "engine/base/little_endian.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/record/fields.h"
 #include "engine/zookeeper/codec/snapshot.h"
@@ -19,11 +20,7 @@ public:
 
     template <class T>
     void integer(T value) {
-        auto bits = static_cast<std::make_unsigned_t<T>>(value);
-        for (std::size_t i = 0; i < sizeof(T); ++i) {
-            m_out += static_cast<char>(bits & 0xff);
-            if constexpr (sizeof(T) > 1) bits = static_cast<decltype(bits)>(bits >> 8);
-        }
+        appendLittleEndian(m_out, value);
     }
     void text(std::string_view s) {
         integer(static_cast<std::uint32_t>(s.size()));
