@@ -1,5 +1,5 @@
-// The command arguments that also appear in trace records. They are defined in base so that record.h does not depend on
-// the command language (engine/trace/command/command.h).
+// The command arguments that trace records and clients also use. They are defined in base so that those headers do not
+// depend on the command language (engine/trace/command/command.h).
 #pragma once
 
 #include <cstdint>
@@ -14,5 +14,24 @@ std::string_view toString(Spread spread);  ///< "exactly", "exp", "pareto"
 /// A ZooKeeper recipe that the built-in clients can run (engine/client/recipes/member.h).
 enum class Recipe : std::uint8_t { Lock, Election, Registry, Config, Names };
 std::string_view toString(Recipe recipe);  ///< the keyword in a command: "lock", "election", "registry" ...
+
+/// Operations of a client. Check occurs only as part of a multi.
+enum class ClientVerb : std::uint8_t {
+    Create,
+    Set,
+    Delete,
+    Get,
+    Exists,
+    List,
+    Sync,
+    Close,
+    Multi,
+    Check,
+    SetAcl,
+    GetAcl,
+    Auth,
+    AddWatch,
+    RemoveWatches,
+};
 
 }  // namespace qs::command

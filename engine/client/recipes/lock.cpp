@@ -28,12 +28,12 @@ Lock::Lock(std::string client, std::string path, Work work, bool wakesAll)
 void Lock::begin(Actions& out) {
     m_own.clear();
     m_stage = Stage::Entering;
-    client::Request request;
-    request.verb = Verb::Create;
-    request.path = pathOf(client() + std::string(Mark));
-    request.data = client();
-    request.ephemeral = request.sequential = true;
-    ask(std::move(request), out);
+    ask({.verb = Verb::Create,
+         .path = pathOf(client() + std::string(Mark)),
+         .data = client(),
+         .ephemeral = true,
+         .sequential = true},
+        out);
 }
 
 /// After a lost answer the znode may exist or not. The list of the children tells, as it holds the client's name.

@@ -60,9 +60,7 @@ void Member::leave(Actions& out) {
     onEnd(out);
     m_session = {};
     m_duty = Duty::None;
-    client::Request request;
-    request.verb = Verb::Close;
-    tell(std::move(request), out);
+    tell({.verb = Verb::Close}, out);
     m_awaited = 0;
 }
 
@@ -83,26 +81,16 @@ void Member::ask(client::Request request, Actions& out) {
 }
 
 void Member::ask(Verb verb, std::string path, Actions& out, bool watch) {
-    client::Request request;
-    request.verb = verb;
-    request.path = std::move(path);
-    request.watch = watch;
-    ask(std::move(request), out);
+    ask({.verb = verb, .path = std::move(path), .watch = watch}, out);
 }
 
 void Member::sync(Actions& out) {
-    client::Request request;
-    request.verb = Verb::Sync;
-    request.path = m_path;
-    submit(Duty::Syncing, std::move(request), out);
+    submit(Duty::Syncing, {.verb = Verb::Sync, .path = m_path}, out);
 }
 
 void Member::make(std::string path, Actions& out) {
     m_making = path;
-    client::Request request;
-    request.verb = Verb::Create;
-    request.path = std::move(path);
-    submit(Duty::MakingPath, std::move(request), out);
+    submit(Duty::MakingPath, {.verb = Verb::Create, .path = std::move(path)}, out);
 }
 
 }  // namespace qs::recipe

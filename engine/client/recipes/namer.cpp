@@ -20,12 +20,7 @@ void Namer::begin(Actions& out) {
 void Namer::take(Actions& out) {
     m_isTaking = m_names.size() < m_wanted;
     if (!m_isTaking) return;
-    client::Request request;
-    request.verb = client::Verb::Create;
-    request.path = pathOf(client() + "-");
-    request.data = client();
-    request.sequential = true;
-    ask(std::move(request), out);
+    ask({.verb = client::Verb::Create, .path = pathOf(client() + "-"), .data = client(), .sequential = true}, out);
 }
 
 void Namer::keep(std::string name, Actions& out) {

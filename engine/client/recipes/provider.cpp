@@ -4,12 +4,7 @@ namespace qs::recipe {
 
 void Provider::begin(Actions& out) {
     m_stage = Stage::Entering;
-    client::Request request;
-    request.verb = client::Verb::Create;
-    request.path = entry();
-    request.data = client();
-    request.ephemeral = true;
-    ask(std::move(request), out);
+    ask({.verb = client::Verb::Create, .path = entry(), .data = client(), .ephemeral = true}, out);
 }
 
 void Provider::look(Actions& out) {

@@ -19,12 +19,7 @@ void Publisher::begin(Actions& out) {
 }
 
 void Publisher::set(Actions& out) {
-    client::Request request;
-    request.verb = client::Verb::Set;
-    request.path = path();
-    request.data = m_value;
-    request.version = m_version++;
-    m_set = tell(std::move(request), out);
+    m_set = tell({.verb = client::Verb::Set, .path = path(), .data = m_value, .version = m_version++}, out);
 }
 
 /// Only the newest value counts: if an older one was not written, the newest one replaces it.

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/format.h"
+
 namespace qs::recipe {
 
 namespace {
@@ -9,10 +11,7 @@ namespace {
 /// The names in order, joined by blanks.
 std::string joined(std::vector<std::string> names) {
     std::ranges::sort(names);
-    std::string out;
-    for (const std::string& name : names)
-        out += (out.empty() ? "" : " ") + name;
-    return out;
+    return fmt::format("{}", fmt::join(names, " "));
 }
 
 }  // namespace

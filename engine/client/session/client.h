@@ -11,6 +11,7 @@
 #include <variant>
 #include <vector>
 
+#include "engine/base/command_enums.h"
 #include "engine/base/ids.h"
 #include "engine/base/virtual_time.h"
 #include "engine/client/session/watch_registry.h"
@@ -18,39 +19,23 @@
 
 namespace qs::client {
 
-/// Kinds of requests. Check is a part of a multi only.
-enum class Verb : std::uint8_t {
-    Create,
-    Set,
-    Delete,
-    Get,
-    Exists,
-    List,
-    Sync,
-    Close,
-    Multi,
-    Check,
-    SetAcl,
-    GetAcl,
-    Auth,
-    AddWatch,
-    RemoveWatches,
-};
+using Verb = command::ClientVerb;
 
 struct Request {
     Verb verb = Verb::Get;
-    std::string path;
-    std::string data;     ///< znode data; for Auth "user:password" of the digest scheme
-    bool hashed = false;  ///< Auth: `data` is "user:hash" (tree::HashedScheme)
+    std::string path = {};
+    std::string data = {};  ///< znode data; for Auth "user:password" of the digest scheme
+    bool hashed = false;    ///< Auth: `data` is "user:hash" (tree::HashedScheme)
     std::int32_t version = -1;
     bool ephemeral = false;
     bool sequential = false;
     bool watch = false;
     bool container = false;
-    std::int64_t ttlMs = 0;      ///< Create: ttl of a TTL znode; 0 for any other
-    std::vector<tree::Acl> acl;  ///< ACL for SetAcl and Create; for Create, empty means world:anyone, all permissions
-    bool recursive = false;      ///< AddWatch: the watch covers all descendants, too
-    std::vector<Request> parts;  ///< Multi: creates, sets, deletes and checks
+    std::int64_t ttlMs = 0;  ///< Create: ttl of a TTL znode; 0 for any other
+    std::vector<tree::Acl> acl =
+        {};                  ///< ACL for SetAcl and Create; for Create, empty means world:anyone, all permissions
+    bool recursive = false;  ///< AddWatch: the watch covers all descendants, too
+    std::vector<Request> parts = {};  ///< Multi: creates, sets, deletes and checks
 };
 
 struct ClientConfig {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/client/session/client.h"
 #include "engine/zookeeper/tree/acl_text.h"
@@ -10,29 +11,24 @@ namespace qs::client {
 
 namespace {
 
-Verb toVerb(command::ClientVerb verb) {
-    static_assert(static_cast<int>(Verb::RemoveWatches) == static_cast<int>(command::ClientVerb::RemoveWatches));
-    return static_cast<Verb>(verb);
-}
-
 /// The reply to the client as text: "ok /a zxid 1:5".
 std::string resultOf(const NamedAnswer& answer) {
     std::string out = tree::toString(answer.error);
     if (!answer.path.empty()) out += " " + answer.path;
-    if (!answer.data.empty()) out += " \"" + answer.data + "\"";
+    if (!answer.data.empty()) out += fmt::format(" \"{}\"", answer.data);
     const std::size_t named = std::min(answer.children.size(), MostNames);
     for (std::size_t i = 0; i < named; ++i)
         out += (i == 0 ? " [" : ", ") + answer.children[i];
-    if (named < answer.children.size()) out += ", and " + std::to_string(answer.children.size() - named) + " more";
+    if (named < answer.children.size()) out += fmt::format(", and {} more", answer.children.size() - named);
     if (named > 0) out += "]";
-    return out + " zxid " + toString(answer.zxid);
+    return fmt::format("{} zxid {}", out, answer.zxid);
 }
 
 }  // namespace
 
 Request requestOf(const command::ClientRequest& asked) {
     Request out;
-    out.verb = toVerb(asked.verb);
+    out.verb = asked.verb;
     out.path = asked.path;
     out.data = asked.data;
     out.hashed = asked.hashed;
@@ -45,14 +41,12 @@ Request requestOf(const command::ClientRequest& asked) {
     out.recursive = asked.recursive;
     if (!asked.acl.empty()) out.acl = tree::parseAcl(asked.acl).value_or(std::vector<tree::Acl>());
     for (const command::ClientPart& p : asked.parts) {
-        Request part;
-        part.verb = toVerb(p.verb);
-        part.path = p.path;
-        part.data = p.data;
-        part.version = p.version;
-        part.ephemeral = p.ephemeral;
-        part.sequential = p.sequential;
-        out.parts.push_back(std::move(part));
+        out.parts.push_back({.verb = p.verb,
+                             .path = p.path,
+                             .data = p.data,
+                             .version = p.version,
+                             .ephemeral = p.ephemeral,
+                             .sequential = p.sequential});
     }
     return out;
 }

@@ -393,24 +393,6 @@ struct NameClient {
     bool operator==(const NameClient&) const = default;
 };
 
-/// Operations of a client. Check occurs only as part of a multi.
-enum class ClientVerb : std::uint8_t {
-    Create,
-    Set,
-    Delete,
-    Get,
-    Exists,
-    List,
-    Sync,
-    Close,
-    Multi,
-    Check,
-    SetAcl,
-    GetAcl,
-    Auth,
-    AddWatch,
-    RemoveWatches,
-};
 struct ClientStart {
     std::string name;
     Selection nodes;
