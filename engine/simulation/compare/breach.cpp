@@ -71,10 +71,12 @@ History breachOfOne(const History& history) {
         }
     }
     History out;
-    if (first) out.push_back(*first);
-    if (last && last != first) out.push_back(*last);
-    if (one != other) std::ranges::copy(witnesses(known, other, firstEnd, lastBegin), std::back_inserter(out));
-    std::ranges::stable_sort(out, {}, &Operation::asked);
+    const auto insert = [&out](const Operation& op) {
+        out.insert(std::ranges::upper_bound(out, op.asked, {}, &Operation::asked), op);
+    };
+    if (first) insert(*first);
+    if (last && last != first) insert(*last);
+    if (one != other) std::ranges::for_each(witnesses(known, other, firstEnd, lastBegin), insert);
     return out;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "engine/base/format.h"
 #include "engine/simulation/simulator/lab_bounds.h"
 
 namespace qs::compare {
@@ -93,7 +94,7 @@ std::string System::readerNow(NodeId node, const std::string& reader) {
         const std::string name = "local" + toString(node);  // ZooKeeper calls such a session local
         start.name = name;
         for (int number = 2; m_clients.contains(start.name); ++number)
-            start.name = name + "-" + std::to_string(number);
+            start.name = fmt::format("{}-{}", name, number);
         if (give(start, command::format(start))) second = start.name;
     } else if (!second.empty() && m_lab.serving(node)) {
         command::ClientRequest close;
@@ -224,9 +225,7 @@ void System::collect() {
         m_readOnly.fold(record);
     m_checks = std::move(batch.checks);
     if (!m_firstFinding && !batch.findings.empty()) m_firstFinding = batch.findings.front();
-    const auto move = [](auto& from, auto& to) {
-        to.insert(to.end(), std::make_move_iterator(from.begin()), std::make_move_iterator(from.end()));
-    };
+    const auto move = [](auto& from, auto& to) { std::move(from.begin(), from.end(), std::back_inserter(to)); };
     move(batch.records, m_pending.records);
     move(batch.texts, m_pending.texts);
     move(batch.txns, m_pending.txns);
@@ -243,33 +242,35 @@ scenario::Scenario System::alone(VirtualTime until) const {
     const VirtualTime end = std::min(until, m_lab.now());
     scenario::Scenario out;
     out.config = m_lab.config();
+    std::vector<scenario::Step> steps;
     VirtualTime last = VirtualTime::never();
     for (const auto& [at, text] : m_commands) {
         if (at > end) break;
-        if (at != last) out.steps.push_back({0, 0, scenario::Delay{true, at}});
-        out.steps.push_back({0, 0, scenario::Do{text, 1}});
+        if (at != last) steps.push_back({0, 0, scenario::Delay{true, at}});
+        steps.push_back({0, 0, scenario::Do{text, 1}});
         last = at;
     }
-    if (last != end) out.steps.push_back({0, 0, scenario::Delay{true, end}});
+    if (last != end) steps.push_back({0, 0, scenario::Delay{true, end}});
+    out.steps = std::move(steps);
     return out;
 }
 
 // --- All systems ---------------------------------------------------------------------------------------------------
 
-Comparison::Comparison(const Plan& plan) : m_plan(plan) {
+Comparison::Comparison(const Plan& plan) : m_plan(plan), m_systems(plan.systems.begin(), plan.systems.end()) {
     const sim::LabConfig& first = plan.systems.front().lab;
-    m_orders = ordersOf(plan.load, first.membership().all().size(), first.seed, plan.end);
-    m_orders.insert(m_orders.end(), plan.script.begin(), plan.script.end());
-    std::ranges::stable_sort(m_orders, {}, &Order::at);
-    for (const SystemPlan& system : plan.systems)
-        m_systems.emplace_back(system);
+    for (Order& order : ordersOf(plan.load, first.membership().all().size(), first.seed, plan.end))
+        m_orders.emplace(order.at, std::move(order));
+    for (const Order& order : plan.script)
+        m_orders.emplace(order.at, order);
 }
 
 void Comparison::runUntil(VirtualTime until) {
-    for (; m_next < m_orders.size() && m_orders[m_next].at <= until; ++m_next) {
+    for (; !m_orders.empty() && m_orders.begin()->first <= until; m_orders.erase(m_orders.begin())) {
+        const Order& order = m_orders.begin()->second;
         for (System& system : m_systems) {
-            system.runUntil(m_orders[m_next].at);
-            system.execute(m_orders[m_next]);
+            system.runUntil(order.at);
+            system.execute(order);
         }
     }
     for (System& system : m_systems)
@@ -278,11 +279,8 @@ void Comparison::runUntil(VirtualTime until) {
 }
 
 void Comparison::add(const Order& order) {
-    const auto insert = [&order](std::vector<Order>& into) {
-        into.insert(std::ranges::upper_bound(into, order.at, {}, &Order::at), order);
-    };
-    insert(m_plan.script);
-    insert(m_orders);
+    m_plan.script.insert(std::ranges::upper_bound(m_plan.script, order.at, {}, &Order::at), order);
+    m_orders.emplace(order.at, order);
     runUntil(m_now);
 }
 
@@ -291,13 +289,13 @@ std::optional<std::string> Comparison::exceededLimit() const {
     constexpr auto Limit = sim::bounds::MaxMessagesInFlight;
     if (std::ranges::none_of(m_systems, [](const System& system) { return system.lab().messagesInFlight() > Limit; }))
         return std::nullopt;
-    return "the run exceeds the limit of " + std::to_string(Limit) + " messages in flight";
+    return fmt::format("the run exceeds the limit of {} messages in flight", Limit);
 }
 
 void Comparison::dropLater() {
     const auto isLater = [this](const Order& order) { return order.at > m_now && !order.begins; };
     std::erase_if(m_plan.script, isLater);
-    std::erase_if(m_orders, isLater);
+    std::erase_if(m_orders, [&](const auto& entry) { return isLater(entry.second); });
 }
 
 }  // namespace qs::compare

@@ -113,8 +113,7 @@ public:
 
 private:
     Plan m_plan;
-    std::vector<Order> m_orders;  ///< those of the workload and of the plan, in the order of their times
-    std::size_t m_next = 0;
+    std::multimap<VirtualTime, Order> m_orders;  ///< pending orders; those with equal times keep their insertion order
     VirtualTime m_now;
     std::vector<System> m_systems;
 };

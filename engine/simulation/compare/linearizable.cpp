@@ -11,7 +11,7 @@ constexpr VirtualTime Before{-1};
 
 /// A write and the reads that returned its value.
 struct Cluster {
-    std::string value;
+    const std::string* value = nullptr;             ///< a pointer keeps clusters cheap to sort
     VirtualTime writeBegan = VirtualTime::never();  ///< never(): no write of the value can have taken effect
     VirtualTime firstEnd = VirtualTime::never();
     VirtualTime lastBegin = Before;
@@ -53,18 +53,19 @@ std::map<std::string, Cluster> clustersOf(const History& history) {
 /// began. There is an order unless two values must come before each other: a longer cycle contains such a pair.
 std::optional<Contradiction> contradictionIn(const History& ofOneRegister) {
     std::vector<Cluster> clusters;
-    for (auto& [value, cluster] : clustersOf(ofOneRegister)) {
+    const std::map<std::string, Cluster> byValue = clustersOf(ofOneRegister);
+    for (const auto& [value, cluster] : byValue) {
         if (!cluster.isDone && !cluster.isRead) continue;  // a write without an answer that nobody saw need not be done
         if (cluster.firstEnd < cluster.writeBegan) return Contradiction{value, value};
         clusters.push_back(cluster);
-        clusters.back().value = value;
+        clusters.back().value = &value;
     }
     std::ranges::sort(clusters, {}, &Cluster::firstEnd);
     // For each cluster, the latest `lastBegin` among those with an earlier `firstEnd`.
     const Cluster* latest = nullptr;
     for (const Cluster& cluster : clusters) {
         if (latest && latest->firstEnd < cluster.lastBegin && cluster.firstEnd < latest->lastBegin)
-            return Contradiction{latest->value, cluster.value};
+            return Contradiction{*latest->value, *cluster.value};
         if (!latest || cluster.lastBegin > latest->lastBegin) latest = &cluster;
     }
     return std::nullopt;

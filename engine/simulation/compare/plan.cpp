@@ -1,5 +1,6 @@
 #include "engine/simulation/compare/plan.h"
 
+#include "engine/base/format.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/simulation/simulator/lab_bounds.h"
@@ -62,7 +63,7 @@ private:
         } else {
             return false;
         }
-        if (in.error()) m_error = Error{m_file + ":" + in.error()->place.english, in.error()->text};
+        if (in.error()) m_error = Error{fmt::format("{}:{}", m_file, in.error()->place.english), in.error()->text};
         return true;
     }
 
@@ -95,8 +96,11 @@ private:
             return refuse(step, "a comparison has commands, times and texts alone: no system waits for another");
         }
         if (requests() <= MaxRequests) return true;
-        return refuse(step, "the comparison exceeds the limit of " + std::to_string(MaxRequests) +
-                                " requests and commands; lower the rate or shorten the load");
+        return refuse(
+            step,
+            fmt::format(
+                "the comparison exceeds the limit of {} requests and commands; lower the rate or shorten the load",
+                MaxRequests));
     }
     /// Returns the number of requests and commands that each system receives up to the last step read.
     std::int64_t requests() const {
@@ -105,7 +109,7 @@ private:
         return ms * load.rate * m_out.systems.front().lab.membership().all().size() / 1000 + std::ssize(m_out.script);
     }
     bool refuse(const scenario::Step& step, const std::string& why) {
-        m_error = Error{m_file + ":" + std::to_string(step.line), why};
+        m_error = Error{fmt::format("{}:{}", m_file, step.line), why};
         return false;
     }
 
@@ -128,14 +132,14 @@ std::string format(const SystemPlan& system) {
 
 std::string format(const Plan& plan) {
     std::string out;
-    if (!plan.name.text.empty()) out += "scenario " + scenario::quoted(plan.name) + "\n";
-    if (!plan.question.text.empty()) out += "question " + scenario::quoted(plan.question) + "\n";
+    if (!plan.name.text.empty()) out += fmt::format("scenario {}\n", scenario::quoted(plan.name));
+    if (!plan.question.text.empty()) out += fmt::format("question {}\n", scenario::quoted(plan.question));
     for (const SystemPlan& system : plan.systems)
-        out += "system " + format(system) + "\n";
-    out += "load " + format(plan.load) + "\n\n";
+        out += fmt::format("system {}\n", format(system));
+    out += fmt::format("load {}\n\n", format(plan.load));
     for (const Order& order : plan.script)
-        out += "at " + formatDuration(order.at) + " " + order.command + "\n";
-    return out + "at " + formatDuration(plan.end) + "\n";
+        out += fmt::format("at {} {}\n", formatDuration(order.at), order.command);
+    return fmt::format("{}at {}\n", out, formatDuration(plan.end));
 }
 
 }  // namespace qs::compare

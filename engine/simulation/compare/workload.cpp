@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/format.h"
 #include "engine/base/rng.h"
 
 namespace qs::compare {
@@ -45,10 +46,9 @@ Workload readWorkload(scenario::LineReader& in) {
 }
 
 std::string format(const Workload& load) {
-    return "rate=" + std::to_string(load.rate) + "/s reads=" + std::to_string(load.reads) +
-           "% keys=" + std::to_string(load.keys) + " deadline=" + formatDuration(load.deadline) +
-           " from=" + formatDuration(load.from) +
-           (load.until.isNever() ? std::string() : " until=" + formatDuration(load.until));
+    return fmt::format("rate={}/s reads={}% keys={} deadline={} from={}{}", load.rate, load.reads, load.keys,
+                       formatDuration(load.deadline), formatDuration(load.from),
+                       load.until.isNever() ? "" : " until=" + formatDuration(load.until));
 }
 
 std::string pathOf(std::uint32_t key) {
@@ -59,12 +59,12 @@ std::vector<Order> ordersOf(const Workload& load, int servers, std::uint64_t see
     std::vector<Order> out;
     out.push_back({ClientsBegin, "client first at all"});
     for (int key = 0; key < load.keys; ++key)
-        out.push_back({ClientsBegin, "client first: create " + pathOf(static_cast<std::uint32_t>(key)) + " 0"});
-    const std::string patience = " patience " + formatDuration(load.deadline);
+        out.push_back(
+            {ClientsBegin, fmt::format("client first: create {} 0", pathOf(static_cast<std::uint32_t>(key)))});
+    const std::string patience = formatDuration(load.deadline);
     for (int n = 1; n <= servers; ++n) {
-        const std::string at = std::to_string(n) + " at " + std::to_string(n);
-        out.push_back({ClientsBegin, "client reader" + at + " readonly" + patience});
-        out.push_back({ClientsBegin, "client writer" + at + patience});
+        out.push_back({ClientsBegin, fmt::format("client reader{0} at {0} readonly patience {1}", n, patience)});
+        out.push_back({ClientsBegin, fmt::format("client writer{0} at {0} patience {1}", n, patience)});
     }
     Rng rng(seed ^ 0x10adULL);
     const std::int64_t pause = SecondUs / load.rate;
@@ -79,9 +79,10 @@ std::vector<Order> ordersOf(const Workload& load, int servers, std::uint64_t see
             asks.key = static_cast<std::uint32_t>(rng.below(static_cast<std::uint64_t>(load.keys)));
             asks.asked = load.from + VirtualTime{i * pause + (n - 1) * pause / servers};
             if (isWrite) asks.value = std::to_string(++writes);
-            const std::string what = isWrite ? "set " + pathOf(asks.key) + " " + asks.value : "get " + pathOf(asks.key);
-            const std::string client = (isWrite ? "writer" : "reader") + std::to_string(n);
-            if (asks.asked < last) out.push_back({asks.asked, "client " + client + ": " + what, asks});
+            const std::string text = isWrite
+                                         ? fmt::format("client writer{}: set {} {}", n, pathOf(asks.key), asks.value)
+                                         : fmt::format("client reader{}: get {}", n, pathOf(asks.key));
+            if (asks.asked < last) out.push_back({asks.asked, text, asks});
         }
     }
     return out;
