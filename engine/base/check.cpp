@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "engine/base/format.h"
+
 namespace qs {
 
 namespace {
@@ -13,8 +15,7 @@ void setCheckHook(CheckHook hook) {
 }
 
 void checkFailed(const char* condition, const char* file, int line) {
-    std::string message =
-        std::string("internal check failed: ") + condition + " at " + file + ":" + std::to_string(line);
+    std::string message = fmt::format("internal check failed: {} at {}:{}", condition, file, line);
     if (checkHook) {
         const CheckHook hook = std::exchange(checkHook, nullptr);  // a failing hook must not call itself
         const std::string more = hook(message);

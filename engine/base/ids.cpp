@@ -3,15 +3,11 @@
 #include <bit>
 #include <charconv>
 
+#include "engine/base/format.h"
+
 namespace qs {
 
 namespace {
-
-std::string hex(std::uint64_t value) {
-    char buffer[16];
-    const auto end = std::to_chars(buffer, buffer + sizeof buffer, value, 16).ptr;
-    return "0x" + std::string(buffer, end);
-}
 
 template <class T>
 bool parseWhole(std::string_view text, T& out, int base = 10) {
@@ -65,13 +61,13 @@ std::string toString(Epoch e) {
     return std::to_string(e.value);
 }
 std::string toString(Zxid z) {
-    return std::to_string(z.epoch().value) + ":" + std::to_string(z.counter());
+    return fmt::format("{}:{}", z.epoch().value, z.counter());
 }
 std::string toString(SessionId s) {
-    return hex(static_cast<std::uint64_t>(s.value));
+    return fmt::format("{:#x}", static_cast<std::uint64_t>(s.value));
 }
 std::string toHex(Zxid z) {
-    return hex(z.value);
+    return fmt::format("{:#x}", z.value);
 }
 
 std::optional<SessionId> parseSession(std::string_view text) {

@@ -1,5 +1,6 @@
 #include "engine/base/printable.h"
 
+#include "engine/base/format.h"
 #include "engine/base/utf8.h"
 
 namespace qs {
@@ -17,7 +18,6 @@ std::size_t printableLength(std::string_view text) {
 }
 
 std::string escapeUnprintable(std::string_view text, bool keepLineFeeds) {
-    constexpr std::string_view Digits = "0123456789abcdef";
     std::string out;
     out.reserve(text.size());
     while (!text.empty()) {
@@ -26,7 +26,7 @@ std::string escapeUnprintable(std::string_view text, bool keepLineFeeds) {
         if (length > 0) {
             out += text.substr(0, length);
         } else {
-            out += {'\\', 'x', Digits[byte >> 4U], Digits[byte & 15U]};
+            out += fmt::format("\\x{:02x}", byte);
         }
         text.remove_prefix(length > 0 ? length : 1);
     }

@@ -1,5 +1,7 @@
 #include "engine/base/rng.h"
 
+#include <bit>
+
 namespace qs {
 
 namespace {
@@ -12,10 +14,6 @@ std::uint64_t splitMix(std::uint64_t& state) {
     return z ^ (z >> 31);
 }
 
-std::uint64_t rotl(std::uint64_t x, int k) {
-    return (x << k) | (x >> (64 - k));
-}
-
 }  // namespace
 
 Rng::Rng(std::uint64_t seed) {
@@ -24,14 +22,14 @@ Rng::Rng(std::uint64_t seed) {
 }
 
 std::uint64_t Rng::next() {
-    const std::uint64_t result = rotl(m_state[1] * 5, 7) * 9;
+    const std::uint64_t result = std::rotl(m_state[1] * 5, 7) * 9;
     const std::uint64_t t = m_state[1] << 17;
     m_state[2] ^= m_state[0];
     m_state[3] ^= m_state[1];
     m_state[1] ^= m_state[2];
     m_state[0] ^= m_state[3];
     m_state[2] ^= t;
-    m_state[3] = rotl(m_state[3], 45);
+    m_state[3] = std::rotl(m_state[3], 45);
     return result;
 }
 

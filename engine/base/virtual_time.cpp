@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "engine/base/format.h"
+
 namespace qs {
 
 namespace {
@@ -12,8 +14,7 @@ constexpr VirtualTime Longest = VirtualTime::ofMs(1000LL * 24 * 3600 * 1000);
 std::string toString(VirtualTime t) {
     if (t.isNever()) return "never";
     if (t.us < 0) return "-" + toString(VirtualTime{-t.us});
-    const std::string ms = std::to_string(t.ms() % 1000);
-    return std::to_string(t.ms() / 1000) + "." + std::string(3 - ms.size(), '0') + ms + " s";
+    return fmt::format("{}.{:03} s", t.ms() / 1000, t.ms() % 1000);
 }
 
 std::optional<VirtualTime> parseDuration(std::string_view text) {

@@ -1,3 +1,4 @@
+#include "engine/base/format.h"
 #include "engine/base/enum_names.h"
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
@@ -9,24 +10,15 @@ namespace qs::command {
 
 namespace {
 
-std::string text(const std::vector<NodeSelector>& set) {
-    std::string out;
-    for (const NodeSelector& s : set) {
-        if (!out.empty()) out += ',';
-        out += toString(s);
-    }
-    return out;
-}
-
 std::string text(const Selection& s) {
-    std::string out = (s.any ? "any " : "") + text(s.set);
-    if (!s.except.empty()) out += " not " + text(s.except);
+    std::string out = fmt::format("{}{}", s.any ? "any " : "", fmt::join(s.set, ","));
+    if (!s.except.empty()) out += fmt::format(" not {}", fmt::join(s.except, ","));
     return out;
 }
 
 template <class L>
 std::string linkText(const L& l) {
-    return text(l.from) + (l.bothWays ? "<->" : "->") + text(l.to);
+    return fmt::format("{}{}{}", text(l.from), l.bothWays ? "<->" : "->", text(l.to));
 }
 
 std::string hex(std::string_view bytes) {
@@ -66,20 +58,20 @@ std::string partsText(const ClientRequest& r) {
         if (p.ephemeral) out += " -e";
         if (p.sequential) out += " -s";
         out += operands(p);
-        if (p.version != -1) out += ' ' + std::to_string(p.version);
+        if (p.version != -1) out += fmt::format(" {}", p.version);
     }
     return out;
 }
 
 std::string requestText(const ClientRequest& r) {
-    std::string out = "client " + r.client + ": " + std::string(word(r.verb));
+    std::string out = fmt::format("client {}: {}", r.client, word(r.verb));
     if (r.verb == ClientVerb::Close) return out;
     if (r.verb == ClientVerb::Multi) return out + partsText(r);
     if (r.verb == ClientVerb::Auth) return out + (r.hashed ? " hashed " : " digest ") + quote(r.data);
     if (r.ephemeral) out += " -e";
     if (r.sequential) out += " -s";
     if (r.container) out += " -c";
-    if (r.ttlMs > 0) out += " -t " + std::to_string(r.ttlMs);
+    if (r.ttlMs > 0) out += fmt::format(" -t {}", r.ttlMs);
     if (r.watch) out += " -w";
     if (r.recursive) out += " -r";
     out += operands(r);
@@ -87,33 +79,37 @@ std::string requestText(const ClientRequest& r) {
         if (r.verb == ClientVerb::Create && r.data.empty()) out += " \"\"";
         out += ' ' + quoteIfNeeded(r.acl);
     }
-    if (r.version != -1) out += ' ' + std::to_string(r.version);
+    if (r.version != -1) out += fmt::format(" {}", r.version);
     return out;
 }
 
 std::string messageText(const MessageSelector& m) {
-    std::string out = m.kind ? std::string(toString(*m.kind)) + ' ' : std::string();
+    std::string out = m.kind ? fmt::format("{} ", *m.kind) : std::string();
     out += linkText(m);
     if (m.zxid) out += " zxid=" + toString(*m.zxid);
     if (!m.path.empty()) out += ' ' + quoteIfNeeded("path=" + m.path);
-    if (m.sent != 0) out += " sent=" + std::to_string(m.sent);
+    if (m.sent != 0) out += fmt::format(" sent={}", m.sent);
     return out;
 }
 
+std::string durationOrOk(VirtualTime duration) {
+    return duration.us == 0 ? "ok" : formatDuration(duration);
+}
+
 std::string delayText(const Delay& d) {
-    std::string out = "delay " + linkText(d) + ' ' + (d.by.us == 0 ? "ok" : formatDuration(d.by));
-    if (d.spread != Spread::None) out += ' ' + std::string(toString(d.spread));
+    std::string out = fmt::format("delay {} {}", linkText(d), durationOrOk(d.by));
+    if (d.spread != Spread::None) out += fmt::format(" {}", d.spread);
     return out;
 }
 
 std::string skewText(const Skew& s) {
     const bool behind = s.ahead.us < 0;
-    return "skew " + text(s.nodes) + (behind ? " -" : " ") +
-           formatDuration(VirtualTime{behind ? -s.ahead.us : s.ahead.us});
+    return fmt::format("skew {} {}{}", text(s.nodes), behind ? "-" : "",
+                       formatDuration(VirtualTime{behind ? -s.ahead.us : s.ahead.us}));
 }
 
 std::string afterText(std::uint32_t after) {
-    return after > 0 ? " after " + std::to_string(after) : std::string();
+    return after > 0 ? fmt::format(" after {}", after) : std::string();
 }
 
 /// `nodes`: an empty set stands for all nodes, which need no words.
@@ -122,21 +118,26 @@ std::string atText(const Selection& nodes) {
 }
 
 std::string diskText(const DiskFault& d) {
-    std::string out = "disk " + text(d.nodes) + ' ' + std::string(toString(d.what));
-    if (d.hasNumber()) out += ' ' + std::to_string(d.number);
+    std::string out = fmt::format("disk {} {}", text(d.nodes), d.what);
+    if (d.hasNumber()) out += fmt::format(" {}", d.number);
     if (d.zxid) out += " zxid=" + toString(*d.zxid);
     if (d.what == DiskFault::What::Swap) out += ' ' + text(d.other);
     return out;
 }
 
-std::string connection(ConnectionId id) {
-    return "conn " + std::to_string(id.value);
+std::string startText(const ClientStart& s) {
+    std::string out = fmt::format("client {} at {}", s.name, text(s.nodes));
+    if (!s.chroot.empty()) out += " chroot " + quoteIfNeeded(s.chroot);
+    if (s.readOnly) out += " readonly";
+    if (s.rude) out += " rude";
+    if (s.patience.us != 0) out += " patience " + formatDuration(s.patience);
+    return out;
 }
 
 std::string recipeText(const RunRecipe& s) {
-    std::string out = "recipe " + std::string(toString(s.recipe)) + ' ' + quoteIfNeeded(s.path);
-    if (s.clients) out += " clients=" + std::to_string(*s.clients);
-    if (s.each) out += " each=" + std::to_string(*s.each);
+    std::string out = fmt::format("recipe {} {}", s.recipe, quoteIfNeeded(s.path));
+    if (s.clients) out += fmt::format(" clients={}", *s.clients);
+    if (s.each) out += fmt::format(" each={}", *s.each);
     if (s.value) out += ' ' + quoteIfNeeded("value=" + *s.value);
     if (s.wakesAll) out += *s.wakesAll ? " wake=all" : " wake=next";
     if (s.hasFence) out += *s.hasFence ? " fence=on" : " fence=off";
@@ -177,16 +178,11 @@ std::string format(const Command& command) {
             [](const Cut& c) { return "cut " + linkText(c); },
             [](const Heal& c) { return "heal " + linkText(c); },
             [](const HealAll&) { return std::string("heal all"); },
-            [](const ConnectionOpen& c) { return connection(c.connection) + " open " + toString(c.node); },
-            [](const ConnectionSend& c) { return connection(c.connection) + " send " + hex(c.bytes); },
-            [](const ConnectionClose& c) { return connection(c.connection) + " close"; },
-            [](const NameClient& c) { return "name " + connection(c.connection) + ' ' + c.name; },
-            [](const ClientStart& c) {
-                return "client " + c.name + " at " + text(c.nodes) +
-                       (c.chroot.empty() ? std::string() : " chroot " + quoteIfNeeded(c.chroot)) +
-                       (c.readOnly ? " readonly" : "") + (c.rude ? " rude" : "") +
-                       (c.patience.us == 0 ? std::string() : " patience " + formatDuration(c.patience));
-            },
+            [](const ConnectionOpen& c) { return fmt::format("conn {} open {}", c.connection.value, c.node); },
+            [](const ConnectionSend& c) { return fmt::format("conn {} send {}", c.connection.value, hex(c.bytes)); },
+            [](const ConnectionClose& c) { return fmt::format("conn {} close", c.connection.value); },
+            [](const NameClient& c) { return fmt::format("name conn {} {}", c.connection.value, c.name); },
+            [](const ClientStart& c) { return startText(c); },
             [](const ClientRequest& c) { return requestText(c); },
             [](const Hold& c) { return "hold " + messageText(c.messages); },
             [](const Release& c) { return "release " + messageText(c.messages); },
@@ -197,24 +193,20 @@ std::string format(const Command& command) {
             [](const ReleaseTimers& c) { return "release timers " + text(c.nodes); },
             [](const Drop& c) { return "drop " + messageText(c.messages); },
             [](const Delay& c) { return delayText(c); },
-            [](const Clog& c) { return "clog " + linkText(c) + ' ' + formatDuration(c.time); },
+            [](const Clog& c) { return fmt::format("clog {} {}", linkText(c), formatDuration(c.time)); },
             [](const Reset& c) { return "reset " + linkText(c) + afterText(c.after); },
             [](const ResetClient& c) { return "reset client " + c.client + afterText(c.after); },
             [](const CutClient& c) { return "cut client " + c.client + atText(c.nodes); },
             [](const HealClient& c) { return "heal client " + c.client + atText(c.nodes); },
-            [](const DelayClient& c) {
-                return "delay client " + c.client + ' ' + (c.by.us == 0 ? "ok" : formatDuration(c.by));
-            },
+            [](const DelayClient& c) { return fmt::format("delay client {} {}", c.client, durationOrOk(c.by)); },
             [](const ExpireSession& c) {
                 return "expire " + (c.client.empty() ? "session " + qs::toString(c.session) : "client " + c.client);
             },
             [](const PowerOff& c) { return "poweroff " + text(c.nodes); },
-            [](const Slow& c) {
-                return "slow " + text(c.nodes) + ' ' + (c.cost.us == 0 ? "ok" : formatDuration(c.cost));
-            },
+            [](const Slow& c) { return fmt::format("slow {} {}", text(c.nodes), durationOrOk(c.cost)); },
             [](const Skew& c) { return skewText(c); },
-            [](const Drift& c) { return "drift " + text(c.nodes) + ' ' + std::to_string(c.perMille); },
-            [](const FireTimer& c) { return "fire " + std::string(toString(c.timer)) + ' ' + text(c.nodes); },
+            [](const Drift& c) { return fmt::format("drift {} {}", text(c.nodes), c.perMille); },
+            [](const FireTimer& c) { return fmt::format("fire {} {}", c.timer, text(c.nodes)); },
             [](const DiskFault& c) { return diskText(c); },
             [](const Propose& c) {
                 // Without quotes, `not` would begin the nodes to leave out.

@@ -1,5 +1,6 @@
 #include "engine/trace/command/tokens.h"
 
+#include "engine/base/format.h"
 #include "engine/base/phrases.h"
 
 namespace qs::command {
@@ -108,7 +109,6 @@ Result<std::vector<Token>> tokenize(std::string_view line, bool comments) {
 
 /// Letters stay as they are, so that a path in Chinese can be read.
 std::string quote(std::string_view text) {
-    static constexpr char Digits[] = "0123456789abcdef";
     std::string out = "\"";
     for (std::size_t at = 0; at < text.size(); ++at) {
         const char c = text[at];
@@ -124,9 +124,7 @@ std::string quote(std::string_view text) {
         } else if (c == '\t') {
             out += "\\t";
         } else if (byte < 0x20 || byte >= 0x7f) {
-            out += "\\x";
-            out += Digits[byte >> 4];
-            out += Digits[byte & 15];
+            out += fmt::format("\\x{:02x}", byte);
         } else {
             out += c;
         }
