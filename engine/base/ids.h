@@ -72,6 +72,12 @@ public:
     NodeSet() = default;
     /// Set of nodes up to MaxTraced: bit n stands for node n.
     explicit NodeSet(std::uint64_t bits) : m_words{bits} {}
+    /// Returns the set that contains only `n`.
+    static NodeSet of(NodeId n) {
+        NodeSet out;
+        out.insert(n);
+        return out;
+    }
     void insert(NodeId n) { m_words[indexOf(n)] |= bitOf(n); }
     void erase(NodeId n) { m_words[indexOf(n)] &= ~bitOf(n); }
     bool contains(NodeId n) const { return (m_words[indexOf(n)] & bitOf(n)) != 0; }

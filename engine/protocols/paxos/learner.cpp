@@ -30,9 +30,7 @@ void Learner::onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effects
 
 void Learner::onChosen(Core& core, NodeId from, const Chosen& m, Effects& out) {
     if (m_learned) return m_teller.onKnows(from, out);
-    NodeSet informed;
-    informed.insert(from);
-    learn(core, m.proposal, informed, out);
+    learn(core, m.proposal, NodeSet::of(from), out);
 }
 
 void Learner::learn(Core& core, const Proposal& proposal, const NodeSet& informed, Effects& out) {

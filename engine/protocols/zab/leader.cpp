@@ -524,8 +524,7 @@ void Leader::tick(Core& core, VirtualTime now, Effects& out) {
         return;
     }
     if (++m_ticks % 2 != 0) return;
-    NodeSet heard;
-    heard.insert(core.config.self);
+    NodeSet heard = NodeSet::of(core.config.self);
     for (const auto& [node, learner] : m_learners) {
         const bool recent = now - learner.lastHeard <= core.config.syncTimeout();
         if (learner.stage == LearnerStage::Synced && !learner.observer && recent) heard.insert(node);

@@ -15,8 +15,7 @@ namespace {
 std::vector<NodeSet> sidesIn(const sim::Lab& lab) {
     std::vector<NodeSet> out;
     for (const NodeId node : lab.membership().all().nodes()) {
-        NodeSet side;
-        side.insert(node);
+        NodeSet side = NodeSet::of(node);
         const auto reaches = [&](const NodeSet& other) {
             return std::ranges::any_of(other.nodes(),
                                        [&](NodeId n) { return !lab.linkCut(n, node) && !lab.linkCut(node, n); });

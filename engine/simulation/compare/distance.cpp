@@ -27,8 +27,7 @@ void DistanceFold::note(VirtualTime at) {
             if (other != node)
                 others.emplace_back(m_latency + m_latency + m_delays[{node, other}] + m_delays[{other, node}], other);
         std::ranges::sort(others);
-        NodeSet reached;
-        reached.insert(node);
+        NodeSet reached = NodeSet::of(node);
         VirtualTime& distance = out.toQuorum[node];
         for (const auto& [roundTrip, other] : others) {
             if (m_membership.isQuorum(reached)) break;

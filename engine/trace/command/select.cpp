@@ -14,10 +14,8 @@ public:
 
     NodeSet of(const std::vector<NodeSelector>& set) {
         NodeSet out;
-        for (const NodeSelector& s : set) {
-            for (const NodeId n : one(s).nodes())
-                out.insert(n);
-        }
+        for (const NodeSelector& s : set)
+            out = out.unite(one(s));
         return out;
     }
     /// Reason why the selection cannot be resolved; empty if it can.
@@ -55,43 +53,19 @@ private:
     }
 
     NodeSet known(NodeId node) {
-        NodeSet out;
-        if (m_standing.membership.all().contains(node)) {
-            out.insert(node);
-        } else {
-            fail(say<Phrase::NoSuchNode>(node));
-        }
-        return out;
+        return m_standing.membership.all().contains(node) ? NodeSet::of(node) : fail(say<Phrase::NoSuchNode>(node));
     }
     /// The node with the number s.node among those with the role; all of them if there is no number.
     NodeSet withRole(const NodeSet& role, const NodeSelector& s) {
         if (!s.node) return some(role, Phrase::NoSuchRole);
         const std::vector<NodeId> nodes = role.nodes();
-        NodeSet out;
-        if (s.node.value <= nodes.size()) {
-            out.insert(nodes[s.node.value - std::size_t{1}]);
-        } else {
-            fail(say<Phrase::NoSuchNode>(toString(s)));
-        }
-        return out;
+        if (s.node.value > nodes.size()) return fail(say<Phrase::NoSuchNode>(toString(s)));
+        return NodeSet::of(nodes[s.node.value - std::size_t{1}]);
     }
-    NodeSet leader() {
-        NodeSet out;
-        if (m_standing.leader) {
-            out.insert(m_standing.leader);
-        } else {
-            fail(say<Phrase::NoLeaderNow>());
-        }
-        return out;
-    }
-    NodeSet some(NodeSet set, Phrase none) {
-        if (set.empty()) fail({none, {}});
-        return set;
-    }
+    NodeSet leader() { return m_standing.leader ? NodeSet::of(m_standing.leader) : fail(say<Phrase::NoLeaderNow>()); }
+    NodeSet some(NodeSet set, Phrase none) { return set.empty() ? fail({none, {}}) : set; }
     NodeSet first(NodeSet set, Phrase none) {
-        NodeSet out;
-        if (!some(set, none).empty()) out.insert(set.nodes().front());
-        return out;
+        return set.empty() ? fail({none, {}}) : NodeSet::of(set.nodes().front());
     }
     /// A set of voters that is no quorum, while the remaining voters form one. Takes the leader first, if there is one,
     /// then further voters in order of their numbers, as long as the remaining voters form a quorum.
@@ -108,8 +82,10 @@ private:
             add(n);
         return out;
     }
-    void fail(Text text) {
+    /// Records the first problem, and returns an empty set.
+    NodeSet fail(Text text) {
         if (m_problem.empty()) m_problem = std::move(text);
+        return {};
     }
 
     const Standing& m_standing;
