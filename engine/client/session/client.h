@@ -31,10 +31,9 @@ struct Request {
     bool sequential = false;
     bool watch = false;
     bool container = false;
-    std::int64_t ttlMs = 0;  ///< Create: ttl of a TTL znode; 0 for any other
-    std::vector<tree::Acl> acl =
-        {};                  ///< ACL for SetAcl and Create; for Create, empty means world:anyone, all permissions
-    bool recursive = false;  ///< AddWatch: the watch covers all descendants, too
+    std::int64_t ttlMs = 0;           ///< Create: ttl of a TTL znode; 0 for any other
+    std::vector<tree::Acl> acl = {};  ///< for SetAcl and Create; for Create, empty means the open ACL
+    bool recursive = false;           ///< AddWatch: the watch covers all descendants, too
     std::vector<Request> parts = {};  ///< Multi: creates, sets, deletes and checks
 };
 

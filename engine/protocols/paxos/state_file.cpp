@@ -35,10 +35,9 @@ std::optional<std::string_view> sector(std::string_view bytes, std::size_t numbe
 }
 
 std::string encode(char letter, const std::optional<Proposal>& proposal, bool isFaulty) {
+    const Held held = isFaulty ? Held::Unreadable : proposal ? Held::Proposal : Held::Nothing;
     std::string out(1, letter);
-    appendLittleEndian(out, static_cast<std::uint8_t>(isFaulty   ? Held::Unreadable
-                                                      : proposal ? Held::Proposal
-                                                                 : Held::Nothing));
+    appendLittleEndian(out, static_cast<std::uint8_t>(held));
     if (isFaulty || !proposal) return out;
     appendLittleEndian(out, proposal->ballot.value);
     appendLittleEndian(out, static_cast<std::uint16_t>(proposal->value.size()));

@@ -119,9 +119,12 @@ void Leader::onPacket(Core& core, NodeId from, std::uint32_t connection, const Q
     std::visit(overload{
                    [&](const LearnerInfo& m) { onLearnerInfo(core, from, m, out); },
                    [&](const AckEpoch& m) { onAckEpoch(core, from, m, out); },
-                   [&](const Ack& m) { onAck(core, from, m.zxid, now, out); }, [&](const Request& m) { passUp(m); },
-                   [&](const Ping& m) { passUp(m); }, [&](const Revalidate& m) { passUp(m); },
-                   [](const trace::Of<SentByLeader> auto&) {},  // inTurn() refuses these
+                   [&](const Ack& m) { onAck(core, from, m.zxid, now, out); },
+                   [&](const Request& m) { passUp(m); },
+                   [&](const Ping& m) { passUp(m); },
+                   [&](const Revalidate& m) { passUp(m); },
+                   // inTurn() refuses these.
+                   [](const trace::Of<SentByLeader> auto&) {},
                },
                packet);
 }

@@ -13,7 +13,7 @@ public:
     template <class... E>
     static Kinds of() {
         Kinds out;
-        (out.m_bits.set(Event(E{}).index()), ...);
+        (out.m_bits.set(Event(std::in_place_type<E>).index()), ...);
         return out;
     }
     static Kinds all() {
