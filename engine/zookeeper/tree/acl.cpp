@@ -12,6 +12,7 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/base/parse_integer.h"
 #include "engine/base/rng.h"
 
 namespace qs::tree {
@@ -54,13 +55,9 @@ std::optional<Network> parseNetwork(std::string_view text) {
     const auto slash = text.find('/');
     const auto address = parseAddress(text.substr(0, slash));
     if (!address) return std::nullopt;
-    unsigned bits = 32;
-    if (slash != std::string_view::npos) {
-        const std::string_view digits = text.substr(slash + 1);
-        const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), bits);
-        if (error != std::errc{} || end != digits.data() + digits.size() || bits > 32) return std::nullopt;
-    }
-    return Network{*address, maskOf(bits)};
+    const auto bits = slash == std::string_view::npos ? 32U : parseInteger<unsigned>(text.substr(slash + 1));
+    if (!bits || *bits > 32) return std::nullopt;
+    return Network{*address, maskOf(*bits)};
 }
 
 bool inNetwork(const std::string& address, const std::string& network) {

@@ -1,5 +1,6 @@
 #include "engine/zookeeper/tree/acl_text.h"
 
+#include "engine/base/format.h"
 #include "engine/zookeeper/tree/acl.h"
 
 namespace qs::tree {
@@ -43,7 +44,7 @@ std::optional<std::vector<Acl>> parseAcl(std::string_view text) {
 std::string formatAcl(const std::vector<Acl>& acl) {
     std::string out;
     for (const Acl& a : acl) {
-        out += (out.empty() ? "" : ",") + a.scheme + ":" + a.id + ":";
+        out += fmt::format("{}{}:{}:", out.empty() ? "" : ",", a.scheme, a.id);
         for (const auto& [letter, perm] : Letters)
             if ((a.perms & static_cast<std::int32_t>(perm)) != 0) out += letter;
     }

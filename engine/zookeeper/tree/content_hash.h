@@ -13,6 +13,8 @@ namespace qs::tree {
 
 class ContentHash {
 public:
+    explicit ContentHash(std::uint64_t seed = 0xc0137e47ULL) : m_hash(seed) {}
+
     void number(std::int64_t value);
     void text(std::string_view text);
     void data(const Data& data);
@@ -25,7 +27,7 @@ public:
     std::uint64_t value() const { return m_hash; }
 
 private:
-    std::uint64_t m_hash = 0xc0137e47ULL;
+    std::uint64_t m_hash;
 };
 
 std::uint64_t nameHash(std::string_view name);

@@ -1,8 +1,9 @@
 #include "engine/zookeeper/tree/quota.h"
 
 #include <algorithm>
-#include <charconv>
 
+#include "engine/base/format.h"
+#include "engine/base/parse_integer.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::tree {
@@ -10,7 +11,7 @@ namespace qs::tree {
 namespace {
 
 std::string quotaNode(std::string_view path, std::string_view name) {
-    return std::string(QuotaRoot) + (path == "/" ? std::string() : std::string(path)) + std::string(name);
+    return fmt::format("{}{}{}", QuotaRoot, path == "/" ? std::string_view() : path, name);
 }
 
 /// Parses a field such as "count=3" into the member of `out` that has the field's name.
@@ -18,15 +19,12 @@ void readField(std::string_view field, QuotaNumbers& out) {
     const auto equals = field.find('=');
     if (equals == std::string_view::npos) return;
     const std::string_view name = field.substr(0, equals);
-    const std::string_view digits = field.substr(equals + 1);
-    std::int64_t value = 0;
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-    if (error != std::errc{} || end != digits.data() + digits.size()) return;
-    if (value > MaxQuotaNumber || value < -MaxQuotaNumber) return;
-    if (name == "count") out.count = value;
-    if (name == "bytes") out.bytes = value;
-    if (name == "countHardLimit") out.countHardLimit = value;
-    if (name == "byteHardLimit") out.byteHardLimit = value;
+    const auto value = parseInteger<std::int64_t>(field.substr(equals + 1));
+    if (!value || *value > MaxQuotaNumber || *value < -MaxQuotaNumber) return;
+    if (name == "count") out.count = *value;
+    if (name == "bytes") out.bytes = *value;
+    if (name == "countHardLimit") out.countHardLimit = *value;
+    if (name == "byteHardLimit") out.byteHardLimit = *value;
 }
 
 }  // namespace
@@ -59,7 +57,7 @@ QuotaNumbers parseQuota(std::string_view text) {
 }
 
 std::string formatQuota(std::int64_t count, std::int64_t bytes) {
-    return "count=" + std::to_string(count) + ",bytes=" + std::to_string(bytes);
+    return fmt::format("count={},bytes={}", count, bytes);
 }
 
 std::string limitsPath(std::string_view path) {

@@ -1,9 +1,8 @@
 #include "engine/zookeeper/tree/request.h"
 
 #include <algorithm>
-#include <array>
-#include <cstdio>
 
+#include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
 
@@ -18,9 +17,7 @@ bool isSpecial(std::string_view path) {
 /// Suffix of a sequential znode: the counter, padded with zeros to ten characters, as in ZooKeeper. After an overflow
 /// the counter is negative, and its sign counts as a character. The lowest counters then take eleven.
 std::string sequenceSuffix(std::int32_t counter) {
-    std::array<char, 16> buffer{};
-    std::snprintf(buffer.data(), buffer.size(), "%010d", counter);
-    return buffer.data();
+    return fmt::format("{:010}", counter);
 }
 
 /// Next value of a znode's counter, which wraps around as in Java.
@@ -35,22 +32,17 @@ struct Mode {
 
 /// Create mode of the flags; nullopt for a value that is no CreateMode.
 std::optional<Mode> modeOf(std::int32_t flags) {
-    switch (static_cast<CreateMode>(flags)) {
-        case CreateMode::Persistent:
-            return Mode{ZnodeKind::Persistent, false};
-        case CreateMode::Ephemeral:
-            return Mode{ZnodeKind::Ephemeral, false};
-        case CreateMode::PersistentSequential:
-            return Mode{ZnodeKind::Persistent, true};
-        case CreateMode::EphemeralSequential:
-            return Mode{ZnodeKind::Ephemeral, true};
-        case CreateMode::Container:
-            return Mode{ZnodeKind::Container, false};
-        case CreateMode::PersistentTtl:
-            return Mode{ZnodeKind::Ttl, false};
-        case CreateMode::PersistentSequentialTtl:
-            return Mode{ZnodeKind::Ttl, true};
-    }
+    static constexpr std::pair<CreateMode, Mode> Modes[] = {
+        {CreateMode::Persistent, {ZnodeKind::Persistent, false}},
+        {CreateMode::Ephemeral, {ZnodeKind::Ephemeral, false}},
+        {CreateMode::PersistentSequential, {ZnodeKind::Persistent, true}},
+        {CreateMode::EphemeralSequential, {ZnodeKind::Ephemeral, true}},
+        {CreateMode::Container, {ZnodeKind::Container, false}},
+        {CreateMode::PersistentTtl, {ZnodeKind::Ttl, false}},
+        {CreateMode::PersistentSequentialTtl, {ZnodeKind::Ttl, true}},
+    };
+    for (const auto& [each, mode] : Modes)
+        if (each == static_cast<CreateMode>(flags)) return mode;
     return std::nullopt;
 }
 

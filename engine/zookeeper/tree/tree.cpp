@@ -6,8 +6,6 @@
 #include <array>
 #include <bit>
 #include <cstring>
-#include <set>
-#include <span>
 #include <utility>
 
 #include "engine/base/mutant.h"
@@ -309,17 +307,8 @@ Outcome Tree::Application::finish(Tree& tree) && {
 // --- Indexes -------------------------------------------------------------------------------------------------------
 
 void Tree::index(std::string_view path, const Znode& node) {
-    switch (node.kind) {
-        case ZnodeKind::Persistent:
-            break;
-        case ZnodeKind::Ephemeral:
-            m_ephemerals.insertOrAssign({node.owner, std::string(path)}, true);
-            break;
-        case ZnodeKind::Container:
-        case ZnodeKind::Ttl:
-            m_mortals.insertOrAssign(path, true);
-            break;
-    }
+    if (node.kind == ZnodeKind::Ephemeral) m_ephemerals.insertOrAssign({node.owner, std::string(path)}, true);
+    if (node.kind == ZnodeKind::Container || node.kind == ZnodeKind::Ttl) m_mortals.insertOrAssign(path, true);
 }
 
 void Tree::unindex(std::string_view path, const Znode& node) {

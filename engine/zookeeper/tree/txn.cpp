@@ -6,7 +6,7 @@
 
 #include "engine/base/check.h"
 #include "engine/base/overload.h"
-#include "engine/base/rng.h"
+#include "engine/zookeeper/tree/content_hash.h"
 #include "engine/zookeeper/tree/path_pattern.h"
 
 namespace qs::tree {
@@ -39,34 +39,14 @@ constexpr std::array<std::pair<ErrorCode, std::string_view>, 22> ErrorNames{{
 }};
 
 /// Feeds the fields of a transaction into one running hash.
-class Hasher {
+class Hasher : public ContentHash {
 public:
-    void number(std::int64_t v) { m_hash = mixHash(m_hash, static_cast<std::uint64_t>(v)); }
-    void text(std::string_view s) {
-        number(static_cast<std::int64_t>(s.size()));
-        std::uint64_t word = 0;
-        for (std::size_t i = 0; i < s.size(); ++i) {
-            word = (word << 8) | static_cast<unsigned char>(s[i]);
-            if (i % 8 == 7) number(static_cast<std::int64_t>(word));
-        }
-        number(static_cast<std::int64_t>(word));
-    }
-    void data(const Data& d) {
-        number(d ? 1 : 0);
-        if (d) text(*d);
-    }
-    void acl(const AclList& list) {
-        number(static_cast<std::int64_t>(list->size()));
-        for (const Acl& a : *list) {
-            number(a.perms);
-            text(a.scheme);
-            text(a.id);
-        }
-    }
+    Hasher() : ContentHash(0x51ca9e0dULL) {}
+
     void body(const CreateTxn& b) {
         text(b.path);
         data(b.data);
-        acl(b.acl);
+        acl(*b.acl);
         number(static_cast<std::int64_t>(b.kind));
         number(b.parentCversion);
         number(b.ttlMs);
@@ -82,7 +62,7 @@ public:
     }
     void body(const SetAclTxn& b) {
         text(b.path);
-        acl(b.acl);
+        acl(*b.acl);
         number(b.version);
     }
     void body(const CheckTxn& b) {
@@ -104,10 +84,6 @@ public:
     }
     void body(const ReconfigTxn& b) { data(b.text); }
     void body(const ErrorTxn& b) { number(static_cast<std::int64_t>(b.code)); }
-    std::uint64_t value() const { return m_hash; }
-
-private:
-    std::uint64_t m_hash = 0x51ca9e0dULL;
 };
 
 /// Bytes of memory that the body of a transaction, or a part of a multi, holds outside its own fields.
@@ -135,16 +111,15 @@ std::size_t memoryOfFields(const Body& body) {
 }  // namespace
 
 std::string toString(ErrorCode code) {
-    const auto* named =
-        std::find_if(ErrorNames.begin(), ErrorNames.end(), [&](const auto& n) { return n.first == code; });
-    if (named != ErrorNames.end()) return std::string(named->second);
+    for (const auto& [each, name] : ErrorNames)
+        if (each == code) return std::string(name);
     return "error " + std::to_string(static_cast<std::int32_t>(code));
 }
 
 std::optional<ErrorCode> errorNamed(std::string_view name) {
-    const auto* named =
-        std::find_if(ErrorNames.begin(), ErrorNames.end(), [&](const auto& n) { return n.second == name; });
-    return named == ErrorNames.end() ? std::nullopt : std::optional(named->first);
+    for (const auto& [code, each] : ErrorNames)
+        if (each == name) return code;
+    return std::nullopt;
 }
 
 const AclList& openAcl() {
@@ -177,8 +152,7 @@ SetDataTxn ReconfigTxn::asSetData() const {
 }
 
 bool MultiTxn::failed() const {
-    return std::any_of(parts.begin(), parts.end(),
-                       [](const TxnPart& p) { return std::holds_alternative<ErrorTxn>(p); });
+    return std::ranges::any_of(parts, [](const TxnPart& p) { return std::holds_alternative<ErrorTxn>(p); });
 }
 
 TxnBody bodyOf(TxnPart part) {

@@ -1,6 +1,7 @@
 #include "engine/zookeeper/tree/watch_table.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "engine/base/mutant.h"
@@ -8,33 +9,15 @@
 namespace qs::tree {
 
 std::string_view toString(WatchEventType type) {
-    switch (type) {
-        case WatchEventType::NodeCreated:
-            return "NodeCreated";
-        case WatchEventType::NodeDeleted:
-            return "NodeDeleted";
-        case WatchEventType::NodeDataChanged:
-            return "NodeDataChanged";
-        case WatchEventType::NodeChildrenChanged:
-            return "NodeChildrenChanged";
-    }
-    return "?";
+    constexpr std::array Names{"NodeCreated", "NodeDeleted", "NodeDataChanged", "NodeChildrenChanged"};
+    const std::size_t index = static_cast<std::size_t>(type) - 1;
+    return index < Names.size() ? Names[index] : "?";
 }
 
 std::string_view toString(WatchKind kind) {
-    switch (kind) {
-        case WatchKind::DataWatch:
-            return "data";
-        case WatchKind::ExistsWatch:
-            return "exists";
-        case WatchKind::ChildWatch:
-            return "children";
-        case WatchKind::Persistent:
-            return "persistent";
-        case WatchKind::PersistentRecursive:
-            return "persistent recursive";
-    }
-    return "?";
+    constexpr std::array Names{"data", "exists", "children", "persistent", "persistent recursive"};
+    const auto index = static_cast<std::size_t>(kind);
+    return index < Names.size() ? Names[index] : "?";
 }
 
 WatchTable::Watches::const_iterator WatchTable::find(const Watches& watches, ConnectionId connection) {
