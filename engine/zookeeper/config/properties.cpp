@@ -29,27 +29,9 @@ std::string_view takeLine(std::string_view& text) {
     return line;
 }
 
-/// Whether the next line continues this one, which then ends in an odd number of backslashes.
-bool goesOn(std::string_view line) {
-    std::size_t backslashes = 0;
-    while (backslashes < line.size() && line[line.size() - 1 - backslashes] == '\\')
-        ++backslashes;
-    return backslashes % 2 == 1;
-}
-
 char unescaped(char c) {
-    switch (c) {
-        case 't':
-            return '\t';
-        case 'n':
-            return '\n';
-        case 'r':
-            return '\r';
-        case 'f':
-            return '\f';
-        default:
-            return c;
-    }
+    const std::size_t index = std::string_view("tnrf").find(c);
+    return index == std::string_view::npos ? c : "\t\n\r\f"[index];
 }
 
 /// Key and value of one logical line.
@@ -91,6 +73,11 @@ std::vector<Property> lastOfEach(std::vector<Property> all) {
 
 }  // namespace
 
+bool isContinued(std::string_view line) {
+    const std::size_t backslashes = line.size() - (line.find_last_not_of('\\') + 1);
+    return backslashes % 2 == 1;
+}
+
 std::vector<Property> readProperties(std::string_view text) {
     std::vector<Property> out;
     int line = 0;
@@ -99,7 +86,7 @@ std::vector<Property> readProperties(std::string_view text) {
         std::string logical(withoutLeadingSpace(takeLine(text)));
         if (logical.empty() || logical.front() == '#' || logical.front() == '!') continue;
         const int begin = line;
-        while (goesOn(logical)) {
+        while (isContinued(logical)) {
             logical.pop_back();
             if (text.empty()) break;
             ++line;

@@ -16,6 +16,9 @@ struct Property {
     std::vector<int> overrides;  ///< earlier lines with the same key, which do not count
 };
 
+/// Whether the next line continues `line`, which is the case if it ends in an odd number of backslashes.
+bool isContinued(std::string_view line);
+
 /// The properties of a text, in its order, each key once. A line without a separator is a key with an empty value.
 std::vector<Property> readProperties(std::string_view text);
 

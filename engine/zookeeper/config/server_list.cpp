@@ -1,8 +1,9 @@
 #include "engine/zookeeper/config/server_list.h"
 
 #include <algorithm>
-#include <charconv>
 
+#include "engine/base/format.h"
+#include "engine/base/parse_integer.h"
 #include "engine/zookeeper/config/properties.h"
 
 namespace qs::config {
@@ -27,12 +28,12 @@ std::vector<std::string_view> split(std::string_view text, char separator) {
     return out;
 }
 
-std::string inQuotes(std::string_view text) {
-    return '"' + std::string(text) + '"';
+Error expected(std::string_view what, std::string_view found) {
+    return {{}, fmt::format("expected {}, found \"{}\"", what, found)};
 }
 
 std::string textOf(const HostPort& at) {
-    return withBrackets(at.host) + ':' + std::to_string(at.port);
+    return fmt::format("{}:{}", withBrackets(at.host), at.port);
 }
 
 /// Whether `text` consists of the characters of host names and addresses. Any other character could keep another
@@ -45,16 +46,10 @@ bool isHost(std::string_view text) {
     });
 }
 
-Result<std::uint16_t> parsePort(std::string_view text) {
-    const auto n = numberOf(text);
-    if (n && *n >= 1 && *n <= 65535) return static_cast<std::uint16_t>(*n);
-    return Error{{}, "expected a port from 1 to 65535, found " + inQuotes(text)};
-}
-
 Result<HostPort> parseClient(std::string_view text) {
     const auto parts = split(text, ':');
     if (parts.size() == 2) return parseHostPort(text);
-    if (parts.size() > 2) return Error{{}, "expected [HOST:]PORT, found " + inQuotes(text)};
+    if (parts.size() > 2) return expected("[HOST:]PORT", text);
     const auto port = parsePort(text);
     if (!port) return port.error();
     return HostPort{"0.0.0.0", *port};
@@ -90,16 +85,18 @@ std::string lowered(std::string_view text) {
 
 std::optional<std::int64_t> numberOf(std::string_view text) {
     if (text.starts_with('+') && !text.starts_with("+-")) text.remove_prefix(1);
-    std::int64_t n = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), n);
-    if (text.empty() || error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-    return n;
+    return parseInteger<std::int64_t>(text);
+}
+
+Result<std::uint16_t> parsePort(std::string_view text) {
+    const auto n = numberOf(text);
+    if (n && *n >= 1 && *n <= 65535) return static_cast<std::uint16_t>(*n);
+    return expected("a port from 1 to 65535", text);
 }
 
 Result<HostPort> parseHostPort(std::string_view text) {
     const auto parts = split(text, ':');
-    if (parts.size() != 2 || !isHost(withoutBrackets(parts[0])))
-        return Error{{}, "expected HOST:PORT, found " + inQuotes(text)};
+    if (parts.size() != 2 || !isHost(withoutBrackets(parts[0]))) return expected("HOST:PORT", text);
     const auto port = parsePort(parts[1]);
     if (!port) return port.error();
     return HostPort{std::string(withoutBrackets(parts[0])), *port};
@@ -117,29 +114,25 @@ std::string_view withoutBrackets(std::string_view host) {
 Result<NodeId> parseServerId(std::string_view text) {
     const auto n = numberOf(text);
     if (n && *n >= 0 && *n <= NodeId::Max) return NodeId{static_cast<std::uint8_t>(*n)};
-    return Error{{},
-                 "expected the id of a server from 0 to " + std::to_string(NodeId::Max) + ", found " + inQuotes(text)};
+    return expected(fmt::format("the id of a server from 0 to {}", NodeId::Max), text);
 }
 
 Result<ServerLine> parseServerLine(NodeId id, std::string_view value) {
     const auto halves = split(value, ';');
     const auto parts = split(halves.front(), ':');
-    if (halves.size() > 2 || parts.size() < 3 || parts.size() > 4) {
-        return Error{
-            {}, "expected server.N=HOST:PORT:PORT[:participant|:observer][;[HOST:]PORT], found " + inQuotes(value)};
-    }
+    if (halves.size() > 2 || parts.size() < 3 || parts.size() > 4)
+        return expected("server.N=HOST:PORT:PORT[:participant|:observer][;[HOST:]PORT]", value);
     if (value.find('|') != std::string_view::npos)
         return Error{{}, "several addresses of one server are not served here"};
     const std::string host(withoutBrackets(parts[0]));
-    if (!isHost(host)) return Error{{}, "expected the address of the server, found " + inQuotes(host)};
+    if (!isHost(host)) return expected("the address of the server", host);
     const auto quorum = parsePort(parts[1]);
     if (!quorum) return quorum.error();
     const auto election = parsePort(parts[2]);
     if (!election) return election.error();
     if (*quorum == *election) return Error{{}, "the two ports of a server must differ"};
     const std::string role = lowered(parts.size() == 4 ? parts[3] : "participant");
-    if (role != "participant" && role != "observer")
-        return Error{{}, "expected participant or observer, found " + inQuotes(parts[3])};
+    if (role != "participant" && role != "observer") return expected("participant or observer", parts[3]);
     ServerLine out{id, {host, *quorum}, {host, *election}, role == "observer", {}};
     if (halves.size() < 2) return out;
     auto client = parseClient(halves[1]);
@@ -163,10 +156,8 @@ std::string ServerList::take(std::string_view key, std::string_view value) {
     if (!id) return id.error().message();
     if (key.starts_with("weight.")) {
         const auto n = numberOf(value);
-        if (!n || *n < 0 || *n > MostWeight) {
-            return std::string(key) + ": expected a number from 0 to " + std::to_string(MostWeight) + ", found " +
-                   inQuotes(value);
-        }
+        if (!n || *n < 0 || *n > MostWeight)
+            return fmt::format("{}: expected a number from 0 to {}, found \"{}\"", key, MostWeight, value);
         weights[*id] = static_cast<std::uint32_t>(*n);
         return {};
     }
@@ -187,33 +178,28 @@ Membership ServerList::membership() const {
 std::string ServerList::text() const {
     std::string out;
     for (const auto& [id, line] : servers) {
-        out += "server." + toString(id) + "=" + textOf(line.quorum) + ":" + std::to_string(line.election.port) +
-               (line.observer ? ":observer" : ":participant");
+        out += fmt::format("server.{}={}:{}:{}", id, textOf(line.quorum), line.election.port,
+                           line.observer ? "observer" : "participant");
         if (line.client) out += ";" + textOf(*line.client);
         out += "\n";
     }
-    for (std::size_t i = 0; i < groups.size(); ++i) {
-        out += "group." + std::to_string(i + 1) + "=";
-        for (const NodeId n : groups[i].nodes())
-            out += (out.back() == '=' ? "" : ":") + toString(n);
-        out += "\n";
-    }
+    for (std::size_t i = 0; i < groups.size(); ++i)
+        out += fmt::format("group.{}={}\n", i + 1, fmt::join(groups[i].nodes(), ":"));
     for (const auto& [id, each] : weights)
-        out += "weight." + toString(id) + "=" + std::to_string(each) + "\n";
-    return out + "version=" + toHex(Zxid{version}).substr(2);
+        out += fmt::format("weight.{}={}\n", id, each);
+    return fmt::format("{}version={:x}", out, version);
 }
 
 Result<ServerList> parseServerList(std::string_view text) {
     ServerList out;
     for (const Property& p : readProperties(text)) {
-        const std::string line = "line " + std::to_string(p.line);
+        const std::string line = fmt::format("line {}", p.line);
         if (p.key == "version") {
-            const char* const end = p.value.data() + p.value.size();
-            const auto [read, error] = std::from_chars(p.value.data(), end, out.version, 16);
-            if (error != std::errc{} || read != end)
-                return Error{line, "expected a version in hex, found " + inQuotes(p.value)};
+            const auto version = parseInteger<std::uint64_t>(p.value, 16);
+            if (!version) return Error{line, expected("a version in hex", p.value).text};
+            out.version = *version;
         } else if (!ServerList::hasKey(p.key)) {
-            return Error{line, "expected server.N, group.N or weight.N, found " + inQuotes(p.key)};
+            return Error{line, expected("server.N, group.N or weight.N", p.key).text};
         } else if (const std::string problem = out.take(p.key, p.value); !problem.empty()) {
             return Error{line, problem};
         }

@@ -53,6 +53,8 @@ struct ServerList {
 Result<ServerList> parseServerList(std::string_view text);
 /// Parses a line of the list. `value`: the part after the `=`. Errors say what was expected.
 Result<ServerLine> parseServerLine(NodeId id, std::string_view value);
+/// Parses a port from 1 to 65535. Errors say what was expected.
+Result<std::uint16_t> parsePort(std::string_view text);
 /// Parses HOST:PORT. Errors say what was expected.
 Result<HostPort> parseHostPort(std::string_view text);
 /// Parses a server id, from 0 to NodeId::Max. Errors say what was expected.

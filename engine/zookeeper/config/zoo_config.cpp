@@ -1,12 +1,12 @@
 #include "engine/zookeeper/config/zoo_config.h"
 
 #include <algorithm>
-#include <array>
-#include <charconv>
 #include <limits>
 #include <map>
 #include <utility>
 
+#include "engine/base/format.h"
+#include "engine/base/parse_integer.h"
 #include "engine/zookeeper/config/properties.h"
 
 namespace qs::config {
@@ -113,11 +113,9 @@ std::optional<std::int64_t> decoded(std::string_view text) {
         text.remove_prefix(1);
         base = 8;
     }
-    std::uint32_t n = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), n, base);
-    if (text.empty() || error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-    if (n > MostInt + (negative ? 1 : 0)) return std::nullopt;
-    return negative ? -std::int64_t{n} : std::int64_t{n};
+    const auto n = parseInteger<std::uint32_t>(text, base);
+    if (!n || *n > MostInt + (negative ? 1 : 0)) return std::nullopt;
+    return negative ? -std::int64_t{*n} : std::int64_t{*n};
 }
 
 class Parser {
@@ -142,14 +140,16 @@ private:
         m_line = p.line;
         m_lines[std::string(bareKey(p.key))] = p.line;
         if (!ServerList::hasKey(p.key)) return;
-        for (const int line : p.overrides) {
+        for (const int line : p.overrides)
             m_out.warnings.push_back(
                 {m_file, line,
-                 p.key + " has no effect here, because it stands again on line " + std::to_string(p.line)});
-        }
+                 fmt::format("{} has no effect here, because it stands again on line {}", p.key, p.line)});
     }
     void fail(std::string text) {
-        if (!m_error) m_error = Error{m_file + ":" + std::to_string(m_line), std::move(text)};
+        if (!m_error) m_error = Error{fmt::format("{}:{}", m_file, m_line), std::move(text)};
+    }
+    void failValue(const Property& p, std::string_view wanted) {
+        fail(fmt::format("{}: expected {}, found \"{}\"", p.key, wanted, p.value));
     }
     void failWhole(std::string text) {
         if (!m_error) m_error = Error{m_file, std::move(text)};
@@ -166,20 +166,19 @@ private:
     std::int64_t number(const Property& p, std::int64_t least, std::int64_t most) {
         const auto n = numberOf(p.value);
         if (n && *n >= least && *n <= most) return *n;
-        fail(p.key + ": expected a number from " + std::to_string(least) + " to " + std::to_string(most) +
-             ", found \"" + p.value + "\"");
+        failValue(p, fmt::format("a number from {} to {}", least, most));
         return least;
     }
     /// The number that was read from `p`, or `usual` if there is none: Apache goes on with the default, too, where the
     /// value of a system property is not a number.
     std::int64_t numberOr(std::int64_t usual, std::optional<std::int64_t> read, const Property& p) {
-        if (!read) warn(p.key + ": \"" + p.value + "\" cannot be taken, so it is " + std::to_string(usual));
+        if (!read) warn(fmt::format("{}: \"{}\" cannot be taken, so it is {}", p.key, p.value, usual));
         return read.value_or(usual);
     }
     std::optional<std::uint16_t> port(std::string_view text) {
-        const auto n = numberOf(text);
-        if (n && *n >= 1 && *n <= 65535) return static_cast<std::uint16_t>(*n);
-        fail("expected a port from 1 to 65535, found \"" + std::string(text) + "\"");
+        const auto parsed = parsePort(text);
+        if (parsed) return *parsed;
+        fail(parsed.error().message());
         return std::nullopt;
     }
     void take(const Property& p) {
@@ -209,10 +208,7 @@ private:
         const std::string& path = m_out.dynamicFile = m_dynamicFile->path;
         const auto text = m_read ? m_read(path) : Error{path, "cannot be read from here"};
         if (!text) return fail("dynamicConfigFile: " + text.error().message());
-        const std::string ending = path.substr(path.rfind('.') + 1);
-        const auto [end, error] =
-            std::from_chars(ending.data(), ending.data() + ending.size(), m_out.ensemble.version, 16);
-        if (error != std::errc{} || end != ending.data() + ending.size()) m_out.ensemble.version = 0;
+        m_out.ensemble.version = parseInteger<std::uint64_t>(path.substr(path.rfind('.') + 1), 16).value_or(0);
         const std::string mainFile = std::exchange(m_file, path);
         for (const Property& p : readProperties(*text)) {
             goTo(p);
@@ -254,12 +250,12 @@ private:
             m_out.dataLogDir = p.value;
         } else if (key == "snapCount") {
             const std::int64_t count = numberOr(static_cast<std::int64_t>(m_out.snapCount), decoded(p.value), p);
-            if (count < LeastSnapCount) warn(p.key + ": it is at least " + std::to_string(LeastSnapCount));
+            if (count < LeastSnapCount) warn(fmt::format("{}: it is at least {}", p.key, LeastSnapCount));
             m_out.snapCount = static_cast<std::size_t>(std::max(count, LeastSnapCount));
         } else if (key == "autopurge.snapRetainCount") {
             const std::int64_t count = number(p, -MostInt, MostInt);
             m_retain = static_cast<std::size_t>(std::max<std::int64_t>(count, LeastRetained));
-            if (count < LeastRetained) warn(p.key + ": at least " + std::to_string(LeastRetained) + " are kept");
+            if (count < LeastRetained) warn(fmt::format("{}: at least {} are kept", p.key, LeastRetained));
         } else if (key == "autopurge.purgeInterval") {
             m_purges = number(p, -MostInt, MostInt) > 0;
         } else if (key == "preAllocSize") {
@@ -304,8 +300,7 @@ private:
         std::string name = lowered(p.value);
         std::erase(name, '-');
         const auto* const known = std::ranges::find(PasswordHashes, name, &HashName::name);
-        if (known == std::end(PasswordHashes))
-            return fail(p.key + ": expected SHA1, SHA-256 or SHA-512, found \"" + p.value + "\"");
+        if (known == std::end(PasswordHashes)) return failValue(p, "SHA1, SHA-256 or SHA-512");
         m_out.passwordHash = known->hash;
     }
     bool takeSwitch(std::string_view key, const Property& p) {
@@ -317,7 +312,7 @@ private:
         bool& on = m_out.*known->place;
         switch (known->words) {
             case Words::TrueOrFalse:
-                if (!isTrue && !isFalse) fail(p.key + ": expected true or false, found \"" + p.value + "\"");
+                if (!isTrue && !isFalse) failValue(p, "true or false");
                 on = isTrue;
                 return true;
             case Words::OnlyTrue:
@@ -331,12 +326,11 @@ private:
                 break;
         }
         const bool asMeant = on ? isTrue || word == "yes" : isFalse || word == "no";
+        const char* const offBut =
+            known->words == Words::OnlyYes ? "off: only yes turns it on" : "off: only true turns it on";
         if (!asMeant)
-            warn(p.key + ": \"" + p.value + "\" leaves it " + (on ? "on: only no turns it off" : offBut(*known)));
+            warn(fmt::format("{}: \"{}\" leaves it {}", p.key, p.value, on ? "on: only no turns it off" : offBut));
         return true;
-    }
-    static std::string offBut(const Switch& one) {
-        return std::string("off: only ") + (one.words == Words::OnlyYes ? "yes" : "true") + " turns it on";
     }
 
     void finish() {
@@ -396,14 +390,13 @@ Result<MyId> parseMyId(std::string_view text, const std::string& file) {
     const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());
     const bool more = !trimmed(text.substr(end)).empty();
     text = trimmed(text.substr(0, end));
-    const auto n = numberOf(text);
-    if (n && *n >= 0 && *n <= NodeId::Max) {
-        MyId out{NodeId{static_cast<std::uint8_t>(*n)}, {}};
+    if (const auto id = parseServerId(text)) {
+        MyId out{*id, {}};
         if (more) out.warning = Warning{file, 1, "only this line counts, and there are more"};
         return out;
     }
-    return Error{file, "expected the id of this server, a number from 0 to " + std::to_string(NodeId::Max) +
-                           ", found \"" + std::string(text.substr(0, 40)) + "\""};
+    return Error{file, fmt::format("expected the id of this server, a number from 0 to {}, found \"{}\"", NodeId::Max,
+                                   text.substr(0, 40))};
 }
 
 }  // namespace qs::config
