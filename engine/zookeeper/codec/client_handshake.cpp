@@ -29,8 +29,7 @@ Result<ConnectRequest> decodeConnectRequest(std::string_view payload) {
     out.lastZxidSeen = r.zxid();
     out.timeoutMs = r.i32();
     out.session = SessionId{r.i64()};
-    const tree::Data password = r.buffer();
-    if (password) out.password = *password;
+    out.password = *r.buffer();
     out.hasReadOnlyByte = r.remaining() > 0;
     if (out.hasReadOnlyByte) out.readOnly = r.boolean();
     if (!r.ok()) return r.error("connect request");
@@ -43,8 +42,7 @@ Result<ConnectResponse> decodeConnectResponse(std::string_view payload) {
     r.i32();
     out.timeoutMs = r.i32();
     out.session = SessionId{r.i64()};
-    const tree::Data password = r.buffer();
-    if (password) out.password = *password;
+    out.password = *r.buffer();
     out.hasReadOnlyByte = r.remaining() > 0;
     if (out.hasReadOnlyByte) out.readOnly = r.boolean();
     if (!r.ok()) return r.error("connect response");

@@ -1,84 +1,53 @@
 #include "engine/zookeeper/codec/request_records.h"
+#include "engine/zookeeper/tree/content_hash.h"
 
 namespace qs::codec {
 
 namespace {
 
-void writeHeader(Writer& w, const ReplyHeader& header) {
-    w.i32(header.xid);
-    w.zxid(header.zxid);
-    w.i32(static_cast<std::int32_t>(header.error));
-}
+/// The main field of a reply's record. Zero is an i32 that is always 0.
+enum class Field : std::uint8_t { None, Path, Data, Acl, Children, Number, Zero, Identities, Parts };
 
-ReplyHeader readHeader(Reader& r) {
-    ReplyHeader out;
-    out.xid = r.i32();
-    out.zxid = r.zxid();
-    out.error = static_cast<tree::ErrorCode>(r.i32());
-    return out;
-}
+/// The record of a reply consists of one field, optionally followed by a Stat.
+struct Layout {
+    Field field = Field::None;
+    bool hasStat = false;
+};
 
-}  // namespace
-
-void writeFrameHead(Writer& w, std::size_t length, const ReplyHeader& header) {
-    w.i32(static_cast<std::int32_t>(length));
-    writeHeader(w, header);
-}
-
-void writeReplyBody(Writer& w, std::int32_t opcode, const ReplyBody& body) {
+Layout layoutOf(std::int32_t opcode) {
     switch (static_cast<Opcode>(opcode)) {
         case Opcode::Create:
         case Opcode::Sync:
-            w.string(body.path);
-            break;
+            return {Field::Path};
         case Opcode::Create2:
         case Opcode::CreateContainer:
         case Opcode::CreateTtl:
-            w.string(body.path);
-            w.stat(body.stat);
-            break;
+            return {.field = Field::Path, .hasStat = true};
         case Opcode::Exists:
         case Opcode::SetData:
         case Opcode::SetAcl:
-            w.stat(body.stat);
-            break;
+            return {.field = Field::None, .hasStat = true};
         case Opcode::GetData:
         case Opcode::Reconfig:
-            w.buffer(body.data);
-            w.stat(body.stat);
-            break;
+            return {.field = Field::Data, .hasStat = true};
         case Opcode::GetAcl:
-            w.acl(body.acl);
-            w.stat(body.stat);
-            break;
+            return {.field = Field::Acl, .hasStat = true};
         case Opcode::GetChildren:
         case Opcode::GetEphemerals:
-            w.strings(body.children);
-            break;
+            return {Field::Children};
         case Opcode::GetChildren2:
-            w.strings(body.children);
-            w.stat(body.stat);
-            break;
+            return {.field = Field::Children, .hasStat = true};
         case Opcode::GetAllChildrenNumber:
-            w.i32(body.number);
-            break;
+            return {Field::Number};
         case Opcode::AddWatch:
-            w.i32(0);
-            break;
+            return {Field::Zero};
         case Opcode::Sasl:
-            w.buffer(body.data);
-            break;
+            return {Field::Data};
         case Opcode::WhoAmI:
-            w.i32(static_cast<std::int32_t>(body.identities.size()));
-            for (const tree::Identity& who : body.identities) {
-                w.string(who.scheme);
-                w.string(who.id);
-            }
-            break;
+            return {Field::Identities};
         case Opcode::Multi:
         case Opcode::MultiRead:
-            writeResults(w, body.parts);
-            break;
+            return {Field::Parts};
         case Opcode::Delete:
         case Opcode::DeleteContainer:
         case Opcode::Check:
@@ -91,6 +60,53 @@ void writeReplyBody(Writer& w, std::int32_t opcode, const ReplyBody& body) {
         case Opcode::CloseSession:
             break;
     }
+    return {};
+}
+
+void addNames(tree::ContentHash& h, const std::vector<std::string>& names) {
+    std::uint64_t sum = 0;
+    for (const std::string& name : names)
+        sum += tree::nameHash(name);
+    h.names(sum, names.size());
+}
+
+void addParts(tree::ContentHash& h, const std::vector<ReplyBody::Part>& parts) {
+    for (const ReplyBody::Part& p : parts) {
+        const auto opcode = static_cast<Opcode>(p.opcode);
+        const bool creates = opcode == Opcode::Create || opcode == Opcode::Create2;
+        h.part(p.error, p.failed, creates ? std::string_view(p.body.path) : std::string_view(),
+               opcode == Opcode::SetData ? &p.body.stat : nullptr);
+    }
+}
+
+void writeHeader(Writer& w, const ReplyHeader& header) {
+    w.i32(header.xid);
+    w.zxid(header.zxid);
+    w.i32(static_cast<std::int32_t>(header.error));
+}
+
+ReplyHeader readHeader(Reader& r) {
+    return {.xid = r.i32(), .zxid = r.zxid(), .error = static_cast<tree::ErrorCode>(r.i32())};
+}
+
+}  // namespace
+
+void writeFrameHead(Writer& w, std::size_t length, const ReplyHeader& header) {
+    w.i32(static_cast<std::int32_t>(length));
+    writeHeader(w, header);
+}
+
+void writeReplyBody(Writer& w, std::int32_t opcode, const ReplyBody& body) {
+    const auto [field, hasStat] = layoutOf(opcode);
+    if (field == Field::Path) w.string(body.path);
+    if (field == Field::Data) w.buffer(body.data);
+    if (field == Field::Acl) w.acl(body.acl);
+    if (field == Field::Children) w.strings(body.children);
+    if (field == Field::Number) w.i32(body.number);
+    if (field == Field::Zero) w.i32(0);
+    if (field == Field::Identities) w.identities(body.identities);
+    if (field == Field::Parts) writeResults(w, body.parts);
+    if (hasStat) w.stat(body.stat);
 }
 
 std::string encodeReply(const ReplyHeader& header, std::int32_t opcode, const ReplyBody& body) {
@@ -113,69 +129,33 @@ Result<ReplyHeader> decodeReplyHeader(std::string_view payload) {
 }
 
 ReplyBody readReplyBody(Reader& r, std::int32_t opcode) {
+    const auto [field, hasStat] = layoutOf(opcode);
     ReplyBody out;
-    switch (static_cast<Opcode>(opcode)) {
-        case Opcode::Create:
-        case Opcode::Sync:
-            out.path = r.string();
-            break;
-        case Opcode::Create2:
-        case Opcode::CreateContainer:
-        case Opcode::CreateTtl:
-            out.path = r.string();
-            out.stat = r.stat();
-            break;
-        case Opcode::Exists:
-        case Opcode::SetData:
-        case Opcode::SetAcl:
-            out.stat = r.stat();
-            break;
-        case Opcode::GetData:
-        case Opcode::Reconfig:
-            out.data = r.buffer();
-            out.stat = r.stat();
-            break;
-        case Opcode::GetAcl:
-            out.acl = r.acl();
-            out.stat = r.stat();
-            break;
-        case Opcode::GetChildren:
-        case Opcode::GetEphemerals:
-            out.children = r.strings();
-            break;
-        case Opcode::GetChildren2:
-            out.children = r.strings();
-            out.stat = r.stat();
-            break;
-        case Opcode::GetAllChildrenNumber:
-            out.number = r.i32();
-            break;
-        case Opcode::AddWatch:
-            r.i32();
-            break;
-        case Opcode::Sasl:
-            out.data = r.buffer();
-            break;
-        case Opcode::WhoAmI:
-            out.identities = r.identities();
-            break;
-        case Opcode::Multi:
-        case Opcode::MultiRead:
-            out.parts = readResults(r);
-            break;
-        case Opcode::Delete:
-        case Opcode::DeleteContainer:
-        case Opcode::Check:
-        case Opcode::Ping:
-        case Opcode::Auth:
-        case Opcode::SetWatches:
-        case Opcode::SetWatches2:
-        case Opcode::CheckWatches:
-        case Opcode::RemoveWatches:
-        case Opcode::CloseSession:
-            break;
-    }
+    if (field == Field::Path) out.path = r.string();
+    if (field == Field::Data) out.data = r.buffer();
+    if (field == Field::Acl) out.acl = r.acl();
+    if (field == Field::Children) out.children = r.strings();
+    if (field == Field::Number) out.number = r.i32();
+    if (field == Field::Zero) r.i32();
+    if (field == Field::Identities) out.identities = r.identities();
+    if (field == Field::Parts) out.parts = readResults(r);
+    if (hasStat) out.stat = r.stat();
     return out;
+}
+
+std::uint64_t contentHash(std::int32_t opcode, const ReplyBody& body) {
+    tree::ContentHash h;
+    for (const Opcode omitted : {Opcode::Sync, Opcode::Sasl, Opcode::GetEphemerals, Opcode::MultiRead})
+        if (static_cast<Opcode>(opcode) == omitted) return h.value();
+    const auto [field, hasStat] = layoutOf(opcode);
+    if (field == Field::Path) h.text(body.path);
+    if (field == Field::Data) h.data(body.data);
+    if (field == Field::Acl) h.acl(body.acl);
+    if (field == Field::Children) addNames(h, body.children);
+    if (field == Field::Number) h.number(body.number);
+    if (field == Field::Parts) addParts(h, body.parts);
+    if (hasStat) h.stat(body.stat);
+    return h.value();
 }
 
 Result<ReplyBody> decodeReplyBody(std::string_view payload, std::int32_t opcode) {

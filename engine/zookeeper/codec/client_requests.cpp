@@ -12,104 +12,59 @@ constexpr std::array<std::int32_t, 32> KnownOpcodes{-11, -10, 0,   1,   2,   3, 
                                                     9,   11,  12,  13,  14,  15,  16,  17,  18,  19, 20,
                                                     21,  22,  100, 101, 102, 103, 104, 105, 106, 107};
 
-template <class R>
-R readPathAndNumber(Reader& r, std::int32_t R::*number) {
-    R out;
-    out.path = r.string();
-    out.*number = r.i32();
-    return out;
-}
-
-tree::ReconfigRequest readReconfig(Reader& r) {
-    tree::ReconfigRequest out;
-    out.joining = r.buffer();
-    out.leaving = r.buffer();
-    out.newMembers = r.buffer();
-    out.fromVersion = r.i64();
-    return out;
-}
-
-Request readBody(Reader& r, std::int32_t opcode) {
-    switch (static_cast<Opcode>(opcode)) {
+Request readBody(Reader& r, Opcode opcode) {
+    switch (opcode) {
         case Opcode::Create:
-            return readCreate(r, tree::CreateForm::Create);
         case Opcode::Create2:
-            return readCreate(r, tree::CreateForm::Create2);
         case Opcode::CreateContainer:
-            return readCreate(r, tree::CreateForm::CreateContainer);
         case Opcode::CreateTtl:
-            return readCreate(r, tree::CreateForm::CreateTtl);
+            return readCreate(r, opcode);
         case Opcode::DeleteContainer:
             return tree::DeleteContainerRequest{r.rest()};
         case Opcode::Delete:
             return readDelete(r);
         case Opcode::SetData:
             return readSetData(r);
-        case Opcode::SetAcl: {
-            tree::SetAclRequest out;
-            out.path = r.string();
-            out.acl = r.acl();
-            out.version = r.i32();
-            return out;
-        }
+        case Opcode::SetAcl:
+            return tree::SetAclRequest{.path = r.string(), .acl = r.acl(), .version = r.i32()};
         case Opcode::Multi:
             return readMulti(r);
         case Opcode::MultiRead:
             return readMultiRead(r);
-        case Opcode::Exists: {
-            ExistsRequest out;
-            out.path = r.string();
-            out.watch = r.boolean();
-            return out;
-        }
-        case Opcode::GetData: {
-            GetDataRequest out;
-            out.path = r.string();
-            out.watch = r.boolean();
-            return out;
-        }
+        case Opcode::Exists:
+            return ExistsRequest{.path = r.string(), .watch = r.boolean()};
+        case Opcode::GetData:
+            return GetDataRequest{.path = r.string(), .watch = r.boolean()};
         case Opcode::GetAcl:
             return GetAclRequest{r.string()};
         case Opcode::GetChildren:
-        case Opcode::GetChildren2: {
-            GetChildrenRequest out;
-            out.path = r.string();
-            out.watch = r.boolean();
-            out.withStat = opcode == static_cast<std::int32_t>(Opcode::GetChildren2);
-            return out;
-        }
+        case Opcode::GetChildren2:
+            return GetChildrenRequest{
+                .path = r.string(), .watch = r.boolean(), .withStat = opcode == Opcode::GetChildren2};
         case Opcode::Sync:
             return SyncRequest{r.stringOrNull()};  // a sync is not refused for its path, even if null
         case Opcode::Ping:
             return PingRequest{};
         case Opcode::CloseSession:
             return tree::CloseSessionRequest{};
-        case Opcode::Auth: {
-            AuthRequest out;
-            out.type = r.i32();
-            out.scheme = r.stringOrNull();  // null becomes "", a scheme that does not exist
-            out.auth = r.buffer();
-            return out;
-        }
+        case Opcode::Auth:  // A null scheme becomes "", which names no scheme.
+            return AuthRequest{.type = r.i32(), .scheme = r.stringOrNull(), .auth = r.buffer()};
         case Opcode::SetWatches:
         case Opcode::SetWatches2: {
-            SetWatchesRequest out;
-            out.relativeZxid = r.zxid();
-            out.data = r.strings();
-            out.exist = r.strings();
-            out.child = r.strings();
-            out.second = opcode == static_cast<std::int32_t>(Opcode::SetWatches2);
+            SetWatchesRequest out{
+                .relativeZxid = r.zxid(), .data = r.strings(), .exist = r.strings(), .child = r.strings()};
+            out.second = opcode == Opcode::SetWatches2;
             if (!out.second) return out;
             out.persistent = r.strings();
             out.persistentRecursive = r.strings();
             return out;
         }
         case Opcode::AddWatch:
-            return readPathAndNumber<AddWatchRequest>(r, &AddWatchRequest::mode);
+            return AddWatchRequest{.path = r.string(), .mode = r.i32()};
         case Opcode::CheckWatches:
-            return readPathAndNumber<CheckWatchesRequest>(r, &CheckWatchesRequest::type);
+            return CheckWatchesRequest{.path = r.string(), .type = r.i32()};
         case Opcode::RemoveWatches:
-            return readPathAndNumber<RemoveWatchesRequest>(r, &RemoveWatchesRequest::type);
+            return RemoveWatchesRequest{.path = r.string(), .type = r.i32()};
         case Opcode::GetEphemerals:
             return GetEphemeralsRequest{r.stringOrNull()};
         case Opcode::GetAllChildrenNumber:
@@ -120,7 +75,8 @@ Request readBody(Reader& r, std::int32_t opcode) {
             r.buffer();
             return SaslRequest{};
         case Opcode::Reconfig:
-            return readReconfig(r);
+            return tree::ReconfigRequest{
+                .joining = r.buffer(), .leaving = r.buffer(), .newMembers = r.buffer(), .fromVersion = r.i64()};
         case Opcode::Check:
             return UnsupportedRequest{};
     }
@@ -219,7 +175,7 @@ Result<ClientFrame> decodeRequest(std::string_view payload) {
     out.xid = r.i32();
     out.opcode = r.i32();
     if (!r.ok()) return r.error("request header");
-    out.request = readBody(r, out.opcode);
+    out.request = readBody(r, static_cast<Opcode>(out.opcode));
     if (!r.ok()) out.request = MalformedRequest{r.error("request").message()};
     return out;
 }
@@ -267,35 +223,20 @@ std::string encodeRequest(std::int32_t xid, const Request& request) {
 }
 
 bool changesClient(const Request& request) {
-    return std::visit(overload{
-                          [](const ExistsRequest& r) { return r.watch; },
-                          [](const GetDataRequest& r) { return r.watch; },
-                          [](const GetChildrenRequest& r) { return r.watch; },
-                          [](const SetWatchesRequest&) { return true; },
-                          [](const AddWatchRequest&) { return true; },
-                          [](const RemoveWatchesRequest&) { return true; },
-                          [](const AuthRequest&) { return true; },
-                          [](const auto&) { return false; },
-                      },
-                      request);
+    if (const auto* r = std::get_if<ExistsRequest>(&request)) return r->watch;
+    if (const auto* r = std::get_if<GetDataRequest>(&request)) return r->watch;
+    if (const auto* r = std::get_if<GetChildrenRequest>(&request)) return r->watch;
+    return std::holds_alternative<SetWatchesRequest>(request) || std::holds_alternative<AddWatchRequest>(request) ||
+           std::holds_alternative<RemoveWatchesRequest>(request) || std::holds_alternative<AuthRequest>(request);
 }
 
 std::string_view pathOf(const Request& request) {
-    return std::visit(overload{
-                          [](const tree::CloseSessionRequest&) { return std::string_view(); },
-                          [](const PingRequest&) { return std::string_view(); },
-                          [](const tree::MultiRequest&) { return std::string_view(); },
-                          [](const MultiReadRequest&) { return std::string_view(); },
-                          [](const WhoAmIRequest&) { return std::string_view(); },
-                          [](const SaslRequest&) { return std::string_view(); },
-                          [](const tree::ReconfigRequest&) { return tree::ConfigPath; },
-                          [](const SetWatchesRequest&) { return std::string_view(); },
-                          [](const AuthRequest&) { return std::string_view(); },
-                          [](const UnsupportedRequest&) { return std::string_view(); },
-                          [](const MalformedRequest&) { return std::string_view(); },
-                          [](const auto& r) { return std::string_view(r.path); },
-                      },
-                      request);
+    if (std::holds_alternative<tree::ReconfigRequest>(request)) return tree::ConfigPath;
+    const auto path = [](const auto& r) -> std::string_view {
+        if constexpr (requires { r.path; }) return r.path;
+        return {};
+    };
+    return std::visit(path, request);
 }
 
 }  // namespace qs::codec

@@ -41,11 +41,8 @@ Result<std::optional<ElectionGreeting>> readGreeting(std::string_view bytes, std
     const std::int32_t length = r.i32();
     if (length < 1 || static_cast<std::size_t>(length) > LongestAddresses)
         return Error{"byte 16", "a greeting with an address of impossible length"};
+    if (r.remaining() < static_cast<std::size_t>(length)) return Out();
     used = 20 + static_cast<std::size_t>(length);
-    if (bytes.size() < used) {
-        used = 0;
-        return Out();
-    }
     out.addresses = std::string(bytes.substr(20, static_cast<std::size_t>(length)));
     return Out(out);
 }

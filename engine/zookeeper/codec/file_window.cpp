@@ -21,6 +21,12 @@ NextBytes bytesOf(std::string_view file) {
 
 FileWindow::FileWindow(NextBytes next) : m_next(std::move(next)), m_room(RoomBytes, '\0') {}
 
+bool FileWindow::fill(std::size_t count) {
+    while (bytes().size() < count)
+        if (!more()) return false;
+    return true;
+}
+
 bool FileWindow::more() {
     if (m_ended || m_error) return false;
     if (m_begin > 0) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <span>
@@ -33,11 +34,10 @@ public:
     }
     /// Reads more of the file and appends it to bytes(). Returns false at the end of the file and after a read error.
     bool more();
+    /// Reads until bytes() has at least `count` bytes. Returns false if the file ends earlier or a read fails.
+    bool fill(std::size_t count);
     /// Reads the rest of the file into bytes(), up to a read error.
-    void toTheEnd() {
-        while (more()) {
-        }
-    }
+    void toTheEnd() { fill(SIZE_MAX); }
     /// Read error, as NextBytes returned it; nullopt: none.
     const std::optional<Error>& error() const { return m_error; }
 

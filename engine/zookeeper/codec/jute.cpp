@@ -4,6 +4,8 @@
 #include <bit>
 #include <cstring>
 
+#include "engine/base/format.h"
+
 namespace qs::codec {
 
 namespace {
@@ -69,11 +71,23 @@ void Writer::stat(const tree::Stat& v) {
     m_out.append(bytes.data(), bytes.size());
 }
 
+void Writer::identities(const tree::Identities& v) {
+    i32(static_cast<std::int32_t>(v.size()));
+    for (const tree::Identity& who : v) {
+        string(who.scheme);
+        string(who.id);
+    }
+}
+
 std::string Writer::frame() {
     Writer length;
     length.i32(static_cast<std::int32_t>(m_out.size()));
     m_out.insert(0, length.m_out);
     return take();
+}
+
+Error errorAtByte(std::uint64_t offset, std::string text) {
+    return {fmt::format("byte {}", offset), std::move(text)};
 }
 
 void Reader::fail(const char* problem) {
@@ -82,7 +96,7 @@ void Reader::fail(const char* problem) {
 
 Error Reader::error(const char* what) const {
     QS_CHECK(!ok());
-    return {"byte " + std::to_string(m_at), std::string(what) + ": " + m_problem};
+    return errorAtByte(m_at, fmt::format("{}: {}", what, m_problem));
 }
 
 std::string_view Reader::take(std::size_t bytes) {
@@ -176,13 +190,8 @@ std::vector<tree::Acl> Reader::acl() {
     constexpr std::size_t EmptyAcl = 12;
     bool null = false;
     std::vector<tree::Acl> out;
-    for (std::size_t n = count(EmptyAcl, null); n > 0 && ok(); --n) {
-        tree::Acl a;
-        a.perms = i32();
-        a.scheme = stringOrNull();
-        a.id = stringOrNull();
-        out.push_back(std::move(a));
-    }
+    for (std::size_t n = count(EmptyAcl, null); n > 0 && ok(); --n)
+        out.push_back({.perms = i32(), .scheme = stringOrNull(), .id = stringOrNull()});
     return out;
 }
 
@@ -190,12 +199,8 @@ tree::Identities Reader::identities() {
     constexpr std::size_t EmptyIdentity = 8;
     bool null = false;
     tree::Identities out;
-    for (std::size_t n = count(EmptyIdentity, null); n > 0 && ok(); --n) {
-        tree::Identity who;
-        who.scheme = string();
-        who.id = string();
-        out.push_back(std::move(who));
-    }
+    for (std::size_t n = count(EmptyIdentity, null); n > 0 && ok(); --n)
+        out.push_back({.scheme = string(), .id = string()});
     return out;
 }
 

@@ -30,6 +30,7 @@ public:
     void strings(const std::vector<std::string>& v);
     void acl(const std::vector<tree::Acl>& v);
     void stat(const tree::Stat& v);
+    void identities(const tree::Identities& v);
     /// Adds bytes that are already encoded.
     void raw(std::string_view v) { m_out += v; }
     /// Replaces the bytes from `offset` on by those of `other`. Requires: there are as many.
@@ -49,8 +50,12 @@ private:
     std::string m_out;
 };
 
+/// Returns an error at an offset in a file, stream or record.
+Error errorAtByte(std::uint64_t offset, std::string text);
+
 /// Decodes values from bytes that must outlive the reader. After the first error every read returns an empty value.
-/// Lengths and counts are checked against the remaining bytes before memory is allocated.
+/// Lengths and counts are checked against the remaining bytes before memory is allocated. Several reads may share one
+/// braced initializer list, which is evaluated from left to right. Function arguments have no such order.
 class Reader {
 public:
     explicit Reader(std::string_view bytes) : m_bytes(bytes) {}

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/zookeeper/codec/jute.h"
 
 namespace qs::codec {
@@ -27,11 +28,7 @@ std::string encodePacket(const RawPacket& packet) {
     w.i32(static_cast<std::int32_t>(packet.type));
     w.zxid(packet.zxid);
     w.buffer(packet.data);
-    w.i32(packet.origin.empty() ? -1 : static_cast<std::int32_t>(packet.origin.size()));
-    for (const tree::Identity& id : packet.origin) {
-        w.string(id.scheme);
-        w.string(id.id);
-    }
+    packet.origin.empty() ? w.i32(-1) : w.identities(packet.origin);
     return w.take();
 }
 
@@ -58,7 +55,7 @@ void PacketReader::feed(std::string_view bytes) {
 }
 
 void PacketReader::fail(std::size_t at, std::string text) {
-    m_problem = Error{"byte " + std::to_string(m_offset + at), std::move(text)};
+    m_problem = errorAtByte(m_offset + at, std::move(text));
 }
 
 std::optional<RawPacket> PacketReader::next() {
@@ -68,7 +65,7 @@ std::optional<RawPacket> PacketReader::next() {
     RawPacket out;
     const std::int32_t type = r.i32();
     if (r.ok() && !isType(type)) {
-        fail(m_taken, "no such packet: type " + std::to_string(type));
+        fail(m_taken, fmt::format("no such packet: type {}", type));
         return std::nullopt;
     }
     out.type = static_cast<PacketType>(type);
@@ -76,7 +73,7 @@ std::optional<RawPacket> PacketReader::next() {
     Reader ahead = r;
     const std::int32_t length = ahead.i32();
     if (ahead.ok() && (length < -1 || length > static_cast<std::int64_t>(m_longest))) {
-        fail(m_taken + r.offset(), "data of impossible length: " + std::to_string(length));
+        fail(m_taken + r.offset(), fmt::format("data of impossible length: {}", length));
         return std::nullopt;
     }
     out.data = r.buffer();

@@ -41,8 +41,8 @@ enum class PacketType : std::int32_t {
 struct RawPacket {
     PacketType type{};
     Zxid zxid;
-    tree::Data data;          ///< null when the packet has none
-    tree::Identities origin;  ///< authinfo; an empty list is sent as null
+    tree::Data data = {};          ///< null when the packet has none
+    tree::Identities origin = {};  ///< authinfo; an empty list is sent as null
 };
 
 std::string encodePacket(const RawPacket& packet);

@@ -1,17 +1,20 @@
 // Records of multi and multiRead: a list of requests or results, each after a header, and an end mark.
 #include "engine/zookeeper/codec/request_records.h"
+
+#include <algorithm>
+#include <array>
+
 #include "engine/base/overload.h"
 
 namespace qs::codec {
 
 namespace {
 
+/// Indexed by tree::CreateForm.
+constexpr std::array CreateOpcodes{Opcode::Create, Opcode::Create2, Opcode::CreateContainer, Opcode::CreateTtl};
+
 MultiHeader readMultiHeader(Reader& r) {
-    MultiHeader out;
-    out.opcode = r.i32();
-    out.done = r.boolean();
-    out.error = r.i32();
-    return out;
+    return {.opcode = r.i32(), .done = r.boolean(), .error = r.i32()};
 }
 
 }  // namespace
@@ -22,30 +25,19 @@ void writeMultiHeader(Writer& w, const MultiHeader& h) {
     w.i32(h.error);
 }
 
-tree::CreateRequest readCreate(Reader& r, tree::CreateForm form) {
-    tree::CreateRequest out;
-    out.path = r.string();
-    out.data = r.buffer();
-    out.acl = r.acl();
-    out.flags = r.i32();
-    out.form = form;
-    if (form == tree::CreateForm::CreateTtl) out.ttlMs = r.i64();
+tree::CreateRequest readCreate(Reader& r, Opcode opcode) {
+    tree::CreateRequest out{.path = r.string(), .data = r.buffer(), .acl = r.acl(), .flags = r.i32()};
+    out.form = static_cast<tree::CreateForm>(std::ranges::find(CreateOpcodes, opcode) - CreateOpcodes.begin());
+    if (opcode == Opcode::CreateTtl) out.ttlMs = r.i64();
     return out;
 }
 
 tree::DeleteRequest readDelete(Reader& r) {
-    tree::DeleteRequest out;
-    out.path = r.string();
-    out.version = r.i32();
-    return out;
+    return {.path = r.string(), .version = r.i32()};
 }
 
 tree::SetDataRequest readSetData(Reader& r) {
-    tree::SetDataRequest out;
-    out.path = r.string();
-    out.data = r.buffer();
-    out.version = r.i32();
-    return out;
+    return {.path = r.string(), .data = r.buffer(), .version = r.i32()};
 }
 
 void write(Writer& w, const tree::CreateRequest& r) {
@@ -67,18 +59,13 @@ void write(Writer& w, const tree::SetDataRequest& r) {
     w.i32(r.version);
 }
 
+static void write(Writer& w, const tree::CheckRequest& r) {
+    w.string(r.path);
+    w.i32(r.version);
+}
+
 Opcode opcodeOf(const tree::CreateRequest& r) {
-    switch (r.form) {
-        case tree::CreateForm::Create:
-            return Opcode::Create;
-        case tree::CreateForm::Create2:
-            return Opcode::Create2;
-        case tree::CreateForm::CreateContainer:
-            return Opcode::CreateContainer;
-        case tree::CreateForm::CreateTtl:
-            return Opcode::CreateTtl;
-    }
-    return Opcode::Create;
+    return CreateOpcodes.at(static_cast<std::size_t>(r.form));
 }
 
 std::int32_t opcodeOf(const tree::MultiRequest::Part& part) {
@@ -101,18 +88,12 @@ std::int32_t resultOpcodeOf(const tree::MultiRequest::Part& part) {
 tree::MultiRequest readMulti(Reader& r) {
     tree::MultiRequest out;
     for (MultiHeader h = readMultiHeader(r); r.ok() && !h.done; h = readMultiHeader(r)) {
-        switch (static_cast<Opcode>(h.opcode)) {
+        switch (const auto opcode = static_cast<Opcode>(h.opcode)) {
             case Opcode::Create:
-                out.parts.emplace_back(readCreate(r, tree::CreateForm::Create));
-                break;
             case Opcode::Create2:
-                out.parts.emplace_back(readCreate(r, tree::CreateForm::Create2));
-                break;
             case Opcode::CreateContainer:
-                out.parts.emplace_back(readCreate(r, tree::CreateForm::CreateContainer));
-                break;
             case Opcode::CreateTtl:
-                out.parts.emplace_back(readCreate(r, tree::CreateForm::CreateTtl));
+                out.parts.emplace_back(readCreate(r, opcode));
                 break;
             case Opcode::Delete:
                 out.parts.emplace_back(readDelete(r));
@@ -120,13 +101,9 @@ tree::MultiRequest readMulti(Reader& r) {
             case Opcode::SetData:
                 out.parts.emplace_back(readSetData(r));
                 break;
-            case Opcode::Check: {
-                tree::CheckRequest part;
-                part.path = r.string();
-                part.version = r.i32();
-                out.parts.emplace_back(std::move(part));
+            case Opcode::Check:
+                out.parts.emplace_back(tree::CheckRequest{.path = r.string(), .version = r.i32()});
                 break;
-            }
             default:
                 r.refuse("a part that no multi may hold");
                 break;
@@ -139,15 +116,9 @@ MultiReadRequest readMultiRead(Reader& r) {
     MultiReadRequest out;
     for (MultiHeader h = readMultiHeader(r); r.ok() && !h.done; h = readMultiHeader(r)) {
         if (h.opcode == static_cast<std::int32_t>(Opcode::GetChildren)) {
-            GetChildrenRequest part;
-            part.path = r.string();
-            part.watch = r.boolean();
-            out.parts.emplace_back(std::move(part));
+            out.parts.emplace_back(GetChildrenRequest{.path = r.string(), .watch = r.boolean()});
         } else if (h.opcode == static_cast<std::int32_t>(Opcode::GetData)) {
-            GetDataRequest part;
-            part.path = r.string();
-            part.watch = r.boolean();
-            out.parts.emplace_back(std::move(part));
+            out.parts.emplace_back(GetDataRequest{.path = r.string(), .watch = r.boolean()});
         } else {
             r.refuse("a part that no multiRead may hold");
         }
@@ -158,16 +129,7 @@ MultiReadRequest readMultiRead(Reader& r) {
 void write(Writer& w, const tree::MultiRequest& r) {
     for (const auto& part : r.parts) {
         writeMultiHeader(w, {opcodeOf(part), false, -1});
-        std::visit(overload{
-                       [&](const tree::CreateRequest& p) { write(w, p); },
-                       [&](const tree::DeleteRequest& p) { write(w, p); },
-                       [&](const tree::SetDataRequest& p) { write(w, p); },
-                       [&](const tree::CheckRequest& p) {
-                           w.string(p.path);
-                           w.i32(p.version);
-                       },
-                   },
-                   part);
+        std::visit([&w](const auto& p) { write(w, p); }, part);
     }
     writeMultiHeader(w, {});
 }

@@ -7,7 +7,8 @@
 
 namespace qs::codec {
 
-tree::CreateRequest readCreate(Reader& r, tree::CreateForm form);
+/// `opcode` must be one of the four create opcodes.
+tree::CreateRequest readCreate(Reader& r, Opcode opcode);
 tree::DeleteRequest readDelete(Reader& r);
 tree::SetDataRequest readSetData(Reader& r);
 void write(Writer& w, const tree::CreateRequest& r);

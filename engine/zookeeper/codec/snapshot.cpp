@@ -113,7 +113,7 @@ public:
 private:
     bool good() const { return !m_error && !m_file.error(); }
     void fail(std::string problem, std::size_t offset) {
-        if (good()) m_error = Error{"byte " + std::to_string(m_file.offset() + offset), std::move(problem)};
+        if (good()) m_error = errorAtByte(m_file.offset() + offset, std::move(problem));
     }
 
     /// Calls f(Reader&) to read one item, and calls it again with more bytes while the item is incomplete.
@@ -132,11 +132,7 @@ private:
         }
     }
     /// Whether at least that many bytes of the file are left, and nothing was wrong before them.
-    bool has(std::size_t bytes) {
-        while (good() && m_file.bytes().size() < bytes && m_file.more()) {
-        }
-        return good() && m_file.bytes().size() >= bytes;
-    }
+    bool has(std::size_t bytes) { return good() && m_file.fill(bytes); }
     void skipSealed(std::size_t bytes) {
         take([bytes](Reader& r) { r.skip(bytes); });
         checkSeal();
@@ -254,12 +250,6 @@ void TreeReader::finish() {
         return;
     }
     m_tree = std::move(tree).value();
-}
-
-void writeTree(const tree::Tree& tree, Writer& w) {
-    TreeWriter pieces(tree);
-    while (pieces.next(w)) {
-    }
 }
 
 /// Adds the bytes that it has encoded to `encoded`.

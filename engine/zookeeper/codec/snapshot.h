@@ -40,10 +40,7 @@ Result<tree::Tree> readSnapshot(NextBytes next, Zxid zxid, bool extendedTypes = 
 Result<tree::Tree> decodeSnapshot(std::string_view file, Zxid zxid, bool extendedTypes = true);
 
 /// Writes sessions, ACLs and znodes up to the end mark "/": the part that a snapshot file and the stream to a learner
-/// share.
-void writeTree(const tree::Tree& tree, Writer& w);
-
-/// Does the same as writeTree() in steps, so that others can have their turn between them.
+/// share. Works in steps, so that other work can run between them.
 class TreeWriter {
 public:
     static constexpr std::size_t MostZnodes = 4096;        ///< most znodes that one step looks at
@@ -67,7 +64,7 @@ private:
     std::size_t m_aclsWritten = 0;      ///< number of those in m_acls that are written
 };
 
-/// Reads what writeTree() wrote, item by item as the bytes arrive.
+/// Reads what TreeWriter wrote, item by item as the bytes arrive.
 class TreeReader {
 public:
     TreeReader(Zxid zxid, bool extendedTypes);

@@ -175,7 +175,7 @@ std::string logRecord(const tree::Txn& txn, std::size_t behind) {
 
 LogReader::LogReader(NextBytes file, bool mayBeTorn) : m_file(std::move(file)), m_mayBeTorn(mayBeTorn) {
     const std::string header = logHeader();
-    if (has(header.size()) && m_file.bytes().starts_with(header.substr(0, MagicBytes))) {
+    if (m_file.fill(header.size()) && m_file.bytes().starts_with(header.substr(0, MagicBytes))) {
         Reader r(m_file.bytes().substr(MagicBytes));
         if (const Zxid before = r.zxid(); before.value != 0) m_before = Zxid{~before.value};
         m_file.drop(header.size());
@@ -209,17 +209,10 @@ std::optional<LogRecord> LogReader::next() {
     return LogRecord{std::make_shared<const tree::Txn>(std::move(txn).value()), m_valid};
 }
 
-/// Whether at least that many bytes of the file are left.
-bool LogReader::has(std::size_t bytes) {
-    while (m_file.bytes().size() < bytes && m_file.more()) {
-    }
-    return m_file.bytes().size() >= bytes;
-}
-
 /// Whether no record is left: the rest of the file is empty or begins with a record head of zeros. Only zeros may
 /// follow such a head, as padding, unless the write of that record was cut short. Any other byte is damage.
 bool LogReader::atEnd() {
-    has(RecordHeadBytes);
+    m_file.fill(RecordHeadBytes);
     if (!allZero(m_file.bytes().substr(0, RecordHeadBytes))) return false;
     while (allZero(m_file.bytes())) {
         // The last zeros stay, because they may be the first bytes of a record.
@@ -237,7 +230,7 @@ bool LogReader::atEnd() {
 
 /// Ends the reading at the damage behind the last whole record.
 void LogReader::end(bool torn, const std::string& what) {
-    (torn ? m_torn : m_error) = Error{"byte " + std::to_string(m_valid), what};
+    (torn ? m_torn : m_error) = errorAtByte(m_valid, what);
 }
 
 Result<LogContent> readLog(NextBytes file, bool mayBeTorn) {

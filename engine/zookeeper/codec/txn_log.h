@@ -56,7 +56,6 @@ public:
     std::size_t validBytes() const { return m_valid; }
 
 private:
-    bool has(std::size_t bytes);
     bool atEnd();
     void end(bool torn, const std::string& what);
 

@@ -1,5 +1,7 @@
 #include "engine/zookeeper/codec/txn_record.h"
 
+#include "engine/base/format.h"
+#include "engine/base/overload.h"
 #include "engine/zookeeper/codec/jute.h"
 
 namespace qs::codec {
@@ -9,22 +11,22 @@ namespace {
 // Each kind of transaction has typeOf() and write() for encoding; a kind without them does not compile. The compiler
 // does not notice a kind that readBody() and readPart() cannot decode.
 
-tree::AclList readAcl(Reader& r) {
-    return tree::makeAcl(r.acl());
-}
+constexpr overload typeOf{
+    [](const tree::CreateTxn& b) {
+        if (b.kind == tree::ZnodeKind::Container) return TxnType::CreateContainer;
+        return b.kind == tree::ZnodeKind::Ttl ? TxnType::CreateTtl : TxnType::Create;
+    },
+    [](const tree::DeleteTxn& b) { return b.container ? TxnType::DeleteContainer : TxnType::Delete; },
+    [](const tree::SetDataTxn&) { return TxnType::SetData; },
+    [](const tree::ReconfigTxn&) { return TxnType::Reconfig; },
+    [](const tree::SetAclTxn&) { return TxnType::SetAcl; },
+    [](const tree::CheckTxn&) { return TxnType::Check; },
+    [](const tree::CreateSessionTxn&) { return TxnType::CreateSession; },
+    [](const tree::CloseSessionTxn&) { return TxnType::CloseSession; },
+    [](const tree::ErrorTxn&) { return TxnType::Error; },
+    [](const tree::MultiTxn&) { return TxnType::Multi; },
+};
 
-TxnType typeOf(const tree::CreateTxn& b) {
-    switch (b.kind) {
-        case tree::ZnodeKind::Persistent:
-        case tree::ZnodeKind::Ephemeral:
-            return TxnType::Create;
-        case tree::ZnodeKind::Container:
-            return TxnType::CreateContainer;
-        case tree::ZnodeKind::Ttl:
-            return TxnType::CreateTtl;
-    }
-    return TxnType::Create;
-}
 void write(Writer& w, const tree::CreateTxn& b) {
     w.string(b.path);
     w.buffer(b.data);
@@ -34,43 +36,26 @@ void write(Writer& w, const tree::CreateTxn& b) {
     if (b.kind == tree::ZnodeKind::Ttl) w.i64(b.ttlMs);
 }
 tree::CreateTxn readCreate(Reader& r, tree::ZnodeKind kind) {
-    tree::CreateTxn b;
-    b.path = r.string();
-    b.data = r.buffer();
-    b.acl = readAcl(r);
-    b.kind = kind;
+    tree::CreateTxn b{.path = r.string(), .data = r.buffer(), .acl = tree::makeAcl(r.acl()), .kind = kind};
     if (kind == tree::ZnodeKind::Persistent && r.boolean()) b.kind = tree::ZnodeKind::Ephemeral;
     b.parentCversion = r.i32();
     if (kind == tree::ZnodeKind::Ttl) b.ttlMs = r.i64();
     return b;
 }
 
-TxnType typeOf(const tree::DeleteTxn& b) {
-    return b.container ? TxnType::DeleteContainer : TxnType::Delete;
-}
 void write(Writer& w, const tree::DeleteTxn& b) {
     w.string(b.path);
 }
 
-TxnType typeOf(const tree::SetDataTxn&) {
-    return TxnType::SetData;
-}
 void write(Writer& w, const tree::SetDataTxn& b) {
     w.string(b.path);
     w.buffer(b.data);
     w.i32(b.version);
 }
 tree::SetDataTxn readSetDataTxn(Reader& r) {
-    tree::SetDataTxn b;
-    b.path = r.string();
-    b.data = r.buffer();
-    b.version = r.i32();
-    return b;
+    return {.path = r.string(), .data = r.buffer(), .version = r.i32()};
 }
 
-TxnType typeOf(const tree::ReconfigTxn&) {
-    return TxnType::Reconfig;
-}
 void write(Writer& w, const tree::ReconfigTxn& b) {
     write(w, b.asSetData());
 }
@@ -80,49 +65,21 @@ tree::ReconfigTxn readReconfigTxn(Reader& r) {
     return {std::move(b.data)};
 }
 
-TxnType typeOf(const tree::SetAclTxn&) {
-    return TxnType::SetAcl;
-}
 void write(Writer& w, const tree::SetAclTxn& b) {
     w.string(b.path);
     w.acl(*b.acl);
     w.i32(b.version);
 }
-tree::SetAclTxn readSetAcl(Reader& r) {
-    tree::SetAclTxn b;
-    b.path = r.string();
-    b.acl = readAcl(r);
-    b.version = r.i32();
-    return b;
-}
 
-TxnType typeOf(const tree::CheckTxn&) {
-    return TxnType::Check;
-}
 void write(Writer& w, const tree::CheckTxn& b) {
     w.string(b.path);
     w.i32(b.version);
 }
-tree::CheckTxn readCheck(Reader& r) {
-    tree::CheckTxn b;
-    b.path = r.string();
-    b.version = r.i32();
-    return b;
-}
 
-TxnType typeOf(const tree::CreateSessionTxn&) {
-    return TxnType::CreateSession;
-}
 void write(Writer& w, const tree::CreateSessionTxn& b) {
     w.i32(b.timeoutMs);
 }
-tree::CreateSessionTxn readCreateSession(Reader& r) {
-    return {r.i32()};
-}
 
-TxnType typeOf(const tree::CloseSessionTxn&) {
-    return TxnType::CloseSession;
-}
 void write(Writer& w, const tree::CloseSessionTxn& b) {
     w.strings(b.paths);
 }
@@ -135,14 +92,8 @@ tree::CloseSessionTxn readCloseSession(Reader& r) {
     return {r.strings()};
 }
 
-TxnType typeOf(const tree::ErrorTxn&) {
-    return TxnType::Error;
-}
 void write(Writer& w, const tree::ErrorTxn& b) {
     w.i32(static_cast<std::int32_t>(b.code));
-}
-tree::ErrorTxn readError(Reader& r) {
-    return {static_cast<tree::ErrorCode>(r.i32())};
 }
 
 /// Reads a record of a type that occurs both as a transaction of its own and in a multi. Returns false for any other
@@ -168,16 +119,13 @@ bool readPart(Reader& r, TxnType type, Body& body) {
             body = readSetDataTxn(r);
             return true;
         case TxnType::Error:
-            body = readError(r);
+            body = tree::ErrorTxn{static_cast<tree::ErrorCode>(r.i32())};
             return true;
         default:
             return false;
     }
 }
 
-TxnType typeOf(const tree::MultiTxn&) {
-    return TxnType::Multi;
-}
 void write(Writer& w, const tree::MultiTxn& b) {
     w.i32(static_cast<std::int32_t>(b.parts.size()));
     for (const tree::TxnPart& part : b.parts) {
@@ -199,7 +147,7 @@ tree::MultiTxn readMultiTxn(Reader& r) {
         Reader inner(record ? *record : std::string_view());
         tree::TxnPart part;
         if (type == TxnType::Check) {
-            part = readCheck(inner);
+            part = tree::CheckTxn{.path = inner.string(), .version = inner.i32()};
         } else if (!readPart(inner, type, part)) {
             r.refuse("a part of an unknown type");
         }
@@ -213,7 +161,7 @@ tree::MultiTxn readMultiTxn(Reader& r) {
 bool readBody(Reader& r, TxnType type, tree::TxnBody& body) {
     switch (type) {
         case TxnType::SetAcl:
-            body = readSetAcl(r);
+            body = tree::SetAclTxn{.path = r.string(), .acl = tree::makeAcl(r.acl()), .version = r.i32()};
             return true;
         case TxnType::Reconfig:
             body = readReconfigTxn(r);
@@ -222,7 +170,7 @@ bool readBody(Reader& r, TxnType type, tree::TxnBody& body) {
             body = readMultiTxn(r);
             return true;
         case TxnType::CreateSession:
-            body = readCreateSession(r);
+            body = tree::CreateSessionTxn{r.i32()};
             return true;
         case TxnType::CloseSession:
             body = readCloseSession(r);
@@ -233,19 +181,10 @@ bool readBody(Reader& r, TxnType type, tree::TxnBody& body) {
 }
 
 /// Length of path and data of a create or setData, in bytes, for which encodeTxn() reserves memory; 0 for other kinds.
-std::size_t longParts(const tree::CreateTxn& b) {
-    return b.path.size() + b.data.size();
-}
-std::size_t longParts(const tree::SetDataTxn& b) {
-    return b.path.size() + b.data.size();
-}
-template <class Body>
-std::size_t longParts(const Body&) {
+std::size_t longParts(const tree::TxnBody& body) {
+    if (const auto* create = std::get_if<tree::CreateTxn>(&body)) return create->path.size() + create->data.size();
+    if (const auto* set = std::get_if<tree::SetDataTxn>(&body)) return set->path.size() + set->data.size();
     return 0;
-}
-
-std::string at(std::size_t offset) {
-    return "byte " + std::to_string(offset);
 }
 
 }  // namespace
@@ -253,7 +192,7 @@ std::string at(std::size_t offset) {
 std::string encodeTxn(const tree::Txn& txn) {
     constexpr std::size_t AllButPathAndData = 96;  // bytes of a create with an ACL of one entry, without path and data
     Writer w;
-    w.reserve(AllButPathAndData + std::visit([](const auto& body) { return longParts(body); }, txn.body));
+    w.reserve(AllButPathAndData + longParts(txn.body));
     w.i64(txn.session.value);
     w.i32(txn.cxid);
     w.zxid(txn.zxid);
@@ -282,7 +221,7 @@ Result<tree::Txn> decodeTxn(std::string_view entry, std::string_view* rest) {
     const std::int32_t type = r.i32();
     if (!r.ok()) return r.error("transaction header");
     if (!readBody(r, static_cast<TxnType>(type), txn.body))
-        return Error{at(typeAt), "transaction type " + std::to_string(type) + " is unknown"};
+        return errorAtByte(typeAt, fmt::format("transaction type {} is unknown", type));
     const std::size_t tooMany = rest ? DigestBytes : 1;
     if (r.ok() && r.remaining() >= tooMany) {
         const std::size_t digestAt = r.offset();
@@ -291,7 +230,7 @@ Result<tree::Txn> decodeTxn(std::string_view entry, std::string_view* rest) {
         // A digest of another version follows a rule that is not known here, so it counts as absent.
         if (version != DigestVersion) txn.treeDigest = 0;
         if (r.ok() && r.remaining() >= tooMany)
-            return Error{at(r.offset()), "bytes behind the digest at byte " + std::to_string(digestAt)};
+            return errorAtByte(r.offset(), fmt::format("bytes behind the digest at byte {}", digestAt));
     }
     if (!r.ok()) return r.error("transaction");
     if (rest) *rest = entry.substr(r.offset());

@@ -15,6 +15,12 @@ using namespace qs;
 
 namespace {
 
+void writeTree(const tree::Tree& tree, codec::Writer& w) {
+    codec::TreeWriter pieces(tree);
+    while (pieces.next(w)) {
+    }
+}
+
 class History {
 public:
     void apply(const tree::TxnBody& body) {
@@ -101,7 +107,7 @@ private slots:
             "/secret", tree::Data("x"), tree::makeAcl({{tree::AllPerms, "digest", "u:h"}}), {}, 1, 0};
         h.apply(creation);
         codec::Writer w;
-        codec::writeTree(h.tree, w);
+        writeTree(h.tree, w);
         std::string bytes = w.take();
         constexpr std::size_t LastOfFirstKey = 15;  // behind the two counts
         QCOMPARE(bytes[LastOfFirstKey], '\1');
@@ -207,7 +213,7 @@ private slots:
         }
         QVERIFY(steps > 2 * Znodes / codec::TreeWriter::MostZnodes);  // all znodes are visited twice
         codec::Writer whole;
-        codec::writeTree(before.tree, whole);
+        writeTree(before.tree, whole);
         QVERIFY(whole.bytes().starts_with(all));
         codec::TreeReader reader(before.tree.lastZxid(), true);
         codec::Reader r(whole.bytes());
