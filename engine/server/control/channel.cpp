@@ -1,7 +1,10 @@
 #include "engine/server/control/channel.h"
 
-#include <charconv>
 #include <limits>
+#include <utility>
+
+#include "engine/base/format.h"
+#include "engine/base/parse_integer.h"
 
 namespace qs::control {
 
@@ -12,22 +15,18 @@ constexpr std::string_view TraceWord = "TRACE ";
 
 /// Parses a number from 0 to `most`. `what`: name of the number in the error message.
 Result<std::uint64_t> parseNumber(std::string_view text, std::uint64_t most, const char* what) {
-    std::uint64_t out = 0;
-    const auto [stop, error] = std::from_chars(text.data(), text.data() + text.size(), out);
-    if (error == std::errc{} && stop == text.data() + text.size() && out <= most) return out;
-    return Error{{}, std::string("expected ") + what + ", found \"" + std::string(text) + "\""};
+    if (const auto out = parseInteger<std::uint64_t>(text); out && *out <= most) return *out;
+    return Error{{}, fmt::format("expected {}, found \"{}\"", what, text)};
 }
 
 }  // namespace
 
 std::string doneLine(std::uint64_t orders) {
-    return std::string(DoneWord) + std::to_string(orders);
+    return fmt::format("{}{}", DoneWord, orders);
 }
 
 std::string traceFrame(std::string_view sections) {
-    std::string out(TraceWord);
-    out += std::to_string(sections.size());
-    out += '\n';
+    std::string out = fmt::format("{}{}\n", TraceWord, sections.size());
     out += sections;
     return out;
 }

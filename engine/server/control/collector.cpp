@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/base/overload.h"
 #include "engine/trace/record/fields.h"
 #include "engine/trace/stream/stream_writer.h"
 #include "engine/zookeeper/tree/stand_in.h"
@@ -219,8 +218,7 @@ void Collector::tell(Run& run) {
     };
     if (auto* e = std::get_if<trace::ClientConnected>(&record.event)) {
         m_clients[{run.node, e->connection}] = {++m_lastClient};
-        const std::pair from(run.node, portOf(e->connection));
-        e->outside = std::ranges::none_of(m_own, [&](const auto& own) { return own.second.from == from; });
+        e->outside = !ownAt(run.node, e->connection);
     }
     const auto* call = std::get_if<trace::ClientCall>(&record.event);
     if (call && m_journal.cause() == 0) m_journal.setCause(commandBehind(run.node, call->connection));
@@ -287,7 +285,7 @@ void Collector::internNext(Run& run) {
 }
 
 /// Writes a record to the merged trace and returns its seq there; 0: the merged trace leaves the record out.
-std::uint64_t Collector::write(Run& run, const Record& record) {
+std::uint64_t Collector::write(Run& run, Record record) {
     if (run.found) {
         if (const auto* e = trace::as<trace::Persisted>(record)) {
             trace::FoundOnDisk& found = *run.found;
@@ -299,47 +297,32 @@ std::uint64_t Collector::write(Run& run, const Record& record) {
         }
         finishFound(run);
     }
-    return std::visit(overload{
-                          [&](const trace::NodeStarted&) { return onStarted(run.node); },
-                          [&](const trace::NodeKilled&) { return onKilled(record.node); },
-                          [&](const trace::DiskRead& e) {
-                              run.found.emplace();
-                              return say(record.node, Event{e});
-                          },
-                          [&](const trace::Persisted& e) {
-                              m_disks[record.node].note(e);
-                              return say(record.node, Event{e});
-                          },
-                          [&](const trace::DiskDamaged& e) {
-                              m_damaged.insert(record.node);
-                              return say(record.node, Event{e});
-                          },
-                          [&](trace::TimerSet e) {
-                              e.due = e.due - m_origin;
-                              return say(record.node, Event{e});
-                          },
-                          [&](const trace::ConnectionOpened& e) {
-                              if (e.channel == Channel::Quorum) return onOpened(record.node, e);
-                              onVoteLink(record.node, e);
-                              return std::uint64_t{0};
-                          },
-                          [&](const trace::ConnectionClosed& e) { return onClosed(record.node, e); },
-                          [&](const trace::LinkChanged& e) { return onLinkChanged(e); },
-                          [&](const trace::MessageSent& e) { return onSent(record.node, e); },
-                          [&](const trace::MessageReceived& e) { return onReceived(record.node, e); },
-                          [&](trace::MessageDropped e) {
-                              e.sent = seqOf(run, e.sent);
-                              if (e.sent == 0) return e.sent;
-                              m_waitingVotes.erase(e.sent);
-                              return say(record.node, Event{e});
-                          },
-                          [&](trace::MessageReleased e) {
-                              e.sent = seqOf(run, e.sent);
-                              return onReleased(record.node, e);
-                          },
-                          [&](const auto& e) { return say(record.node, Event{e}); },
-                      },
-                      record.event);
+    const NodeId node = record.node;
+    if (trace::as<trace::NodeStarted>(record)) return onStarted(run.node);
+    if (trace::as<trace::NodeKilled>(record)) return onKilled(node);
+    if (const auto* e = trace::as<trace::ConnectionOpened>(record)) {
+        if (e->channel == Channel::Quorum) return onOpened(node, *e);
+        onVoteLink(node, *e);
+        return 0;
+    }
+    if (const auto* e = trace::as<trace::ConnectionClosed>(record)) return onClosed(node, *e);
+    if (const auto* e = trace::as<trace::LinkChanged>(record)) return onLinkChanged(*e);
+    if (const auto* e = trace::as<trace::MessageSent>(record)) return onSent(node, *e);
+    if (const auto* e = trace::as<trace::MessageReceived>(record)) return onReceived(node, *e);
+    if (auto* e = std::get_if<trace::MessageReleased>(&record.event)) {
+        e->sent = seqOf(run, e->sent);
+        return onReleased(node, *e);
+    }
+    if (auto* e = std::get_if<trace::MessageDropped>(&record.event)) {
+        e->sent = seqOf(run, e->sent);
+        if (e->sent == 0) return 0;
+        m_waitingVotes.erase(e->sent);
+    }
+    if (trace::as<trace::DiskRead>(record)) run.found.emplace();
+    if (trace::as<trace::DiskDamaged>(record)) m_damaged.insert(node);
+    if (const auto* e = trace::as<trace::Persisted>(record)) m_disks[node].note(*e);
+    if (auto* e = std::get_if<trace::TimerSet>(&record.event)) e->due = e->due - m_origin;
+    return say(node, record.event);
 }
 
 /// Ends the report of a process about its disk, and records what the trace did not know about the disk.

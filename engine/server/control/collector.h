@@ -132,7 +132,7 @@ private:
     std::uint64_t heardBy(OwnClient& client) const;
     std::uint64_t causeOfNote(std::uint64_t note);
     trace::TxnRef mine(Run& run, trace::TxnRef txn);
-    std::uint64_t write(Run& run, const trace::Record& record);
+    std::uint64_t write(Run& run, trace::Record record);
     std::uint64_t onStarted(NodeId node);
     std::uint64_t onKilled(NodeId node);
     void finishFound(Run& run);

@@ -1,10 +1,11 @@
 #include "engine/server/control/order.h"
 
 #include <array>
-#include <charconv>
 #include <sstream>
 
+#include "engine/base/format.h"
 #include "engine/base/overload.h"
+#include "engine/base/parse_integer.h"
 
 namespace qs::control {
 
@@ -27,29 +28,25 @@ struct Words {
     }
     std::int64_t number(const char* what, std::int64_t least, std::int64_t most) {
         const std::string text = word();
-        std::int64_t out = 0;
-        const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
-        const bool good = error == std::errc{} && end == text.data() + text.size() && out >= least && out <= most;
-        if (!good) refuse(what, text);
-        return good ? out : least;
+        const auto out = parseInteger<std::int64_t>(text);
+        if (out && *out >= least && *out <= most) return *out;
+        refuse(what, text);
+        return least;
     }
     NodeId peer() { return NodeId{static_cast<std::uint8_t>(number("a server", 1, NodeId::MaxTraced))}; }
-    bool incoming() {
-        const std::string text = word();
-        if (text != "in" && text != "out") refuse("in or out", text);
-        return text == "in";
+    VirtualTime delay() { return VirtualTime{number("a time", 0, LongestDelayUs)}; }
+
+    /// Reads one of two words and returns it.
+    std::string either(const char* first, const char* second) {
+        std::string text = word();
+        if (text != first && text != second) refuse(fmt::format("{} or {}", first, second), text);
+        return text;
     }
     SessionId session() {
         const std::string text = word();
         const auto out = parseSession(text);
         if (!out) refuse("a session", text);
         return out.value_or(SessionId{});
-    }
-    ChangeClient client() {
-        const SessionId whose = session();
-        const std::string text = word();
-        if (text != "open" && text != "cut") refuse("open or cut", text);
-        return {whose, text == "cut", VirtualTime{number("a time", 0, LongestDelayUs)}};
     }
     ChangeDisk disk() {
         const std::string text = word();
@@ -61,8 +58,8 @@ struct Words {
         refuse("what a disk does", text);
         return {};
     }
-    void refuse(const char* expected, const std::string& found) {
-        if (problem.empty()) problem = std::string("expected ") + expected + ", found \"" + found + "\"";
+    void refuse(std::string_view expected, const std::string& found) {
+        if (problem.empty()) problem = fmt::format("expected {}, found \"{}\"", expected, found);
     }
 
     std::istringstream in;
@@ -71,18 +68,12 @@ struct Words {
 
 Order read(Words& words) {
     const std::string verb = words.word();
-    if (verb == "cut" || verb == "heal") {
-        const NodeId peer = words.peer();
-        return CutLink{peer, words.incoming(), verb == "cut"};
-    }
-    if (verb == "delay") {
-        const NodeId peer = words.peer();
-        return DelayLink{peer, VirtualTime{words.number("a time", 0, LongestDelayUs)}};
-    }
+    if (verb == "cut" || verb == "heal") return CutLink{words.peer(), words.either("in", "out") == "in", verb == "cut"};
+    if (verb == "delay") return DelayLink{words.peer(), words.delay()};
     if (verb == "reset") return ResetLink{words.peer()};
     if (verb == "expire") return ExpireSession{words.session()};
     if (verb == "drop") return DropClient{words.session()};
-    if (verb == "client") return words.client();
+    if (verb == "client") return ChangeClient{words.session(), words.either("open", "cut") == "cut", words.delay()};
     if (verb == "disk") return words.disk();
     words.refuse("an order", verb);
     return {};
@@ -91,25 +82,24 @@ Order read(Words& words) {
 }  // namespace
 
 std::string lineOf(const Order& order) {
-    return std::visit(
-        overload{
-            [](const CutLink& o) {
-                return std::string(o.cut ? "cut " : "heal ") + toString(o.peer) + (o.incoming ? " in" : " out");
-            },
-            [](const DelayLink& o) { return "delay " + toString(o.peer) + ' ' + std::to_string(o.by.us); },
-            [](const ResetLink& o) { return "reset " + toString(o.peer); },
-            [](const ExpireSession& o) { return "expire " + toString(o.session); },
-            [](const DropClient& o) { return "drop " + toString(o.session); },
-            [](const ChangeClient& o) {
-                return "client " + toString(o.session) + (o.cut ? " cut " : " open ") + std::to_string(o.by.us);
-            },
-            [](const ChangeDisk& o) {
-                std::string out = "disk " + std::string(trace::toString(o.what.state));
-                if (o.what.state == DiskState::Slow) out += ' ' + std::to_string(o.what.factor);
-                return out;
-            },
-        },
-        order);
+    return std::visit(overload{
+                          [](const CutLink& o) {
+                              return fmt::format("{} {} {}", o.cut ? "cut" : "heal", o.peer, o.incoming ? "in" : "out");
+                          },
+                          [](const DelayLink& o) { return fmt::format("delay {} {}", o.peer, o.by.us); },
+                          [](const ResetLink& o) { return "reset " + toString(o.peer); },
+                          [](const ExpireSession& o) { return "expire " + toString(o.session); },
+                          [](const DropClient& o) { return "drop " + toString(o.session); },
+                          [](const ChangeClient& o) {
+                              return fmt::format("client {} {} {}", o.session, o.cut ? "cut" : "open", o.by.us);
+                          },
+                          [](const ChangeDisk& o) {
+                              if (o.what.state == DiskState::Slow)
+                                  return fmt::format("disk {} {}", o.what.state, o.what.factor);
+                              return fmt::format("disk {}", o.what.state);
+                          },
+                      },
+                      order);
 }
 
 Result<Order> parseOrder(std::string_view line) {

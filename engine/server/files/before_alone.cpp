@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "engine/base/format.h"
 #include "engine/base/io/output_file.h"
 #include "engine/base/mutant.h"
 #include "engine/server/files/data_directory.h"
@@ -22,10 +23,6 @@ constexpr const char* AloneName = "alone";
 constexpr const char* Beside = ".alone";         ///< ends the name of a folder version-2 that was replaced
 constexpr std::string_view Leaving = "leaving";  ///< marks a takeBack() under way, and holds the inventory before it
 
-std::string problem(const fs::path& path, const std::error_code& error) {
-    return error ? path.string() + ": " + error.message() : std::string();
-}
-
 }  // namespace
 
 BeforeAlone::BeforeAlone(const std::string& dataDir, const std::string& dataLogDir)
@@ -40,10 +37,10 @@ std::string BeforeAlone::abandon() const {
         const fs::path next = directory.string() + ".next";
         if (!fs::exists(next, error)) continue;
         fs::rename(next, leaves ? directory / SetAside : freeNameBeside(directory, Beside), error);
-        if (error) return problem(next, error);
+        if (error) return problemWith(next, error);
     }
     fs::remove(m_directories.back() / Leaving, error);
-    return problem(m_directories.back() / Leaving, error);
+    return problemWith(m_directories.back() / Leaving, error);
 }
 
 std::string BeforeAlone::finish() const {
@@ -56,11 +53,11 @@ std::string BeforeAlone::finish() const {
     for (const fs::path& directory : m_directories) {
         const fs::path next = directory.string() + ".next";
         if (leaves && fs::exists(directory / SetAside, error)) fs::rename(directory / SetAside, next, error);
-        if (error) return problem(directory / SetAside, error);
+        if (error) return problemWith(directory / SetAside, error);
         if (!fs::exists(next, error)) continue;
         if (fs::exists(directory, error)) fs::rename(directory, freeNameBeside(directory, Beside), error);
         if (!error) fs::rename(next, directory, error);
-        if (error) return problem(directory, error);
+        if (error) return problemWith(directory, error);
         if (!io::syncPath(directory.parent_path())) return directory.parent_path().string() + ": cannot be synced";
     }
     return {};
@@ -101,10 +98,8 @@ Result<std::optional<BeforeAlone::Alone>> BeforeAlone::read() const {
 }
 
 std::string BeforeAlone::write(const Alone& alone) const {
-    std::ostringstream numbers;
-    numbers << alone.before.currentEpoch.value << ' ' << alone.before.lastZxid.value << ' ' << alone.first.value
-            << '\n';
-    return replaceFile(m_directories.back() / AloneName, numbers.str());
+    return replaceFile(m_directories.back() / AloneName,
+                       fmt::format("{} {} {}\n", alone.before.currentEpoch, alone.before.lastZxid.value, alone.first));
 }
 
 /// The epoch that the disk names; 0: none.
@@ -147,7 +142,7 @@ std::string BeforeAlone::join(const zab::DurableState& found) const {
     if (*known) return {};
     for (const fs::path& directory : m_directories) {
         fs::create_directory(directory / SetAside, error);
-        if (error) return problem(directory / SetAside, error);
+        if (error) return problemWith(directory / SetAside, error);
     }
     return write({});
 }

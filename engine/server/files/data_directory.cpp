@@ -14,6 +14,7 @@
 #include <thread>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
 #include "engine/server/files/growing_file.h"
@@ -123,10 +124,11 @@ std::optional<Error> missLogs(const fs::path& data, const fs::path& logs) {
     const fs::path noted = note.directory;
     const bool elsewhere = !noted.empty() && noted != fs::absolute(logs) && !holdsLogs(logs);
     if (elsewhere && (!fs::exists(noted, error) || holdsLogs(noted)))
-        return Error{logs.string(), "the logs are missing. They were in " + noted.string() +
-                                        ": set dataLogDir to its parent directory in zoo.cfg, or move the logs here. "
-                                        "To start without them, remove " +
-                                        (data / LogsName).string()};
+        return Error{
+            logs.string(),
+            fmt::format("the logs are missing. They were in {}: set dataLogDir to its parent directory in zoo.cfg, "
+                        "or move the logs here. To start without them, remove {}",
+                        noted.string(), (data / LogsName).string())};
     // The two directories are made together. If only that of the logs is gone, its disk may not be mounted.
     if (!fs::exists(logs, error) && hasItsLogsElsewhere(data))
         return Error{logs.string(), "is missing, but " + data.string() + " is in use: is a disk not mounted?"};
@@ -134,10 +136,9 @@ std::optional<Error> missLogs(const fs::path& data, const fs::path& logs) {
     const std::uint64_t starts = lastStartOf(logs);
     const bool moved = noted != fs::absolute(logs) && starts == 0;
     if (starts < note.starts && !moved)
-        return Error{logs.string(),
-                     "holds earlier logs than those of the last start: is a disk not mounted? To start "
-                     "with them, remove " +
-                         (data / LogsName).string()};
+        return Error{logs.string(), fmt::format("holds earlier logs than those of the last start: is a disk not "
+                                                "mounted? To start with them, remove {}",
+                                                (data / LogsName).string())};
     return std::nullopt;
 }
 

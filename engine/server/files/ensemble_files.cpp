@@ -4,9 +4,11 @@
 #include <filesystem>
 #include <sstream>
 
+#include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/server/files/data_directory.h"
 #include "engine/server/files/whole_file.h"
+#include "engine/zookeeper/config/properties.h"
 
 namespace qs::host {
 
@@ -18,13 +20,6 @@ namespace fs = std::filesystem;
 std::string linesOf(const config::ServerList& list) {
     const std::string text = list.text();
     return text.substr(0, text.rfind("version="));
-}
-
-bool continues(std::string_view line) {
-    std::size_t slashes = 0;
-    while (slashes < line.size() && line[line.size() - 1 - slashes] == '\\')
-        ++slashes;
-    return slashes % 2 == 1;
 }
 
 /// The text of zoo.cfg with `dynamicFile` as dynamicConfigFile in place of the servers. `portInList`: `dynamicFile`
@@ -42,9 +37,9 @@ std::string naming(const std::string& zooCfg, const fs::path& dynamicFile, bool 
             const std::string_view key = rest.substr(0, rest.find_first_of("= :\t\f"));
             const bool ofPort = key == "clientPort" || key == "clientPortAddress";
             dropped = config::ServerList::hasKey(key) || key == "dynamicConfigFile" || (portInList && ofPort);
-            within = !rest.starts_with('#') && !rest.starts_with('!') && continues(line);
+            within = !rest.starts_with('#') && !rest.starts_with('!') && config::isContinued(line);
         } else {
-            within = continues(line);
+            within = config::isContinued(line);
         }
         if (!dropped) out += line + "\n";
     }
@@ -53,7 +48,7 @@ std::string naming(const std::string& zooCfg, const fs::path& dynamicFile, bool 
 
 /// Writes the configuration in force, and names its file in zoo.cfg.
 std::string saveInForce(const fs::path& file, NodeId self, const zab::Ensemble& ensemble) {
-    const fs::path inForce = file.string() + ".dynamic." + toHex(Zxid{ensemble.version()}).substr(2);
+    const fs::path inForce = fmt::format("{}.dynamic.{:x}", file.string(), ensemble.version());
     if (const std::string problem = replaceFile(inForce, linesOf(ensemble.list)); !problem.empty()) return problem;
     const std::string before = textOf(file);
     if (before.empty()) return file.string() + ": cannot be read";

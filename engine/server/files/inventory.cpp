@@ -5,6 +5,7 @@
 #include <map>
 #include <sstream>
 
+#include "engine/base/format.h"
 #include "engine/server/files/whole_file.h"
 #include "engine/server/storage/names.h"
 
@@ -51,10 +52,10 @@ std::string inventoryOf(const std::vector<fs::path>& directories) {
             }
         }
     }
-    std::ostringstream out;
+    std::string out;
     for (const auto& [name, size] : found)
-        out << name << ' ' << size << '\n';
-    return out.str();
+        out += fmt::format("{} {}\n", name, size);
+    return out;
 }
 
 bool hasMore(const std::string& now, const std::string& before) {

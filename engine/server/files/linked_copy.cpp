@@ -2,6 +2,7 @@
 
 #include "engine/base/io/output_file.h"
 #include "engine/server/files/data_directory.h"
+#include "engine/server/files/whole_file.h"
 
 namespace qs::host {
 
@@ -17,22 +18,19 @@ std::vector<fs::path> versionDirectories(const std::string& dataDir, const std::
 }
 
 std::string linkAll(const fs::path& directory, const fs::path& into, const std::string& but) {
-    const auto problem = [](const fs::path& path, const std::error_code& error) {
-        return path.string() + ": " + error.message();
-    };
     std::error_code error;
     fs::remove_all(into, error);
     if (!error) fs::create_directory(into, error);
-    if (error) return problem(into, error);
+    if (error) return problemWith(into, error);
     for (const auto& entry : fs::directory_iterator(directory, error)) {
         const fs::path name = entry.path().filename();
         if (!entry.is_regular_file() || name == but) continue;
         fs::create_hard_link(entry.path(), into / name, error);
         if (error) fs::copy_file(entry.path(), into / name, error);
-        if (error) return problem(into / name, error);
+        if (error) return problemWith(into / name, error);
         if (!io::syncPath(into / name)) return into.string() + ": cannot be synced";
     }
-    if (error) return problem(directory, error);
+    if (error) return problemWith(directory, error);
     return io::syncPath(into) && io::syncPath(into.parent_path()) ? std::string()
                                                                   : into.string() + ": cannot be synced";
 }

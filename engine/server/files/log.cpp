@@ -4,10 +4,10 @@
 
 #include <array>
 #include <chrono>
-#include <cstdio>
 #include <ctime>
 #include <string>
 
+#include "engine/base/format.h"
 #include "engine/base/printable.h"
 
 namespace qs::host {
@@ -20,16 +20,9 @@ void logLine(Level level, std::string_view text) {
     std::tm local{};
     localtime_r(&seconds, &local);
     std::array<char, 40> at{};
-    const std::size_t length = std::strftime(at.data(), at.size(), "%Y-%m-%d %H:%M:%S", &local);
-    std::string line(at.data(), length);
-    std::array<char, 8> fraction{};
-    std::snprintf(fraction.data(), fraction.size(), ",%03d", static_cast<int>(ms));
-    line += fraction.data();
-    line += ' ';
-    line += Names[static_cast<std::size_t>(level)];
-    line += ' ';
-    line += printable(text);
-    line += '\n';
+    std::strftime(at.data(), at.size(), "%Y-%m-%d %H:%M:%S", &local);
+    const std::string line =
+        fmt::format("{},{:03} {} {}\n", at.data(), ms, Names[static_cast<std::size_t>(level)], printable(text));
     // One write: lines of two threads do not mix. A line that cannot be written is lost.
     [[maybe_unused]] const auto written = ::write(STDERR_FILENO, line.data(), line.size());
 }

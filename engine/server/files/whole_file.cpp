@@ -2,8 +2,6 @@
 
 #include <unistd.h>
 
-#include <fstream>
-
 #include "engine/base/io/read_file.h"
 
 #include "engine/base/io/output_file.h"
@@ -23,7 +21,7 @@ std::string replaceFile(const fs::path& path, const std::string& text, const fs:
     if (fs::exists(path, error) && textOf(path) == text) return {};
     const fs::path temporary = path.string() + ".tmp";
     ::unlink(temporary.c_str());  // A crash may have left it behind.
-    const fs::file_status model = fs::status(like, error);
+    const fs::file_status model = fs::status(like.empty() ? path : like, error);
     const auto mode = error ? std::nullopt : std::optional(static_cast<mode_t>(model.permissions()));
     auto created = io::OutputFile::replace(path, temporary, mode);
     if (!created) return created.error().message();
@@ -33,8 +31,8 @@ std::string replaceFile(const fs::path& path, const std::string& text, const fs:
     return problem ? problem->message() : std::string();
 }
 
-std::string replaceFile(const fs::path& path, const std::string& text) {
-    return replaceFile(path, text, path);
+std::string problemWith(const fs::path& path, const std::error_code& error) {
+    return error ? path.string() + ": " + error.message() : std::string();
 }
 
 }  // namespace qs::host

@@ -8,10 +8,12 @@ namespace qs::host {
 
 /// The content of a file; empty if it cannot be read.
 std::string textOf(const std::filesystem::path& path);
-/// Replaces a file by a new one with the permissions of the file `like`, if there is one. After a crash, `path` holds
-/// the old file or the whole new one. Returns the path and the system's error message; empty: success.
-std::string replaceFile(const std::filesystem::path& path, const std::string& text, const std::filesystem::path& like);
-/// The same, with the permissions that `path` has.
-std::string replaceFile(const std::filesystem::path& path, const std::string& text);
+/// Replaces a file atomically. The new file gets the permissions of `like`, or by default those of the old file, if
+/// that file exists. Returns the path and the system's error message, or an empty string on success.
+std::string replaceFile(const std::filesystem::path& path, const std::string& text,
+                        const std::filesystem::path& like = {});
+
+/// Returns the path and the message of `error`, or an empty string if there is no error.
+std::string problemWith(const std::filesystem::path& path, const std::error_code& error);
 
 }  // namespace qs::host

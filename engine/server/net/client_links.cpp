@@ -5,9 +5,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/server/control/link_name.h"
 #include "engine/server/files/log.h"
 #include "engine/server/net/turns.h"
+#include "engine/zookeeper/codec/jute.h"
 
 namespace qs::host {
 
@@ -83,8 +85,8 @@ void ClientLinks::onAccepted(const StreamPtr& stream) {
         return refuse(*stream, "too many connections for the open files that the system allows");
     int& ofAddress = m_ofAddress[stream->address()];
     if (m_config.maxClientConnections > 0 && ofAddress >= m_config.maxClientConnections) {
-        return refuse(*stream, "too many connections from " + stream->address() + ": the most is " +
-                                   std::to_string(m_config.maxClientConnections));
+        return refuse(*stream, fmt::format("too many connections from {}: the most is {}", stream->address(),
+                                           m_config.maxClientConnections));
     }
     ++ofAddress;
     ConnectionId id;
@@ -173,10 +175,8 @@ bool ClientLinks::recognize(Link& link, std::string_view bytes) {
     if (link.greeting.size() >= End) return false;
     link.greeting += bytes.substr(0, End - link.greeting.size());
     if (link.greeting.size() < End) return false;
-    std::uint64_t session = 0;
-    for (std::size_t i = Begin; i < End; ++i)
-        session = session << 8U | static_cast<unsigned char>(link.greeting[i]);
-    const auto fault = m_faults.find(SessionId{static_cast<std::int64_t>(session)});
+    const SessionId session{codec::Reader(std::string_view(link.greeting).substr(Begin)).i64()};
+    const auto fault = m_faults.find(session);
     if (fault == m_faults.end()) return false;
     join(link, fault->second);
     return fault->second.order.by.us > 0;
@@ -311,7 +311,7 @@ void ClientLinks::send(node::ClientSend&& what) {
 void ClientLinks::giveUp(ConnectionId connection, const std::string& unread) {
     Link& link = m_links.at(connection);
     logLine(Level::Warn,
-            "a client at " + link.stream->address() + " does not read its " + unread + ": connection closed");
+            fmt::format("a client at {} does not read its {}: connection closed", link.stream->address(), unread));
     link.stream->close();
     noteEnd(link);
     resumeLater(connection);

@@ -2,8 +2,10 @@
 
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/server/files/log.h"
+#include "engine/zookeeper/codec/jute.h"
 
 namespace qs::host {
 
@@ -16,13 +18,6 @@ constexpr std::chrono::milliseconds ProbePause{10};
 /// request of the smaller sid arrives when the connection already exists. Replacing the connection would make that
 /// server ask again.
 constexpr std::chrono::milliseconds FreshFor{100};
-
-std::int32_t lengthAt(std::string_view bytes) {
-    std::uint32_t out = 0;
-    for (int i = 0; i < 4; ++i)
-        out = out << 8U | static_cast<unsigned char>(bytes[static_cast<std::size_t>(i)]);
-    return static_cast<std::int32_t>(out);
-}
 
 }  // namespace
 
@@ -161,7 +156,8 @@ void ElectionLinks::onAccepted(const ConnectionPtr& stream) {
             std::size_t used = 0;
             const auto greeting = codec::readGreeting(*in, used);
             if (!greeting) {
-                logLine(Level::Warn, "election port, " + stream->address() + ": " + greeting.error().message());
+                logLine(Level::Warn,
+                        fmt::format("election port, {}: {}", stream->address(), greeting.error().message()));
                 m_strangers.remove(stream);
                 stream->close();
             } else if (*greeting) {
@@ -189,8 +185,8 @@ void ElectionLinks::onGreeting(const ConnectionPtr& stream, const codec::Electio
     const bool inRange = greeting.sid >= 0 && greeting.sid <= NodeId::Max;
     const NodeId peer = inRange ? NodeId{static_cast<std::uint8_t>(greeting.sid)} : NodeId{};
     if (!knows(peer, greeting)) {
-        logLine(Level::Warn, "election port, " + stream->address() + ": server " + std::to_string(greeting.sid) +
-                                 (peer == m_self ? " has the id of this one" : " is not in the configuration"));
+        logLine(Level::Warn, fmt::format("election port, {}: server {} {}", stream->address(), greeting.sid,
+                                         peer == m_self ? "has the id of this one" : "is not in the configuration"));
         return stream->close();
     }
     if (peer > m_self) return use(peer, stream, rest);
@@ -257,9 +253,9 @@ void ElectionLinks::onBytes(NodeId from, const ConnectionPtr& stream, std::strin
     std::size_t at = 0;
     while (p.in.size() - at >= 4) {
         const std::string_view left = std::string_view(p.in).substr(at);
-        const std::int32_t length = lengthAt(left);
+        const std::int32_t length = codec::Reader(left).i32();
         if (length < 1 || static_cast<std::size_t>(length) > codec::LongestNotification) {
-            logLine(Level::Warn, "election port, server " + toString(from) + ": a frame of impossible length");
+            logLine(Level::Warn, fmt::format("election port, server {}: a frame of impossible length", from));
             return drop(from);
         }
         if (left.size() < 4 + static_cast<std::size_t>(length)) break;
@@ -270,7 +266,7 @@ void ElectionLinks::onBytes(NodeId from, const ConnectionPtr& stream, std::strin
             m_reports.received(from, *n);
             if (p.stream != stream) return;
         } else {
-            logLine(Level::Warn, "election port, server " + toString(from) + ": " + n.error().message());
+            logLine(Level::Warn, fmt::format("election port, server {}: {}", from, n.error().message()));
         }
     }
     p.in.erase(0, at);

@@ -3,6 +3,7 @@
 #include <asio/post.hpp>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/server/files/log.h"
 
 namespace qs::host {
@@ -13,6 +14,10 @@ constexpr std::chrono::milliseconds LeaderPatience{80};  ///< time that an elect
 constexpr std::size_t MostLinks = 256;
 /// Limit for the bytes by which a learner falls behind once it is up to date. Beyond it, it synchronizes anew.
 constexpr std::size_t MostBehind = std::size_t{256} << 20U;
+
+void warnAbout(const Stream& stream, std::string_view text) {
+    logLine(Level::Warn, fmt::format("quorum connection with {}: {}", stream.address(), text));
+}
 
 }  // namespace
 
@@ -84,7 +89,7 @@ void QuorumLinks::reset(NodeId peer) {
     for (const auto& [connection, link] : m_links)
         if (link.peer == peer) connections.push_back(connection);
     for (const std::uint32_t connection : connections)
-        onEnd(connection, "reset");
+        onEnd(connection);
 }
 
 void QuorumLinks::onDialed(NodeId peer, const StreamPtr& stream) {
@@ -122,7 +127,7 @@ void QuorumLinks::dropSilent() {
 void QuorumLinks::begin(std::uint32_t connection) {
     m_links.at(connection)
         .stream->start([this, connection](std::string_view bytes) { onBytes(connection, bytes); },
-                       [this, connection](const std::string& why) { onEnd(connection, why); });
+                       [this, connection](const std::string&) { onEnd(connection); });
 }
 
 void QuorumLinks::onBytes(std::uint32_t connection, std::string_view bytes) {
@@ -144,8 +149,8 @@ void QuorumLinks::takePackets(std::uint32_t connection) {
         }
         auto packet = link.packets.next();
         if (!link.packets.problem().empty()) {
-            logLine(Level::Warn, "quorum connection with " + link.stream->address() + ": " + link.packets.problem());
-            return onEnd(connection, link.packets.problem());
+            warnAbout(*link.stream, link.packets.problem());
+            return onEnd(connection);
         }
         if (!packet) return;
         if (link.peer) {
@@ -155,13 +160,11 @@ void QuorumLinks::takePackets(std::uint32_t connection) {
         const NodeId learner = link.packets.learner();
         // With reconfiguration enabled, a server outside the ensemble may follow without a vote.
         if (!learner || !(m_config.reconfigEnabled || m_members.find(learner))) {
-            logLine(Level::Warn,
-                    "quorum connection with " + link.stream->address() + ": not a server of this ensemble");
+            warnAbout(*link.stream, "not a server of this ensemble");
             return close(connection);
         }
         if (hasLiveRival(learner)) {
-            logLine(Level::Warn, "quorum connection with " + link.stream->address() + ": waits, because server " +
-                                     toString(learner) + " has another one");
+            warnAbout(*link.stream, fmt::format("waits, because server {} has another one", learner));
             link.introduction = std::move(*packet);
             link.stream->hold(true);
             return reviewClaims();
@@ -230,7 +233,7 @@ void QuorumLinks::admit(std::uint32_t connection, zab::QuorumPacket introduction
         m_onInput(zab::Received{it->second.peer, connection, std::move(introduction)});
 }
 
-void QuorumLinks::onEnd(std::uint32_t connection, const std::string&) {
+void QuorumLinks::onEnd(std::uint32_t connection) {
     const auto it = m_links.find(connection);
     if (it == m_links.end()) return;
     const NodeId peer = it->second.peer;
@@ -305,9 +308,9 @@ void QuorumLinks::flush() {
     const auto lags = [](const auto& each) { return each.second.stream->unsent() > each.second.mostUnsent; };
     const auto slow = std::ranges::find_if(m_links, lags);
     if (slow == m_links.end()) return;
-    logLine(Level::Warn, "server " + toString(slow->second.peer) + " has fallen too far behind: connection closed");
+    logLine(Level::Warn, fmt::format("server {} has fallen too far behind: connection closed", slow->second.peer));
     slow->second.stream->close();
-    onEnd(slow->first, {});
+    onEnd(slow->first);
 }
 
 }  // namespace qs::host

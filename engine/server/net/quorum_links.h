@@ -79,7 +79,7 @@ private:
     bool hasLiveRival(NodeId learner) const;
     void reviewClaims();
     void admit(std::uint32_t connection, zab::QuorumPacket introduction);
-    void onEnd(std::uint32_t connection, const std::string& why);
+    void onEnd(std::uint32_t connection);
     void sendSnapshotOn(std::uint32_t connection);
     /// Limit for the data of a packet in bytes: ZooKeeper's limit, which is twice jute.maxbuffer, or more.
     std::size_t longest() const { return m_config.maxBuffer + std::max(m_config.maxBuffer, LeastExtra); }

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "engine/base/format.h"
+
 namespace qs::host {
 
 using asio::ip::tcp;
@@ -12,7 +14,7 @@ Result<std::string> SocketTransport::listen(const config::HostPort& at, bool any
     const tcp::endpoint where = anyAddress ? tcp::endpoint(tcp::v4(), at.port) : *resolved;
     const std::string problem = Listener::open(m_loop, where, std::move(onAccept), m_listener);
     if (!problem.empty()) return Error{{}, problem};
-    return config::withBrackets(resolved->address().to_string()) + ':' + std::to_string(at.port);
+    return fmt::format("{}:{}", config::withBrackets(resolved->address().to_string()), at.port);
 }
 
 Transport::Pending SocketTransport::dial(const config::HostPort& to, OnConnection onDone) {

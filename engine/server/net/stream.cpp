@@ -8,11 +8,12 @@
 #include <asio/error.hpp>
 #include <asio/ip/v6_only.hpp>
 #include <asio/post.hpp>
-#include <charconv>
 #include <chrono>
 #include <system_error>
 #include <utility>
 #include <vector>
+
+#include "engine/base/format.h"
 
 namespace qs::host {
 
@@ -31,16 +32,12 @@ std::string textOf(const asio::ip::address& address) {
     if (address.is_v4()) return address.to_string();
     const asio::ip::address_v6 v6 = address.to_v6();
     if (v6.is_v4_mapped()) return asio::ip::make_address_v4(asio::ip::v4_mapped, v6).to_string();
-    constexpr std::size_t Groups = 8;
     const auto bytes = v6.to_bytes();
-    std::string out;
-    for (std::size_t i = 0; i < Groups; ++i) {
-        std::array<char, 4> hex{};
-        const unsigned group = bytes.at(2 * i) * 256U + bytes.at(2 * i + 1);
-        const auto end = std::to_chars(hex.data(), hex.data() + hex.size(), group, 16).ptr;
-        out.append(i == 0 ? "" : ":").append(hex.data(), end);
-    }
-    return v6.scope_id() == 0 ? out : out + '%' + std::to_string(v6.scope_id());
+    std::array<unsigned, 8> groups{};
+    for (std::size_t i = 0; i < groups.size(); ++i)
+        groups.at(i) = bytes.at(2 * i) * 256U + bytes.at(2 * i + 1);
+    const std::string out = fmt::format("{:x}", fmt::join(groups, ":"));
+    return v6.scope_id() == 0 ? out : fmt::format("{}%{}", out, v6.scope_id());
 }
 
 /// Empties a buffer. The memory of a large one is given back: there may be thousands of connections.
@@ -99,13 +96,17 @@ void Stream::handOut(std::string_view bytes) {
     onBytes(bytes);
 }
 
-void Stream::delay(std::chrono::microseconds by) {
-    if (!m_delay && by.count() > 0)
-        m_delay = std::make_unique<Delay>(Delay{asio::steady_timer(m_socket.get_executor()), {}, {}});
-    if (!m_delay || by >= std::exchange(m_delay->by, by)) return;
+bool Stream::setDelay(std::unique_ptr<Delay>& delay, std::chrono::microseconds by) {
+    if (!delay && by.count() > 0) delay = std::make_unique<Delay>(Delay{asio::steady_timer(m_socket.get_executor())});
+    if (!delay || by >= std::exchange(delay->by, by)) return false;
     const auto latest = std::chrono::steady_clock::now() + by;
-    for (Late& each : m_delay->late)
+    for (Late& each : delay->late)
         each.due = std::min(each.due, latest);
+    return true;
+}
+
+void Stream::delay(std::chrono::microseconds by) {
+    if (!setDelay(m_delay, by)) return;
     // The caller may be going through its connections, which these bytes may end.
     asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->handOutLate(); });
 }
@@ -134,19 +135,14 @@ void Stream::handOutLate() {
 }
 
 void Stream::delayWriting(std::chrono::microseconds by) {
-    if (!m_leaving && by.count() > 0)
-        m_leaving = std::make_unique<Leaving>(Leaving{asio::steady_timer(m_socket.get_executor()), {}, {}, 0});
-    if (!m_leaving || by >= std::exchange(m_leaving->by, by)) return;
-    const auto latest = std::chrono::steady_clock::now() + by;
-    for (auto& [due, bytes] : m_leaving->late)
-        due = std::min(due, latest);
+    if (!setDelay(m_leaving, by)) return;
     asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->releaseLate(); });
 }
 
 /// Writes the delayed bytes that are due, in their order.
 void Stream::releaseLate() {
     while (!m_closed && !m_leaving->late.empty()) {
-        auto& [due, bytes] = m_leaving->late.front();
+        auto& [due, bytes, why] = m_leaving->late.front();
         if (due > std::chrono::steady_clock::now()) {
             m_leaving->timer.expires_at(due);
             m_leaving->timer.async_wait([self = shared_from_this()](const asio::error_code& error) {
@@ -176,9 +172,10 @@ void Stream::flush() {
     // A large buffer is given back after each flush. It would grow anew in steps, each of which copies it. The
     // guess is modest, because one event may be written to thousands of connections at once.
     m_expected = m_gathered.size() > KeptBytes / 2 ? std::min(m_gathered.size() * 5 / 4, 2 * KeptBytes) : 0;
-    if (leavesLate()) {
+    if (m_leaving && m_leaving->isActive()) {
         m_leaving->size += m_gathered.size();
-        m_leaving->late.emplace_back(std::chrono::steady_clock::now() + m_leaving->by, std::exchange(m_gathered, {}));
+        m_leaving->late.push_back(
+            {std::chrono::steady_clock::now() + m_leaving->by, std::exchange(m_gathered, {}), {}});
         if (m_leaving->late.size() == 1) releaseLate();
         return;
     }
@@ -450,7 +447,6 @@ struct Dialer::State : std::enable_shared_from_this<Dialer::State> {
     }
     /// Cancels all that is in progress. A connected socket stays open.
     void giveUp() {
-        asio::error_code ignored;
         patience.cancel();
         pause.cancel();
         resolver.cancel();

@@ -69,10 +69,9 @@ private:
     void stopReading();
     void onReadable() override;
     void handOut(std::string_view bytes);
-    bool isLate() const { return m_delay && (m_delay->by.count() > 0 || !m_delay->late.empty()); }
+    bool isLate() const { return m_delay && m_delay->isActive(); }
     void queueLate(std::string bytes, std::string why);
     void handOutLate();
-    bool leavesLate() const { return m_leaving && (m_leaving->by.count() > 0 || !m_leaving->late.empty()); }
     void releaseLate();
     void release(std::string& bytes);
     void end(const std::string& why);
@@ -107,17 +106,15 @@ private:
     struct Delay {
         asio::steady_timer timer;
         std::chrono::microseconds by{};
-        std::deque<Late> late;
+        std::deque<Late> late = {};
+        std::size_t size = 0;  ///< number of bytes in `late`; only m_leaving counts them
+        bool isActive() const { return by.count() > 0 || !late.empty(); }
     };
-    std::unique_ptr<Delay> m_delay;  ///< null: there never was a delay
-    /// Flushed bytes that leave later.
-    struct Leaving {
-        asio::steady_timer timer;
-        std::chrono::microseconds by{};
-        std::deque<std::pair<std::chrono::steady_clock::time_point, std::string>> late;  ///< each with its time
-        std::size_t size = 0;                                                            ///< number of bytes in `late`
-    };
-    std::unique_ptr<Leaving> m_leaving;  ///< null: there never was a delay of writing
+    /// Sets a delay, and creates it if needed. Returns true if it became shorter, so that bytes may be due.
+    bool setDelay(std::unique_ptr<Delay>& delay, std::chrono::microseconds by);
+
+    std::unique_ptr<Delay> m_delay;    ///< for received bytes; null if they were never delayed
+    std::unique_ptr<Delay> m_leaving;  ///< for flushed bytes; null if they were never delayed
     bool m_reading = false;
     bool m_held = false;
     bool m_cut = false;

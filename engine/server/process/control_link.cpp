@@ -5,12 +5,13 @@
 
 #include <asio/buffer.hpp>
 #include <cerrno>
-#include <charconv>
 #include <cstdlib>
 #include <sstream>
 #include <string_view>
 #include <utility>
 
+#include "engine/base/format.h"
+#include "engine/base/parse_integer.h"
 #include "engine/server/files/log.h"
 
 namespace qs::host {
@@ -24,14 +25,11 @@ constexpr std::size_t LongestLine = 1024;
 Result<std::unique_ptr<ControlLink>> ControlLink::open(asio::io_context& loop, std::function<void()> onEnd) {
     const char* named = std::getenv(control::DescriptorVariable);
     if (!named) return std::unique_ptr<ControlLink>();
-    const std::string_view text(named);
-    int fd = -1;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), fd);
-    const bool isNumber = error == std::errc{} && end == text.data() + text.size() && fd >= 0;
+    const int fd = parseInteger<int>(named).value_or(-1);
     // No child process may inherit the channel, so the descriptor is closed on exec. The link closes only a duplicate:
     // if the server starts again in this process, its next link needs the original.
-    const int own = isNumber && ::fcntl(fd, F_SETFD, FD_CLOEXEC) == 0 ? ::fcntl(fd, F_DUPFD_CLOEXEC, 0) : -1;
-    if (own < 0) return Error{control::DescriptorVariable, "\"" + std::string(text) + "\" is no open descriptor"};
+    const int own = fd >= 0 && ::fcntl(fd, F_SETFD, FD_CLOEXEC) == 0 ? ::fcntl(fd, F_DUPFD_CLOEXEC, 0) : -1;
+    if (own < 0) return Error{control::DescriptorVariable, fmt::format("\"{}\" is no open descriptor", named)};
     return std::unique_ptr<ControlLink>(new ControlLink(loop, own, std::move(onEnd)));
 }
 
@@ -82,7 +80,7 @@ Result<trace::Level> ControlLink::wantedTrace() {
     if (text.empty()) return trace::Level::Off;
     if (text == "protocol") return trace::Level::Protocol;
     if (text == "full") return trace::Level::Full;
-    return Error{control::TraceVariable, "expected protocol or full, found \"" + std::string(text) + "\""};
+    return Error{control::TraceVariable, fmt::format("expected protocol or full, found \"{}\"", text)};
 }
 
 void ControlLink::say(const control::Status& status) {

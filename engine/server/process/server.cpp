@@ -5,6 +5,7 @@
 #include <random>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/server/files/ensemble_files.h"
 #include "engine/server/files/linked_copy.h"
@@ -59,7 +60,7 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
         for (const auto& [id, line] : config.ensemble.servers)
             if (!id.canBeTraced())
                 return Error{config.file,
-                             "a server that is traced has an id from 1 to " + std::to_string(NodeId::MaxTraced)};
+                             fmt::format("a server that is traced has an id from 1 to {}", NodeId::MaxTraced)};
     }
     // The sessions of server 255 begin like the owners of TTL znodes.
     if (config.isEnsemble() && config.extendedTypes && self.value == NodeId::Max)
@@ -160,7 +161,7 @@ config::HostPort Server::clientAddress() const {
 
 std::string Server::listen() {
     const auto at = [](const config::HostPort& where, const std::string& problem) {
-        return problem.empty() ? problem : where.host + ":" + std::to_string(where.port) + ": " + problem;
+        return problem.empty() ? problem : fmt::format("{}:{}: {}", where.host, where.port, problem);
     };
     if (m_election) {
         const config::ServerLine& own = m_members.own();
@@ -181,7 +182,7 @@ void Server::follow(const zab::EnsembleChanged& ensemble) {
     m_election->heedEnsemble(ensemble.inForce);
     const config::ServerLine& own = m_members.own();
     const auto say = [](const char* what, const std::string& problem) {
-        if (!problem.empty()) logLine(Level::Error, std::string(what) + ": " + problem);
+        if (!problem.empty()) logLine(Level::Error, fmt::format("{}: {}", what, problem));
     };
     if (own.election != before.election) say("the new election port", m_election->listen());
     if (own.quorum != before.quorum) say("the new quorum port", m_quorum->resolveOwn());
@@ -192,24 +193,17 @@ void Server::follow(const zab::EnsembleChanged& ensemble) {
         if (!worse.empty()) return fail("the configuration cannot be kept: " + worse);
         logLine(Level::Warn, "the configuration is kept in dataDir, because zoo.cfg cannot name it: " + problem);
     }
-    logLine(Level::Info,
-            "configuration " + toHex(Zxid{ensemble.inForce->version()}) + " is in force" +
-                (ensemble.proposed ? ", " + toHex(Zxid{ensemble.proposed->version()}) + " is proposed" : ""));
+    std::string line = fmt::format("configuration {:#x} is in force", ensemble.inForce->version());
+    if (ensemble.proposed) line += fmt::format(", {:#x} is proposed", ensemble.proposed->version());
+    logLine(Level::Info, line);
 }
 
 void Server::obey(const control::Order& order) {
-    const auto heed = [this](NodeId peer) {
-        if (m_election) m_election->heedFaults(peer);
-        if (m_quorum) m_quorum->heedFaults(peer);
-    };
     std::visit(overload{
-                   [&](const control::CutLink& o) {
+                   [&](const node::OneOf<control::CutLink, control::DelayLink> auto& o) {
                        m_faults.note(o);
-                       heed(o.peer);
-                   },
-                   [&](const control::DelayLink& o) {
-                       m_faults.note(o);
-                       heed(o.peer);
+                       if (m_election) m_election->heedFaults(o.peer);
+                       if (m_quorum) m_quorum->heedFaults(o.peer);
                    },
                    [&](const control::ResetLink& o) {
                        if (m_quorum) m_quorum->reset(o.peer);
@@ -445,9 +439,9 @@ void Server::noteStatus() {
     flushTrace();
     if (m_supervisor.status) m_supervisor.status(now);
     if (sameRole) return;
-    std::string line = std::string(trace::toString(now.role)) + ", " + std::string(trace::toString(now.phase));
-    if (now.leader) line += ", leader " + toString(now.leader) + ", epoch " + toString(now.epoch);
-    logLine(Level::Info, line + ", last zxid " + toHex(now.lastZxid));
+    std::string line = fmt::format("{}, {}", now.role, now.phase);
+    if (now.leader) line += fmt::format(", leader {}, epoch {}", now.leader, now.epoch);
+    logLine(Level::Info, fmt::format("{}, last zxid {:#x}", line, now.lastZxid.value));
 }
 
 /// Schedules one flush after all inputs that are waiting already, so that their output leaves together.

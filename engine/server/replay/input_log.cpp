@@ -217,12 +217,14 @@ bool isOfLeader(const zab::QuorumPacket& packet) {
                       packet);
 }
 
+void putLinkHeader(Writer& w, Kind kind, NodeId peer, std::uint32_t connection) {
+    w.i32(static_cast<std::int32_t>(kind));
+    w.i32(peer.value);
+    w.i32(static_cast<std::int32_t>(connection));
+}
+
 void put(Writer& w, const zab::Received& input) {
-    const auto head = [&](Kind kind) {
-        w.i32(static_cast<std::int32_t>(kind));
-        w.i32(input.from.value);
-        w.i32(static_cast<std::int32_t>(input.connection));
-    };
+    const auto head = [&](Kind kind) { putLinkHeader(w, kind, input.from, input.connection); };
     const wire::Speaker speaker{input.from, {}};
     if (const auto* vote = std::get_if<zab::Notification>(&input.message)) {
         head(Kind::Vote);
@@ -267,19 +269,14 @@ Result<zab::PeerMessage> readMessage(Reader& r, Kind kind) {
 
 void put(Writer& w, const node::Input& input) {
     const auto kind = [&w](Kind k) { w.i32(static_cast<std::int32_t>(k)); };
-    const auto ofLink = [&](Kind k, NodeId peer, std::uint32_t connection) {
-        kind(k);
-        w.i32(peer.value);
-        w.i32(static_cast<std::int32_t>(connection));
-    };
     const auto client = [&](Kind k, ConnectionId id) {
         kind(k);
         w.i32(static_cast<std::int32_t>(id.value));
     };
     const auto ofPeers = overload{
-        [&](const zab::ConnectionUp& e) { ofLink(Kind::ConnectionUp, e.peer, e.connection); },
-        [&](const zab::ConnectionDown& e) { ofLink(Kind::ConnectionDown, e.peer, e.connection); },
-        [&](const zab::Unreachable& e) { ofLink(Kind::Unreachable, e.peer, 0); },
+        [&](const zab::ConnectionUp& e) { putLinkHeader(w, Kind::ConnectionUp, e.peer, e.connection); },
+        [&](const zab::ConnectionDown& e) { putLinkHeader(w, Kind::ConnectionDown, e.peer, e.connection); },
+        [&](const zab::Unreachable& e) { putLinkHeader(w, Kind::Unreachable, e.peer, 0); },
         [&](const zab::Received& e) { put(w, e); },
         [&](const zab::TimerFired& e) {
             kind(Kind::Timer);

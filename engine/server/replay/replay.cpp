@@ -1,5 +1,6 @@
 #include "engine/server/replay/replay.h"
 
+#include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/server/replay/input_log.h"
 #include "engine/zookeeper/codec/frame.h"
@@ -20,54 +21,48 @@ std::optional<std::string_view> nextFrame(std::string_view& rest) {
 }
 
 std::string words(const node::Input& input) {
-    const auto on = [](ConnectionId id) { return " of connection " + std::to_string(id.value); };
-    const auto ofPeers = overload{
-        [](const zab::ConnectionUp& e) { return "a connection with " + toString(e.peer); },
-        [](const zab::ConnectionDown& e) { return "the end of a connection with " + toString(e.peer); },
-        [](const zab::Unreachable& e) { return toString(e.peer) + " being out of reach"; },
-        [](const zab::Received& e) {
-            return std::string(toString(zab::kindOf(e.message))) + " from " + toString(e.from);
-        },
-        [](const zab::TimerFired& e) { return "timer " + std::string(toString(e.timer)); },
-        [](const zab::Persisted& e) { return "persist " + std::to_string(e.id) + " being durable"; },
+    const overload ofPeers{
+        [](const zab::ConnectionUp& e) { return fmt::format("a connection with {}", e.peer); },
+        [](const zab::ConnectionDown& e) { return fmt::format("the end of a connection with {}", e.peer); },
+        [](const zab::Unreachable& e) { return fmt::format("{} being out of reach", e.peer); },
+        [](const zab::Received& e) { return fmt::format("{} from {}", zab::kindOf(e.message), e.from); },
+        [](const zab::TimerFired& e) { return fmt::format("timer {}", e.timer); },
+        [](const zab::Persisted& e) { return fmt::format("persist {} being durable", e.id); },
         [](const auto&) { return std::string("an input of its own"); },
     };
-    return std::visit(
-        overload{
-            [&](const zab::Input& e) { return std::visit(ofPeers, e); },
-            [&](const node::ClientOpened& e) { return "the begin" + on(e.connection); },
-            [&](const node::ClientReceived& e) { return std::to_string(e.bytes.size()) + " bytes" + on(e.connection); },
-            [&](const node::ClientClosed& e) { return "the end" + on(e.connection); },
-            [&](const node::ClientTurn& e) {
-                return e.connection ? "the turn" + on(e.connection) : "a turn for chores";
-            },
-            [](const node::ExpireSession& e) { return "the order to end session " + toString(e.session); },
-        },
-        input);
+    const auto on = [](std::string_view what, ConnectionId id) {
+        return fmt::format("{} of connection {}", what, id.value);
+    };
+    const overload describe{
+        [&](const zab::Input& e) { return std::visit(ofPeers, e); },
+        [&](const node::ClientOpened& e) { return on("the begin", e.connection); },
+        [&](const node::ClientReceived& e) { return on(fmt::format("{} bytes", e.bytes.size()), e.connection); },
+        [&](const node::ClientClosed& e) { return on("the end", e.connection); },
+        [&](const node::ClientTurn& e) { return e.connection ? on("the turn", e.connection) : "a turn for chores"; },
+        [](const node::ExpireSession& e) { return fmt::format("the order to end session {}", e.session); },
+    };
+    return std::visit(describe, input);
 }
 
 std::string words(const node::Effects& effects) {
     std::string out;
     const auto add = [&out](const std::string& what) { out += (out.empty() ? "" : ", ") + what; };
-    for (const node::Effect& effect : effects) {
-        std::visit(overload{
-                       [&](const zab::Send& e) {
-                           add("sends " + std::string(toString(zab::kindOf(e.message))) + " to " + toString(e.to));
-                       },
-                       [&](const zab::Persist& e) { add("persists " + std::to_string(e.id)); },
-                       [&](const zab::SetTimer& e) { add("sets timer " + std::string(toString(e.timer))); },
-                       [&](const zab::CancelTimer& e) { add("cancels timer " + std::string(toString(e.timer))); },
-                       [&](const zab::Dial& e) { add("dials " + toString(e.peer)); },
-                       [&](const zab::CloseConnection& e) { add("closes a connection with " + toString(e.peer)); },
-                       [](const zab::Emit&) {},
-                       [&](const zab::StartAgain&) { add("asks to start again with another history"); },
-                       [&](const zab::EnsembleChanged&) { add("has another ensemble"); },
-                       [&](const node::ClientSend& e) { add("answers " + std::to_string(e.bytes.size()) + " bytes"); },
-                       [&](const node::ClientClose&) { add("closes a client's connection"); },
-                       [&](const node::AskSurroundings& e) { add("is asked " + e.word); },
-                   },
-                   effect);
-    }
+    const overload describe{
+        [&](const zab::Send& e) { add(fmt::format("sends {} to {}", zab::kindOf(e.message), e.to)); },
+        [&](const zab::Persist& e) { add(fmt::format("persists {}", e.id)); },
+        [&](const zab::SetTimer& e) { add(fmt::format("sets timer {}", e.timer)); },
+        [&](const zab::CancelTimer& e) { add(fmt::format("cancels timer {}", e.timer)); },
+        [&](const zab::Dial& e) { add(fmt::format("dials {}", e.peer)); },
+        [&](const zab::CloseConnection& e) { add(fmt::format("closes a connection with {}", e.peer)); },
+        [](const zab::Emit&) {},
+        [&](const zab::StartAgain&) { add("asks to start again with another history"); },
+        [&](const zab::EnsembleChanged&) { add("has another ensemble"); },
+        [&](const node::ClientSend& e) { add(fmt::format("answers {} bytes", e.bytes.size())); },
+        [&](const node::ClientClose&) { add("closes a client's connection"); },
+        [&](const node::AskSurroundings& e) { add("is asked " + e.word); },
+    };
+    for (const node::Effect& effect : effects)
+        std::visit(describe, effect);
     return out.empty() ? "does nothing" : out;
 }
 
@@ -76,7 +71,7 @@ std::string words(const node::Effects& effects) {
 Result<Outcome> replay(std::string_view log) {
     std::string_view rest = log;
     const auto at = [&](std::string_view frame, const Error& error) {
-        return Error{"byte " + std::to_string(frame.data() - log.data()), error.message()};
+        return Error{fmt::format("byte {}", frame.data() - log.data()), error.message()};
     };
     const auto first = nextFrame(rest);
     if (!first) return Error{"byte 0", "not a log of inputs"};
@@ -98,8 +93,8 @@ Result<Outcome> replay(std::string_view log) {
         replica.setClockOrigin(step->clockOriginMs);
         replica.step(step->input, step->at, effects);
         if (fingerprintOf(effects, begin->config.zab) != step->fingerprint) {
-            out.difference = "step " + std::to_string(out.steps + 1) + ", at " + toString(step->at) + ": upon " +
-                             words(step->input) + " it now " + words(effects);
+            out.difference = fmt::format("step {}, at {}: upon {} it now {}", out.steps + 1, step->at,
+                                         words(step->input), words(effects));
             return out;
         }
         ++out.steps;

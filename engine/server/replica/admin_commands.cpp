@@ -5,6 +5,7 @@
 #include <limits>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/server/replica/client_connections.h"
 #include "engine/server/replica/leader_processor.h"
@@ -71,50 +72,39 @@ const char* serverMode(const StepContext& ctx) {
 
 /// `clients` is the list of connections that stat adds.
 std::string srvr(const std::string& clients, const StepContext& ctx) {
-    const auto triple = [](const auto& a, const auto& b, const auto& c) { return a + "/" + b + "/" + c + "\n"; };
-    const auto text = [](auto number) { return std::to_string(number); };
     const Statistics& s = ctx.statistics;
-    std::string out = "Zookeeper version: " + std::string(VersionText) + "\n";
+    std::string out = fmt::format("Zookeeper version: {}\n", VersionText);
     if (ctx.replication.readOnly()) out += "READ-ONLY mode; serving only read-only clients\n";
-    out += clients + "Latency min/avg/max: " + triple(text(s.latency.min), s.latency.meanText(), text(s.latency.max));
-    out += "Received: " + text(s.received) + "\nSent: " + text(s.sent);
-    out += "\nConnections: " + text(ctx.connections.all().size());
-    out += "\nOutstanding: " + text(ctx.connections.outstanding()) + "\nZxid: " + toHex(ctx.replication.servedZxid());
-    out += std::string("\nMode: ") + serverMode(ctx);
+    out +=
+        fmt::format("{}Latency min/avg/max: {}/{}/{}\n", clients, s.latency.min, s.latency.meanText(), s.latency.max);
+    out += fmt::format("Received: {}\nSent: {}\n", s.received, s.sent);
+    out +=
+        fmt::format("Connections: {}\nOutstanding: {}\n", ctx.connections.all().size(), ctx.connections.outstanding());
+    out += fmt::format("Zxid: {:#x}\nMode: {}\n", ctx.replication.servedZxid().value, serverMode(ctx));
     // ZooKeeper counts the root twice, as "" and as "/".
-    out += "\nNode count: " + text(ctx.replication.tree().size() + 1) + "\n";
+    out += fmt::format("Node count: {}\n", ctx.replication.tree().size() + 1);
     if (!ctx.replication.peer().leading() || ctx.config.standalone) return out;
     const LastMinMax& sizes = s.proposalSizes;
-    return out + "Proposal sizes last/min/max: " + triple(text(sizes.last), text(sizes.min), text(sizes.max));
+    return out + fmt::format("Proposal sizes last/min/max: {}/{}/{}\n", sizes.last, sizes.min, sizes.max);
 }
 
 std::string remoteAddress(const ClientConnection& c) {
-    return "/" + config::withBrackets(c.address) + ":" + std::to_string(c.port != 0 ? c.port : c.id.value);
+    return fmt::format("/{}:{}", config::withBrackets(c.address), c.port != 0 ? c.port : c.id.value);
 }
 
 std::string connectionLines(const ClientConnections& connections, ConnectionId requester, bool brief) {
     std::string out;
-    const auto field = [&out](const char* key, const auto& value) { out += std::string(",") + key + "=" + value; };
-    const auto number = [&field](const char* key, auto value) { field(key, std::to_string(value)); };
     for (const auto& [id, c] : connections.all()) {
         const ConnectionStatistics& s = c.statistics;
         // The number in brackets shows whether the server still reads from the connection.
-        out += " " + remoteAddress(c) + (id == requester ? "[0]" : "[1]");
-        out += "(queued=" + std::to_string(c.queue.size());
-        number("recved", s.received);
-        number("sent", s.sent);
+        out += fmt::format(" {}[{}](queued={},recved={},sent={}", remoteAddress(c), id == requester ? 0 : 1,
+                           c.queue.size(), s.received, s.sent);
         if (!brief && c.session) {
-            field("sid", toString(c.session));
-            field("lop", s.lastOperation);
-            number("est", c.openedMs);
-            number("to", c.timeoutMs);
-            if (s.lastCxid >= 0) field("lcxid", toHex(Zxid{static_cast<std::uint32_t>(s.lastCxid)}));
-            field("lzxid", toHex(s.lastZxid));
-            number("lresp", s.lastResponseMs);
-            number("llat", s.latency.last);
-            number("minlat", s.latency.min);
-            number("avglat", s.latency.count == 0 ? 0 : s.latency.sum / s.latency.count);
-            number("maxlat", s.latency.max);
+            out += fmt::format(",sid={},lop={},est={},to={}", c.session, s.lastOperation, c.openedMs, c.timeoutMs);
+            if (s.lastCxid >= 0) out += fmt::format(",lcxid={:#x}", s.lastCxid);
+            out += fmt::format(",lzxid={:#x},lresp={},llat={}", s.lastZxid.value, s.lastResponseMs, s.latency.last);
+            const std::int64_t mean = s.latency.count == 0 ? 0 : s.latency.sum / s.latency.count;
+            out += fmt::format(",minlat={},avglat={},maxlat={}", s.latency.min, mean, s.latency.max);
         }
         out += ")\n";
     }
@@ -125,17 +115,17 @@ std::string connectionLines(const ClientConnections& connections, ConnectionId r
 
 std::string wchs(const tree::WatchTable& watches) {
     const tree::WatchTable::Counts counts = watches.dataCounts();
-    return std::to_string(counts.connections) + " connections watching " + std::to_string(counts.paths) +
-           " paths\nTotal watches:" + std::to_string(counts.watches) + "\n";
+    return fmt::format("{} connections watching {} paths\nTotal watches:{}\n", counts.connections, counts.paths,
+                       counts.watches);
 }
 
 std::string wchc(const tree::WatchTable& watches, const ClientConnections& connections) {
     std::map<SessionId, std::string> pathsOf;
     for (const auto& [path, id] : watches.dataWatches())
-        pathsOf[connections.all().at(id).session] += "\t" + path + "\n";
+        pathsOf[connections.all().at(id).session] += fmt::format("\t{}\n", path);
     std::string out;
     for (const auto& [session, paths] : pathsOf)
-        out += toString(session) + "\n" + paths;
+        out += fmt::format("{}\n{}", session, paths);
     return out + "\n";
 }
 
@@ -144,16 +134,12 @@ std::string wchp(const tree::WatchTable& watches, const ClientConnections& conne
     std::string last;
     for (const auto& [path, id] : watches.dataWatches()) {
         if (std::exchange(last, path) != path) out += path + "\n";
-        out += "\t" + toString(connections.all().at(id).session) + "\n";
+        out += fmt::format("\t{}\n", connections.all().at(id).session);
     }
     return out + "\n";
 }
 
 // --- dump ----------------------------------------------------------------------------------------------------------
-
-std::string twoDigits(std::int64_t n) {
-    return (n < 10 ? "0" : "") + std::to_string(n);
-}
 
 /// Formats a non-negative time in ms since 1970 as Java does: "Mon Nov 23 03:02:00 UTC 2026".
 std::string dateText(std::int64_t ms) {
@@ -174,9 +160,8 @@ std::string dateText(std::int64_t ms) {
     };
     for (; day >= length(); ++month)
         day -= length();
-    return std::string(Weekdays.at(static_cast<std::size_t>(days % 7))) + " " + Months.at(month) + " " +
-           twoDigits(day + 1) + " " + twoDigits(seconds / 3600) + ":" + twoDigits(seconds / 60 % 60) + ":" +
-           twoDigits(seconds % 60) + " UTC " + std::to_string(year);
+    return fmt::format("{} {} {:02} {:02}:{:02}:{:02} UTC {}", Weekdays.at(static_cast<std::size_t>(days % 7)),
+                       Months.at(month), day + 1, seconds / 3600, seconds / 60 % 60, seconds % 60, year);
 }
 
 /// Names of sessions or connections, by the time at which they expire.
@@ -187,17 +172,16 @@ std::string expiryLines(const ExpirySets& sets, std::int64_t clockOriginMs) {
     std::string lines;
     for (const auto& [at, each] : sets) {
         elements += each.size();
-        lines += std::to_string(each.size()) + " expire at " + dateText(clockOriginMs + at.ms()) + ":\n";
-        for (const std::string& element : each)
-            lines += "\t" + element + "\n";
+        lines += fmt::format("{} expire at {}:\n\t{}\n", each.size(), dateText(clockOriginMs + at.ms()),
+                             fmt::join(each, "\n\t"));
     }
-    return "Sets (" + std::to_string(sets.size()) + ")/(" + std::to_string(elements) + "):\n" + lines;
+    return fmt::format("Sets ({})/({}):\n{}", sets.size(), elements, lines);
 }
 
 std::string globalSessionLines(const tree::Tree& tree) {
-    std::string out = "Global Sessions(" + std::to_string(tree.sessions().size()) + "):\n";
+    std::string out = fmt::format("Global Sessions({}):\n", tree.sessions().size());
     tree.sessions().forEach([&](SessionId session, const tree::SessionInfo& info) {
-        out += toString(session) + "\t" + std::to_string(info.timeoutMs) + "ms\n";
+        out += fmt::format("{}\t{}ms\n", session, info.timeoutMs);
     });
     return out;
 }
@@ -209,11 +193,9 @@ std::string ephemeralLines(const tree::Tree& tree) {
         const auto paths = tree.ephemeralsOf(session);
         if (paths.empty()) return;
         ++owners;
-        lines += toString(session) + ":\n";
-        for (const std::string& path : paths)
-            lines += "\t" + path + "\n";
+        lines += fmt::format("{}:\n\t{}\n", session, fmt::join(paths, "\n\t"));
     });
-    return "Sessions with Ephemerals (" + std::to_string(owners) + "):\n" + lines;
+    return fmt::format("Sessions with Ephemerals ({}):\n{}", owners, lines);
 }
 
 std::string dump(const StepContext& ctx) {
@@ -225,7 +207,7 @@ std::string dump(const StepContext& ctx) {
     ExpirySets connections;
     for (const auto& [id, c] : ctx.connections.all()) {
         const VirtualTime at = tracker.bucket(c.lastReceivedAt + c.idleTimeout());
-        connections[at].push_back("ip: " + remoteAddress(c) + " sessionId: " + toString(c.session));
+        connections[at].push_back(fmt::format("ip: {} sessionId: {}", remoteAddress(c), c.session));
     }
     std::string out = readOnly ? "SessionTracker dump:\nLocal " : "SessionTracker dump:\n";
     if (readOnly || leading) out += "Session " + expiryLines(sessions, ctx.config.clockOriginMs);
@@ -237,10 +219,8 @@ std::string dump(const StepContext& ctx) {
 // --- mntr and conf -------------------------------------------------------------------------------------------------
 
 std::string peerState(const zab::Peer& peer) {
-    std::string role(trace::toString(peer.role()));
-    for (char& c : role)
-        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-    return peer.phase() == trace::Phase::Election ? role : role + " - " + std::string(trace::toString(peer.phase()));
+    const std::string role = config::lowered(trace::toString(peer.role()));
+    return peer.phase() == trace::Phase::Election ? role : fmt::format("{} - {}", role, peer.phase());
 }
 
 constexpr std::pair<tree::WatchEventType, const char*> WatcherNames[] = {
@@ -339,7 +319,7 @@ std::string conf(const Surroundings& around, const ReplicaConfig& config, const 
     if (core.ensemble()) return text + core.ensemble()->text;
     // A simulated ensemble has no configuration text, so list only the ids and roles.
     for (const NodeId n : core.membership().all().nodes())
-        text += "server." + toString(n) + (core.membership().observers.contains(n) ? "=observer\n" : "=participant\n");
+        text += fmt::format("server.{}={}\n", n, core.membership().observers.contains(n) ? "observer" : "participant");
     return text + "version=0";
 }
 
@@ -395,7 +375,7 @@ std::string AdminCommands::execute(const ClientConnection& c, std::string_view w
     if (word != "hash") return {};
     std::string out;
     for (const auto& [zxid, digest] : m_digests)
-        out += toHex(zxid).substr(2) + ": " + std::to_string(digest) + "\n";
+        out += fmt::format("{:x}: {}\n", zxid.value, digest);
     return out;
 }
 

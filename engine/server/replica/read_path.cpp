@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "engine/base/mutant.h"
-#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/server/replica/access_control.h"
 #include "engine/server/replica/client_connections.h"

@@ -35,8 +35,6 @@ public:
     const tree::Tree& tree() const { return m_replication.tree(); }
     bool acceptsLearners() const { return peer().acceptsLearners(); }
     bool serving() const { return peer().serving(); }
-    /// Whether clients may open read-write sessions on this server.
-    bool takesClients() const { return m_replication.acceptsClients(m_config); }
     /// The number of client requests that have no reply yet.
     std::size_t outstanding() const { return m_connections.outstanding(); }
     /// The memory that the outstanding requests may occupy, here and on other servers.

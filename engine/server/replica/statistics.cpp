@@ -1,5 +1,6 @@
 #include "engine/server/replica/statistics.h"
 
+#include "engine/base/format.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::node {
@@ -7,11 +8,10 @@ namespace qs::node {
 std::string Summary::meanText() const {
     if (count == 0) return "0.0";
     const std::int64_t scaled = (sum * 10000 + count / 2) / count;
-    std::string decimals = std::to_string(scaled % 10000);
-    decimals.insert(0, 4 - decimals.size(), '0');
-    while (decimals.size() > 1 && decimals.back() == '0')
-        decimals.pop_back();
-    return std::to_string(scaled / 10000) + "." + decimals;
+    std::string out = fmt::format("{}.{:04}", scaled / 10000, scaled % 10000);
+    while (out.ends_with('0') && !out.ends_with(".0"))
+        out.pop_back();
+    return out;
 }
 
 const char* operationName(std::int32_t opcode) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/base/mutant.h"
 
 namespace qs::storage {
@@ -13,9 +14,9 @@ std::optional<Error> Holes::look(Zxid last, const Place& next) {
     if (!sameEpoch && QS_MUTANT(MissingLogPasses)) return std::nullopt;
     const bool consecutive = sameEpoch && next.zxid.counter() == last.counter() + 1;
     if (consecutive || next.before == last || QS_MUTANT(RotIsEndOfFile)) return std::nullopt;
-    const std::string follows = toString(next.zxid) + " follows " + toString(last);
+    const std::string follows = fmt::format("{} follows {}", next.zxid, last);
     if (next.before && torn) return torn;
-    if (next.before) return Error{next.text, "a log is missing: " + follows + " instead of " + toString(*next.before)};
+    if (next.before) return Error{next.text, fmt::format("a log is missing: {} instead of {}", follows, *next.before)};
     if (torn) {
         m_holes.push_back({next.zxid, true, *torn});
     } else if (sameEpoch) {

@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 
+#include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/server/storage/holes.h"
 #include "engine/server/storage/names.h"
@@ -114,7 +115,8 @@ private:
             if (!install && !limit) continue;
             // A file install.snapshot.Z or truncate.Z marks an unfinished operation. A store finishes one such
             // operation before it begins the next, so two such files cannot come from a crash.
-            if (!decided.empty()) fail(name, {{}, "it stands beside " + decided + ", and only one can be under way"});
+            if (!decided.empty())
+                fail(name, {{}, fmt::format("it stands beside {}, and only one can be under way", decided)});
             decided = name;
             if (install) m_install = install;
             if (limit) m_limit = *limit;
@@ -266,8 +268,7 @@ private:
         }
         if (zxid <= m_snapshotZxid) return;
         const std::string place = "byte " + std::to_string(offset);
-        if (zxid <= m_lastZxid)
-            fail(name, {place, "transaction " + toString(zxid) + " stands behind " + toString(m_lastZxid)});
+        if (zxid <= m_lastZxid) fail(name, {place, fmt::format("transaction {} stands behind {}", zxid, m_lastZxid)});
         const bool first = offset == codec::LogHeaderBytes;
         refuse(m_holes.look(m_lastZxid, {name + ", " + place, zxid, first, first ? before : std::nullopt}));
         m_lastZxid = zxid;

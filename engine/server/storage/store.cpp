@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
 #include "engine/server/storage/names.h"
@@ -31,7 +32,7 @@ void saveEpoch(std::string_view name, Epoch epoch, std::uint64_t id, Steps& step
 }
 
 std::string textOf(const zab::EnsembleId& id) {
-    return std::to_string(id.value) + ' ' + std::to_string(id.proposedIn.value) + (id.agreed ? " 1" : " 0");
+    return fmt::format("{} {} {}", id.value, id.proposedIn, id.agreed ? 1 : 0);
 }
 
 }  // namespace

@@ -63,104 +63,84 @@ void writeRequest(Writer& w, const zab::Request& request) {
 }
 
 RawPacket rawOf(const zab::QuorumPacket& packet, const Speaker& speaker) {
-    RawPacket out;
-    const auto plain = [&out](PacketType type, Zxid zxid) {
-        out.type = type;
-        out.zxid = zxid;
-    };
     Writer w;
-    std::visit(overload{
-                   [&](const zab::LearnerInfo& m) {
-                       plain(m.observer ? PacketType::ObserverInfo : PacketType::FollowerInfo,
-                             Zxid::of(m.acceptedEpoch, 0));
-                       w.i64(speaker.self.value);
-                       w.i32(ProtocolVersion);
-                       w.i64(static_cast<std::int64_t>(m.configVersion));
-                       // Ours alone: Apache's leaders ignore what follows the version.
-                       if (m.currentEpoch) w.i32(static_cast<std::int32_t>(m.currentEpoch->value));
-                       if (m.currentEpoch && m.id) writeId(w, *m.id);
-                       out.data = dataOf(w);
-                   },
-                   [&](const zab::LeaderInfo& m) {
-                       plain(PacketType::LeaderInfo, Zxid::of(m.newEpoch, 0));
-                       w.i32(ProtocolVersion);
-                       out.data = dataOf(w);
-                   },
-                   [&](const zab::AckEpoch& m) {
-                       plain(PacketType::AckEpoch, m.lastZxid);
-                       w.i32(m.currentEpoch ? static_cast<std::int32_t>(m.currentEpoch->value) : -1);
-                       out.data = dataOf(w);
-                   },
-                   [&](const zab::Diff& m) {
-                       plain(PacketType::Diff, m.zxid);
-                       out.data = dataOf(m.id);
-                   },
-                   [&](const zab::Trunc& m) {
-                       plain(PacketType::Trunc, m.zxid);
-                       out.data = dataOf(m.id);
-                   },
-                   [&](const zab::Snap& m) {
-                       plain(PacketType::Snap, m.snapshot->zxid());
-                       out.data = dataOf(m.id);
-                   },
-                   [](const zab::SnapData&) {},
-                   [&](const zab::NewLeader& m) {
-                       plain(PacketType::NewLeader, Zxid::of(m.epoch, 0));
-                       out.data = tree::Data(m.ensemble ? m.ensemble->text : speaker.config);
-                   },
-                   [&](const zab::Ack& m) { plain(PacketType::Ack, m.zxid); },
-                   [&](const zab::UpToDate& m) {
-                       plain(PacketType::UpToDate, Zxid{NoZxid});
-                       if (!m.isAgreed) return;
-                       w.boolean(true);
-                       out.data = dataOf(w);
-                   },
-                   [&](const zab::Proposal& m) {
-                       plain(PacketType::Proposal, m.txn->zxid);
-                       out.data = tree::Data(codec::encodeTxn(*m.txn));
-                   },
-                   [&](const zab::Commit& m) {
-                       plain(m.designated ? PacketType::CommitAndActivate : PacketType::Commit, m.zxid);
-                       if (!m.designated) return;
-                       w.i64(m.designated.value);
-                       out.data = dataOf(w);
-                   },
-                   [&](const zab::Inform& m) {
-                       plain(m.designated ? PacketType::InformAndActivate : PacketType::Inform, m.txn->zxid);
-                       if (m.designated) w.i64(m.designated.value);
-                       w.raw(codec::encodeTxn(*m.txn));
-                       out.data = dataOf(w);
-                   },
-                   [&](const zab::Request& m) {
-                       plain(PacketType::ForwardedRequest, Zxid{NoZxid});
-                       w.i64(m.session.value);
-                       w.i32(m.cxid);
-                       writeRequest(w, m);
-                       out.data = dataOf(w);
-                       out.origin = m.who;
-                   },
-                   [&](const zab::Ping& m) {
-                       plain(PacketType::Ping, m.zxid);
-                       for (const zab::SessionTouch& t : m.touches) {
-                           w.i64(t.session.value);
-                           w.i32(t.timeoutMs);
-                       }
-                       out.data = dataOf(w);
-                   },
-                   [&](const zab::Revalidate& m) {
-                       plain(PacketType::Revalidate, Zxid{NoZxid});
-                       w.i64(m.session.value);
-                       if (m.valid) {
-                           w.boolean(*m.valid);
-                       } else {
-                           w.i32(m.timeoutMs);
-                       }
-                       out.data = dataOf(w);
-                   },
-                   [&](const zab::Sync&) { plain(PacketType::Sync, Zxid{}); },
-               },
-               packet);
-    return out;
+    const overload toRaw{
+        [&](const zab::LearnerInfo& m) {
+            w.i64(speaker.self.value);
+            w.i32(ProtocolVersion);
+            w.i64(static_cast<std::int64_t>(m.configVersion));
+            // Ours alone: Apache's leaders ignore what follows the version.
+            if (m.currentEpoch) w.i32(static_cast<std::int32_t>(m.currentEpoch->value));
+            if (m.currentEpoch && m.id) writeId(w, *m.id);
+            const PacketType type = m.observer ? PacketType::ObserverInfo : PacketType::FollowerInfo;
+            return RawPacket{type, Zxid::of(m.acceptedEpoch, 0), dataOf(w)};
+        },
+        [&](const zab::LeaderInfo& m) {
+            w.i32(ProtocolVersion);
+            return RawPacket{PacketType::LeaderInfo, Zxid::of(m.newEpoch, 0), dataOf(w)};
+        },
+        [&](const zab::AckEpoch& m) {
+            w.i32(m.currentEpoch ? static_cast<std::int32_t>(m.currentEpoch->value) : -1);
+            return RawPacket{PacketType::AckEpoch, m.lastZxid, dataOf(w)};
+        },
+        [](const zab::Diff& m) {
+            return RawPacket{PacketType::Diff, m.zxid, dataOf(m.id)};
+        },
+        [](const zab::Trunc& m) {
+            return RawPacket{PacketType::Trunc, m.zxid, dataOf(m.id)};
+        },
+        [](const zab::Snap& m) {
+            return RawPacket{PacketType::Snap, m.snapshot->zxid(), dataOf(m.id)};
+        },
+        [](const zab::SnapData&) { return RawPacket{}; },
+        [&](const zab::NewLeader& m) {
+            const std::string& config = m.ensemble ? m.ensemble->text : speaker.config;
+            return RawPacket{PacketType::NewLeader, Zxid::of(m.epoch, 0), tree::Data(config)};
+        },
+        [](const zab::Ack& m) {
+            return RawPacket{PacketType::Ack, m.zxid};
+        },
+        [&](const zab::UpToDate& m) {
+            if (!m.isAgreed) return RawPacket{PacketType::UpToDate, Zxid{NoZxid}};
+            w.boolean(true);
+            return RawPacket{PacketType::UpToDate, Zxid{NoZxid}, dataOf(w)};
+        },
+        [](const zab::Proposal& m) {
+            return RawPacket{PacketType::Proposal, m.txn->zxid, tree::Data(codec::encodeTxn(*m.txn))};
+        },
+        [&](const zab::Commit& m) {
+            if (!m.designated) return RawPacket{PacketType::Commit, m.zxid};
+            w.i64(m.designated.value);
+            return RawPacket{PacketType::CommitAndActivate, m.zxid, dataOf(w)};
+        },
+        [&](const zab::Inform& m) {
+            if (m.designated) w.i64(m.designated.value);
+            w.raw(codec::encodeTxn(*m.txn));
+            return RawPacket{m.designated ? PacketType::InformAndActivate : PacketType::Inform, m.txn->zxid, dataOf(w)};
+        },
+        [&](const zab::Request& m) {
+            w.i64(m.session.value);
+            w.i32(m.cxid);
+            writeRequest(w, m);
+            return RawPacket{PacketType::ForwardedRequest, Zxid{NoZxid}, dataOf(w), m.who};
+        },
+        [&](const zab::Ping& m) {
+            for (const zab::SessionTouch& t : m.touches) {
+                w.i64(t.session.value);
+                w.i32(t.timeoutMs);
+            }
+            return RawPacket{PacketType::Ping, m.zxid, dataOf(w)};
+        },
+        [&](const zab::Revalidate& m) {
+            w.i64(m.session.value);
+            m.valid ? w.boolean(*m.valid) : w.i32(m.timeoutMs);
+            return RawPacket{PacketType::Revalidate, Zxid{NoZxid}, dataOf(w)};
+        },
+        [](const zab::Sync&) {
+            return RawPacket{PacketType::Sync, Zxid{}};
+        },
+    };
+    return std::visit(toRaw, packet);
 }
 
 std::optional<NodeId> nodeOf(std::int64_t sid) {
@@ -168,32 +148,22 @@ std::optional<NodeId> nodeOf(std::int64_t sid) {
     return NodeId{static_cast<std::uint8_t>(sid)};
 }
 
+/// Any other role is sent as LOOKING.
+constexpr std::pair<trace::Role, codec::ServerState> ServingStates[] = {
+    {trace::Role::Following, codec::ServerState::Following},
+    {trace::Role::Leading, codec::ServerState::Leading},
+    {trace::Role::Observing, codec::ServerState::Observing},
+};
+
 codec::ServerState stateOf(trace::Role role) {
-    switch (role) {
-        case trace::Role::Following:
-            return codec::ServerState::Following;
-        case trace::Role::Leading:
-            return codec::ServerState::Leading;
-        case trace::Role::Observing:
-            return codec::ServerState::Observing;
-        case trace::Role::Looking:
-        case trace::Role::Down:
-            return codec::ServerState::Looking;
-    }
+    for (const auto& [each, state] : ServingStates)
+        if (each == role) return state;
     return codec::ServerState::Looking;
 }
 
 trace::Role roleOf(codec::ServerState state) {
-    switch (state) {
-        case codec::ServerState::Looking:
-            return trace::Role::Looking;
-        case codec::ServerState::Following:
-            return trace::Role::Following;
-        case codec::ServerState::Leading:
-            return trace::Role::Leading;
-        case codec::ServerState::Observing:
-            return trace::Role::Observing;
-    }
+    for (const auto& [role, each] : ServingStates)
+        if (each == state) return role;
     return trace::Role::Looking;
 }
 
