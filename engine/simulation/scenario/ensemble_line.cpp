@@ -1,8 +1,8 @@
 #include "engine/simulation/scenario/ensemble_line.h"
 
 #include <algorithm>
-#include <charconv>
 
+#include "engine/base/format.h"
 #include "engine/simulation/simulator/lab_bounds.h"
 
 namespace qs::scenario {
@@ -13,18 +13,9 @@ namespace {
 
 namespace bounds = sim::bounds;
 
-template <class T>
-std::optional<T> numberOf(std::string_view text) {
-    T out{};
-    const auto [end, problem] = std::from_chars(text.data(), text.data() + text.size(), out);
-    if (problem != std::errc() || end != text.data() + text.size() || text.empty()) return std::nullopt;
-    return out;
-}
-
 std::optional<NodeId> nodeOf(std::string_view text) {
-    const auto n = numberOf<std::uint8_t>(text);
-    if (!n || *n < 1 || *n > NodeId::MaxTraced) return std::nullopt;
-    return NodeId{*n};
+    const auto n = parseNumber(text, 1, NodeId::MaxTraced);
+    return n ? std::optional(NodeId{static_cast<std::uint8_t>(*n)}) : std::nullopt;
 }
 
 /// Calls `take` with each part of a text such as "a,b,c". Stops and returns false when `take` returns false.
@@ -45,34 +36,44 @@ public:
     void readAll() {
         if (m_config.protocol == Protocol::Paxos) return readPaxos();
         if (m_config.protocol == Protocol::Eventual) return readEventual();
-        while (!m_in.atEnd() && !m_in.error())
-            readOne();
-        const std::string problem = m_config.membership().problem().english;
-        if (!m_in.error() && !problem.empty()) m_in.failHere("weights and groups do not fit: " + problem);
+        readZab();
     }
 
 private:
-    void readOne() {
-        m_token = m_in.next("a setting");
+    /// Reads the next token, and handles the settings that all protocols share. Returns false at the end of the line.
+    bool nextSetting() {
+        while (!m_in.atEnd()) {
+            m_token = m_in.next("a setting");
+            const bool known = number("seed", m_config.seed, sim::Bounds<std::uint64_t>{0, UINT64_MAX}) ||
+                               time("latency", m_config.latency) || time("fsync", m_config.fsync);
+            if (!known) return true;
+        }
+        return false;
+    }
+
+    void readZab() {
         auto& c = m_config;
-        const bool known =
-            number("replicas", c.voters, bounds::Voters) || number("observers", c.observers, bounds::Observers) ||
-            number("seed", c.seed, sim::Bounds<std::uint64_t>{0, UINT64_MAX}) ||
-            number("initLimit", c.initLimit, bounds::Limit) || number("syncLimit", c.syncLimit, bounds::Limit) ||
-            number("snapCount", c.snapCount, bounds::Transactions) ||
-            number("window", c.committedWindow, bounds::Transactions) ||
-            number("startCounter", c.startCounter, bounds::StartCounter) ||
-            number("firstSequence", c.firstSequence, bounds::FirstSequence) || time("latency", c.latency) ||
-            time("fsync", c.fsync) || limited("tick", c.tick, bounds::Tick) ||
-            limited("finalizeWait", c.finalizeWait, bounds::FinalizeWait) || onOff("readonly", c.readOnly) ||
-            variant() || list("weights", "weights=1:2,3:0", parseWeights, c.weights) ||
-            list("groups", "groups=1,2|3,4,5", parseGroups, c.groups);
-        if (known) return;
-        m_in.fail(
-            m_token,
-            "expected replicas=, observers=, seed=, latency=, fsync=, tick=, initLimit=, syncLimit=, snapCount=, "
-            "window=, startCounter=, firstSequence=, finalizeWait=, readonly=, variant=, weights= or groups=, found " +
-                command::quote(m_token.text));
+        while (nextSetting()) {
+            const bool known =
+                number("replicas", c.voters, bounds::Voters) || number("observers", c.observers, bounds::Observers) ||
+                number("initLimit", c.initLimit, bounds::Limit) || number("syncLimit", c.syncLimit, bounds::Limit) ||
+                number("snapCount", c.snapCount, bounds::Transactions) ||
+                number("window", c.committedWindow, bounds::Transactions) ||
+                number("startCounter", c.startCounter, bounds::StartCounter) ||
+                number("firstSequence", c.firstSequence, bounds::FirstSequence) ||
+                limited("tick", c.tick, bounds::Tick) ||
+                limited("finalizeWait", c.finalizeWait, bounds::FinalizeWait) ||
+                flag("readonly", "on", "off", c.readOnly) || zabVariant() ||
+                list("weights", "weights=1:2,3:0", parseWeights, c.weights) ||
+                list("groups", "groups=1,2|3,4,5", parseGroups, c.groups);
+            if (known) continue;
+            m_in.failExpected(m_token,
+                              "replicas=, observers=, seed=, latency=, fsync=, tick=, initLimit=, syncLimit=, "
+                              "snapCount=, window=, startCounter=, firstSequence=, finalizeWait=, readonly=, "
+                              "variant=, weights= or groups=");
+        }
+        const std::string problem = c.membership().problem().english;
+        if (!problem.empty()) m_in.failHere("weights and groups do not fit: " + problem);
     }
 
     void readPaxos() {
@@ -81,23 +82,20 @@ private:
         int acceptors = 0;
         int learners = -1;
         int replicas = 0;
-        while (!m_in.atEnd() && !m_in.error()) {
-            m_token = m_in.next("a setting");
+        while (nextSetting()) {
             const bool known =
                 number("proposers", proposers, bounds::Roles) || number("acceptors", acceptors, bounds::Roles) ||
                 number("learners", learners, bounds::Learners) || number("replicas", replicas, bounds::Voters) ||
-                number("seed", c.seed, sim::Bounds<std::uint64_t>{0, UINT64_MAX}) || time("latency", c.latency) ||
-                time("fsync", c.fsync) || limited("retry", c.paxos.retry, bounds::Period) ||
+                limited("retry", c.paxos.retry, bounds::Period) ||
                 word("backoff", "none, fixed or random", parseBackoff, c.paxos.backoff) ||
                 word("variant", "none, notes, forgetful or half", parseVariant, c.variant);
-            if (!known)
-                m_in.fail(m_token,
-                          "expected proposers=, acceptors=, learners=, replicas=, backoff=, retry=, variant=, seed=, "
-                          "latency= or fsync=, found " +
-                              command::quote(m_token.text));
+            if (known) continue;
+            m_in.failExpected(m_token,
+                              "proposers=, acceptors=, learners=, replicas=, backoff=, retry=, variant=, seed=, "
+                              "latency= or fsync=");
         }
         if (!hasVariant(Protocol::Paxos, c.variant))
-            return m_in.failHere("paxos has no variant " + std::string(toString(c.variant)));
+            return m_in.failHere(fmt::format("paxos has no variant {}", c.variant));
         if (replicas > 0 && (proposers > 0 || acceptors > 0 || learners >= 0))
             return m_in.failHere("replicas= puts every role on each node, so it stands without the single roles");
         const int usual = c.variant == ProtocolVariant::Half ? 4 : 3;
@@ -112,25 +110,22 @@ private:
 
     void readEventual() {
         auto& c = m_config;
-        while (!m_in.atEnd() && !m_in.error()) {
-            m_token = m_in.next("a setting");
-            const bool known = number("replicas", c.voters, bounds::Voters) ||
-                               number("r", c.eventual.rules.reads, bounds::Voters) ||
-                               number("w", c.eventual.rules.writes, bounds::Voters) ||
-                               number("seed", c.seed, sim::Bounds<std::uint64_t>{0, UINT64_MAX}) ||
-                               number("snapCount", c.snapCount, bounds::Transactions) || time("latency", c.latency) ||
-                               time("fsync", c.fsync) || limited("entropy", c.eventual.entropy, bounds::Period) ||
-                               limited("grace", c.eventual.grace, bounds::Grace) ||
-                               onOff("handoff", c.eventual.handoff) || conflicts();
-            if (!known)
-                m_in.fail(
-                    m_token,
-                    "expected replicas=, r=, w=, conflicts=, entropy=, grace=, handoff=, seed=, latency=, fsync= or "
-                    "snapCount=, found " +
-                        command::quote(m_token.text));
+        StoreRules& rules = c.eventual.rules;
+        bool keepsNewest = !rules.keepsSiblings;
+        while (nextSetting()) {
+            const bool known =
+                number("replicas", c.voters, bounds::Voters) || number("r", rules.reads, bounds::Voters) ||
+                number("w", rules.writes, bounds::Voters) || number("snapCount", c.snapCount, bounds::Transactions) ||
+                limited("entropy", c.eventual.entropy, bounds::Period) ||
+                limited("grace", c.eventual.grace, bounds::Grace) || flag("handoff", "on", "off", c.eventual.handoff) ||
+                flag("conflicts", "newest", "siblings", keepsNewest);
+            if (known) continue;
+            m_in.failExpected(m_token,
+                              "replicas=, r=, w=, conflicts=, entropy=, grace=, handoff=, seed=, latency=, fsync= "
+                              "or snapCount=");
         }
-        if (!m_in.error() && std::max(c.eventual.rules.reads, c.eventual.rules.writes) > c.voters)
-            m_in.failHere("r and w are at most the number of replicas");
+        rules.keepsSiblings = !keepsNewest;
+        if (std::max(rules.reads, rules.writes) > c.voters) m_in.failHere("r and w are at most the number of replicas");
     }
 
     std::string value(std::string_view key) const { return m_token.text.substr(key.size() + 1); }
@@ -150,33 +145,23 @@ private:
     bool limited(std::string_view key, VirtualTime& out, const sim::Bounds<VirtualTime>& may) {
         if (!LineReader::hasKey(m_token, key)) return false;
         const auto found = parseDuration(value(key));
-        if (!found || !may.contain(*found)) {
-            m_in.fail(m_token, std::string(key) + " takes a duration from " + formatDuration(may.least) + " to " +
-                                   formatDuration(may.most) + ", found " + command::quote(value(key)));
-        }
+        if (!found || !may.contain(*found))
+            m_in.failValue(m_token, key,
+                           "a duration from " + formatDuration(may.least) + " to " + formatDuration(may.most));
         out = found.value_or(may.least);
         return true;
     }
-    bool variant() {
+    bool zabVariant() {
         if (!LineReader::hasKey(m_token, "variant")) return false;
         const auto found = parseVariant(value("variant"));
-        if (!found || !hasVariant(m_config.protocol, *found))
-            m_in.fail(m_token, "variant takes none or early-ack, found " + command::quote(value("variant")));
+        if (!found || !hasVariant(m_config.protocol, *found)) m_in.failValue(m_token, "variant", "none or early-ack");
         m_config.variant = found.value_or(ProtocolVariant::None);
         return true;
     }
-    bool onOff(std::string_view key, bool& out) {
+    bool flag(std::string_view key, std::string_view yes, std::string_view no, bool& out) {
         if (!LineReader::hasKey(m_token, key)) return false;
-        out = value(key) == "on";
-        if (!out && value(key) != "off")
-            m_in.fail(m_token, std::string(key) + " takes on or off, found " + command::quote(value(key)));
-        return true;
-    }
-    bool conflicts() {
-        if (!LineReader::hasKey(m_token, "conflicts")) return false;
-        m_config.eventual.rules.keepsSiblings = value("conflicts") == "siblings";
-        if (!m_config.eventual.rules.keepsSiblings && value("conflicts") != "newest")
-            m_in.fail(m_token, "conflicts takes newest or siblings, found " + command::quote(value("conflicts")));
+        out = value(key) == yes;
+        if (!out && value(key) != no) m_in.failValue(m_token, key, fmt::format("{} or {}", yes, no));
         return true;
     }
     template <class T>
@@ -184,9 +169,7 @@ private:
         if (!LineReader::hasKey(m_token, key)) return false;
         const auto found = read(value(key));
         out = found.value_or(out);
-        if (!found)
-            m_in.fail(m_token,
-                      std::string(key) + " takes " + std::string(choices) + ", found " + command::quote(value(key)));
+        if (!found) m_in.failValue(m_token, key, choices);
         return true;
     }
     template <class T>
@@ -194,9 +177,7 @@ private:
         if (!LineReader::hasKey(m_token, key)) return false;
         const auto found = read(value(key));
         out = found.value_or(T{});
-        if (!found)
-            m_in.fail(m_token,
-                      "expected something like " + std::string(example) + ", found " + command::quote(m_token.text));
+        if (!found) m_in.failExpected(m_token, fmt::format("something like {}", example));
         return true;
     }
 
@@ -213,8 +194,8 @@ std::optional<Weights> parseWeights(std::string_view text) {
         const auto colon = part.find(':');
         if (colon == std::string_view::npos) return false;
         const auto node = nodeOf(part.substr(0, colon));
-        const auto weight = numberOf<std::uint32_t>(part.substr(colon + 1));
-        return node && weight && *weight <= bounds::MostWeight && out.emplace(*node, *weight).second;
+        const auto weight = parseNumber(part.substr(colon + 1), 0, bounds::MostWeight);
+        return node && weight && out.emplace(*node, static_cast<std::uint32_t>(*weight)).second;
     });
     return good ? std::optional(out) : std::nullopt;
 }
@@ -222,7 +203,7 @@ std::optional<Weights> parseWeights(std::string_view text) {
 std::string formatWeights(const Weights& weights) {
     std::string out;
     for (const auto& [node, weight] : weights)
-        out += (out.empty() ? "" : ",") + toString(node) + ":" + std::to_string(weight);
+        out += fmt::format("{}{}:{}", out.empty() ? "" : ",", node, weight);
     return out;
 }
 
@@ -241,19 +222,15 @@ std::optional<Groups> parseGroups(std::string_view text) {
 
 std::string formatGroups(const Groups& groups) {
     std::string out;
-    for (const NodeSet group : groups) {
-        std::string members;
-        for (const NodeId n : group.nodes())
-            members += (members.empty() ? "" : ",") + toString(n);
-        out += (out.empty() ? "" : "|") + members;
-    }
+    for (const NodeSet group : groups)
+        out += fmt::format("{}{}", out.empty() ? "" : "|", fmt::join(group.nodes(), ","));
     return out;
 }
 
 void readEnsemble(LineReader& in, sim::LabConfig& config) {
     const Token word = in.next("zab, paxos or eventual");
     const std::optional<Protocol> protocol = parseProtocol(word.text);
-    if (!protocol) in.fail(word, "expected zab, paxos or eventual, found " + command::quote(word.text));
+    if (!protocol) in.failExpected(word, "zab, paxos or eventual");
     config.protocol = protocol.value_or(Protocol::Zab);
     EnsembleReader(in, config).readAll();
 }
@@ -269,57 +246,39 @@ Result<sim::LabConfig> parseEnsembleLine(std::string_view line) {
     return out;
 }
 
-namespace {
-
-std::string paxosLine(const sim::LabConfig& c) {
-    const PaxosRules& rules = c.paxos.rules;
-    const bool together = rules.proposers == rules.acceptors;
-    std::string out = "ensemble paxos";
-    if (together) {
-        out += " replicas=" + std::to_string(rules.acceptors.size());
-    } else {
-        out += " proposers=" + std::to_string(rules.proposers.size()) +
-               " acceptors=" + std::to_string(rules.acceptors.size()) +
-               " learners=" + std::to_string(rules.learners.size());
-    }
-    out += " seed=" + std::to_string(c.seed) + " latency=" + formatDuration(c.latency) +
-           " fsync=" + formatDuration(c.fsync) + " retry=" + formatDuration(c.paxos.retry) +
-           " backoff=" + std::string(toString(c.paxos.backoff));
-    if (rules.variant != ProtocolVariant::None) out += " variant=" + std::string(toString(rules.variant));
-    return out;
-}
-
-std::string eventualLine(const sim::LabConfig& c) {
-    static const sim::LabConfig usual;
-    std::string out = "ensemble eventual replicas=" + std::to_string(c.voters) + " seed=" + std::to_string(c.seed) +
-                      " latency=" + formatDuration(c.latency) + " fsync=" + formatDuration(c.fsync) +
-                      " entropy=" + formatDuration(c.eventual.entropy);
-    if (c.eventual.grace.us > 0) out += " grace=" + formatDuration(c.eventual.grace);
-    if (!c.eventual.handoff) out += " handoff=off";
-    if (c.eventual.rules.keepsSiblings) out += " conflicts=siblings";
-    if (!c.eventual.rules.isAlone())
-        out += " r=" + std::to_string(c.eventual.rules.reads) + " w=" + std::to_string(c.eventual.rules.writes);
-    if (c.snapCount != usual.snapCount) out += " snapCount=" + std::to_string(c.snapCount);
-    return out;
-}
-
-}  // namespace
-
 std::string ensembleLine(const sim::LabConfig& c) {
-    if (c.protocol == Protocol::Paxos) return paxosLine(c);
-    if (c.protocol == Protocol::Eventual) return eventualLine(c);
     static const sim::LabConfig usual;
-    std::string out = "ensemble " + std::string(toString(c.protocol)) + " replicas=" + std::to_string(c.voters) +
-                      " observers=" + std::to_string(c.observers) + " seed=" + std::to_string(c.seed) +
-                      " latency=" + formatDuration(c.latency) + " fsync=" + formatDuration(c.fsync) +
-                      " tick=" + formatDuration(c.tick) + " initLimit=" + std::to_string(c.initLimit) +
-                      " syncLimit=" + std::to_string(c.syncLimit) + " snapCount=" + std::to_string(c.snapCount);
-    if (c.committedWindow != usual.committedWindow) out += " window=" + std::to_string(c.committedWindow);
-    if (c.startCounter != usual.startCounter) out += " startCounter=" + std::to_string(c.startCounter);
-    if (c.firstSequence != usual.firstSequence) out += " firstSequence=" + std::to_string(c.firstSequence);
+    const std::string shared =
+        fmt::format("seed={} latency={} fsync={}", c.seed, formatDuration(c.latency), formatDuration(c.fsync));
+    std::string out = fmt::format("ensemble {} ", c.protocol);
+    if (c.protocol == Protocol::Paxos) {
+        const PaxosRules& rules = c.paxos.rules;
+        out += rules.proposers == rules.acceptors
+                   ? fmt::format("replicas={}", rules.acceptors.size())
+                   : fmt::format("proposers={} acceptors={} learners={}", rules.proposers.size(),
+                                 rules.acceptors.size(), rules.learners.size());
+        out += fmt::format(" {} retry={} backoff={}", shared, formatDuration(c.paxos.retry), c.paxos.backoff);
+        if (rules.variant != ProtocolVariant::None) out += fmt::format(" variant={}", rules.variant);
+        return out;
+    }
+    if (c.protocol == Protocol::Eventual) {
+        const StoreRules& rules = c.eventual.rules;
+        out += fmt::format("replicas={} {} entropy={}", c.voters, shared, formatDuration(c.eventual.entropy));
+        if (c.eventual.grace.us > 0) out += " grace=" + formatDuration(c.eventual.grace);
+        if (!c.eventual.handoff) out += " handoff=off";
+        if (rules.keepsSiblings) out += " conflicts=siblings";
+        if (!rules.isAlone()) out += fmt::format(" r={} w={}", rules.reads, rules.writes);
+        if (c.snapCount != usual.snapCount) out += fmt::format(" snapCount={}", c.snapCount);
+        return out;
+    }
+    out += fmt::format("replicas={} observers={} {} tick={} initLimit={} syncLimit={} snapCount={}", c.voters,
+                       c.observers, shared, formatDuration(c.tick), c.initLimit, c.syncLimit, c.snapCount);
+    if (c.committedWindow != usual.committedWindow) out += fmt::format(" window={}", c.committedWindow);
+    if (c.startCounter != usual.startCounter) out += fmt::format(" startCounter={}", c.startCounter);
+    if (c.firstSequence != usual.firstSequence) out += fmt::format(" firstSequence={}", c.firstSequence);
     if (c.finalizeWait != usual.finalizeWait) out += " finalizeWait=" + formatDuration(c.finalizeWait);
     if (c.readOnly) out += " readonly=on";
-    if (c.variant != usual.variant) out += " variant=" + std::string(toString(c.variant));
+    if (c.variant != usual.variant) out += fmt::format(" variant={}", c.variant);
     if (!c.weights.empty()) out += " weights=" + formatWeights(c.weights);
     if (!c.groups.empty()) out += " groups=" + formatGroups(c.groups);
     return out;

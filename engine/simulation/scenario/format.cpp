@@ -1,3 +1,4 @@
+#include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/simulation/scenario/scenario.h"
@@ -32,7 +33,7 @@ std::string data(const std::optional<std::string>& d) {
 }
 
 std::string text(const On& s) {
-    const std::string kind = s.kind ? " " + std::string(toString(*s.kind)) : "";
+    const std::string kind = s.kind ? fmt::format(" {}", *s.kind) : "";
     const std::string peer = s.peer.empty() ? "" : (s.what == On::What::Sent ? " to " : " from ") + s.peer;
     return "on " + s.node + " " + wordFor(EventWords, s.what) + kind + peer + path(s.path) +
            (s.zxid ? option("zxid", toString(*s.zxid)) : "") + within(s.within);
@@ -92,7 +93,7 @@ std::string text(const Action& action, const std::string& indent) {
                 return "expect sync " + s.node + " " + wordFor(SyncWords, s.mode) + within(s.within);
             },
             [](const ExpectFired& s) {
-                return "expect fired" + path(s.path) + " " + std::to_string(s.times) + within(s.within);
+                return fmt::format("expect fired{} {}{}", path(s.path), s.times, within(s.within));
             },
             [](const ExpectConverged& s) { return "expect converged" + within(s.within); },
             [](const ExpectEpoch& s) { return "expect epoch " + std::to_string(s.epoch) + within(s.within); },
@@ -107,10 +108,7 @@ std::string text(const Action& action, const std::string& indent) {
             [](const ExpectViolation& s) { return "expect violation " + s.check + within(s.within); },
             [](const WaitClient& s) { return "wait client " + s.client + within(s.within); },
             [](const Verify& s) {
-                std::string out = "verify";
-                for (const std::string& id : s.checks)
-                    out += " " + id;
-                return out;
+                return fmt::format("verify{}{}", s.checks.empty() ? "" : " ", fmt::join(s.checks, " "));
             },
         },
         action);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <concepts>
 
+#include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/simulation/scenario/words.h"
 
@@ -21,15 +22,8 @@ template <class S>
 concept Deed = std::same_as<S, Delay> || std::same_as<S, Do> || std::same_as<S, HandleEvents> || std::same_as<S, By> ||
     std::same_as<S, Say> || std::same_as<S, Ask> || std::same_as<S, Task> || std::same_as<S, Explain>;
 
-std::string namesOf(const std::vector<std::string>& clients) {
-    std::string out;
-    for (const std::string& each : clients)
-        out += (out.empty() ? "" : ", ") + each;
-    return out.empty() ? "nobody" : out;
-}
-
 std::string answerText(const client::NamedAnswer& a) {
-    return "client " + a.client + " was answered " + answerWord(a) + " to its request " + std::to_string(a.request);
+    return fmt::format("client {} was answered {} to its request {}", a.client, answerWord(a), a.request);
 }
 
 }  // namespace
@@ -108,51 +102,28 @@ public:
     bool matchesOther(const On& s, const trace::Record& r, const std::vector<NodeId>& nodes) const {
         if (std::find(nodes.begin(), nodes.end(), r.node) == nodes.end()) return false;
         const auto isPeer = [&](NodeId node) {
-            if (s.peer.empty()) return true;
-            const auto peers = nodesOf(s.peer);
-            return std::find(peers.begin(), peers.end(), node) != peers.end();
+            return s.peer.empty() || std::ranges::count(nodesOf(s.peer), node) > 0;
         };
-        switch (s.what) {
-            case On::What::Sent: {
-                const auto* e = trace::as<trace::MessageSent>(r);
-                if (!e || (s.kind && *s.kind != e->kind) || !isPeer(e->to) || (s.zxid && *s.zxid != e->zxid()))
-                    return false;
-                if (s.path.empty()) return true;
-                const bool namesTxn = isAboutTxn(e->kind) && !tellsPath(e->kind);
-                return isAbout(s.path, namesTxn ? m_judge.m_observed.proposed(e->zxid()) : e->txn());
-            }
-            case On::What::Received: {
-                const auto* e = trace::as<trace::MessageReceived>(r);
-                return e && (!s.kind || *s.kind == e->kind) && isPeer(e->from);
-            }
-            case On::What::Looking: {
-                const auto* e = trace::as<trace::RoleChanged>(r);
-                return e && e->role == trace::Role::Looking;
-            }
-            case On::What::Established:
-                return trace::as<trace::EpochEstablished>(r) != nullptr;
-            case On::What::Serving:
-                return trace::as<trace::ServingStarted>(r) != nullptr;
-            case On::What::Died:
-                return trace::as<trace::NodeKilled>(r) != nullptr;
-            case On::What::Snapshot:
-                return trace::as<trace::SnapshotBegun>(r) != nullptr;
-            case On::What::Promised:
-                return trace::as<trace::BallotPromised>(r) != nullptr;
-            case On::What::Accepted:
-                return trace::as<trace::ValueAccepted>(r) != nullptr;
-            case On::What::Chosen:
-                return trace::as<trace::ValueChosen>(r) != nullptr;
-            case On::What::Learned:
-                return trace::as<trace::ValueLearned>(r) != nullptr;
-            case On::What::Proposed:
-            case On::What::Logged:
-            case On::What::Durable:
-            case On::What::Acked:
-            case On::What::Committed:
-            case On::What::Applied:
-                return false;
+        using enum On::What;
+        if (const auto* e = trace::as<trace::MessageSent>(r)) {
+            if (s.what != Sent || (s.kind && *s.kind != e->kind) || !isPeer(e->to)) return false;
+            if (s.zxid && *s.zxid != e->zxid()) return false;
+            if (s.path.empty()) return true;
+            const bool namesTxn = isAboutTxn(e->kind) && !tellsPath(e->kind);
+            return isAbout(s.path, namesTxn ? m_judge.m_observed.proposed(e->zxid()) : e->txn());
         }
+        if (const auto* e = trace::as<trace::MessageReceived>(r))
+            return s.what == Received && (!s.kind || *s.kind == e->kind) && isPeer(e->from);
+        if (const auto* e = trace::as<trace::RoleChanged>(r))
+            return s.what == Looking && e->role == trace::Role::Looking;
+        if (trace::as<trace::EpochEstablished>(r)) return s.what == Established;
+        if (trace::as<trace::ServingStarted>(r)) return s.what == Serving;
+        if (trace::as<trace::NodeKilled>(r)) return s.what == Died;
+        if (trace::as<trace::SnapshotBegun>(r)) return s.what == Snapshot;
+        if (trace::as<trace::BallotPromised>(r)) return s.what == Promised;
+        if (trace::as<trace::ValueAccepted>(r)) return s.what == Accepted;
+        if (trace::as<trace::ValueChosen>(r)) return s.what == Chosen;
+        if (trace::as<trace::ValueLearned>(r)) return s.what == Learned;
         return false;
     }
 
@@ -176,9 +147,7 @@ public:
 
     Result<bool> operator()(const On& s) {
         if (std::string why = whyNever(s); !why.empty()) return failed(std::move(why));
-        const bool seen =
-            std::any_of(m_judge.m_fresh.begin(), m_judge.m_fresh.end(), [&](const auto& r) { return matches(s, r); });
-        if (!seen) return false;
+        if (std::ranges::none_of(m_judge.m_fresh, [&](const auto& r) { return matches(s, r); })) return false;
         m_judge.m_fresh.clear();  // one event completes only one `on` step
         return true;
     }
@@ -206,12 +175,12 @@ public:
         const client::NamedAnswer answer = answers.front();
         answers.pop_front();
         if (answerWord(answer) != s.answer) return failed(answerText(answer) + ", expected " + s.answer);
-        if (!s.path.empty() && answer.path != s.path) {
-            return failed(answerText(answer) + " with the path \"" + answer.path + "\", expected \"" + s.path + "\"");
-        }
-        if (s.data && answer.data != *s.data) {
-            return failed(answerText(answer) + " with the data \"" + answer.data + "\", expected \"" + *s.data + "\"");
-        }
+        if (!s.path.empty() && answer.path != s.path)
+            return failed(
+                fmt::format(R"({} with the path "{}", expected "{}")", answerText(answer), answer.path, s.path));
+        if (s.data && answer.data != *s.data)
+            return failed(
+                fmt::format(R"({} with the data "{}", expected "{}")", answerText(answer), answer.data, *s.data));
         return true;
     }
 
@@ -226,31 +195,24 @@ public:
     }
 
     Result<bool> operator()(const ExpectRole& s) {
-        const auto nodes = nodesOf(s.node);
-        const bool so = std::all_of(nodes.begin(), nodes.end(), [&](NodeId n) {
+        return holdsForAll(s.node, [&](NodeId n) {
             const bool settled = s.role == trace::Role::Looking || s.role == trace::Role::Down || m_witness.serving(n);
             return m_witness.role(n) == s.role && settled;
         });
-        return so && !nodes.empty();
     }
 
     Result<bool> operator()(const ExpectZnode& s) {
-        const auto nodes = nodesOf(s.node);
-        const bool so = std::all_of(nodes.begin(), nodes.end(), [&](NodeId n) {
+        return holdsForAll(s.node, [&](NodeId n) {
             const tree::Tree* tree = m_witness.treeOf(n);  // null on a node of Paxos
             if (!tree || !m_witness.serving(n)) return false;
             const tree::Znode* znode = tree->find(s.path);
             if (!s.present) return znode == nullptr;
             return znode && (!s.data || (znode->data ? *znode->data : "") == *s.data);
         });
-        return so && !nodes.empty();
     }
 
     Result<bool> operator()(const ExpectSync& s) {
-        const auto nodes = nodesOf(s.node);
-        const bool so =
-            std::all_of(nodes.begin(), nodes.end(), [&](NodeId n) { return m_judge.m_observed.sync(n) == s.mode; });
-        return so && !nodes.empty();
+        return holdsForAll(s.node, [&](NodeId n) { return m_judge.m_observed.sync(n) == s.mode; });
     }
 
     Result<bool> operator()(const ExpectFired& s) { return m_judge.m_observed.fired(s.path) == s.times; }
@@ -259,8 +221,7 @@ public:
 
     Result<bool> operator()(const ExpectEpoch& s) {
         const NodeId leader = m_witness.leader();
-        const bool so = leader && m_witness.serving(leader) && m_judge.m_observed.epoch(leader) == Epoch{s.epoch};
-        return so;
+        return leader && m_witness.serving(leader) && m_judge.m_observed.epoch(leader) == Epoch{s.epoch};
     }
 
     Result<bool> operator()(const ExpectChosen& s) {
@@ -270,14 +231,11 @@ public:
     }
 
     Result<bool> operator()(const ExpectLearned& s) {
-        const auto nodes = nodesOf(s.node);
         const PaxosRules& rules = m_witness.paxos();
-        for (const NodeId n : nodes)
+        for (const NodeId n : nodesOf(s.node))
             if (!rules.proposers.contains(n) && !rules.learners.contains(n))
                 return failed(onlyAccepts(rules.nameOf(n)));
-        const bool so =
-            std::all_of(nodes.begin(), nodes.end(), [&](NodeId n) { return m_judge.m_observed.knows(n, s.value); });
-        return so && !nodes.empty();
+        return holdsForAll(s.node, [&](NodeId n) { return m_judge.m_observed.knows(n, s.value); });
     }
 
     Result<bool> operator()(const ExpectBallots& s) { return m_judge.m_observed.ballots() >= s.least; }
@@ -302,6 +260,12 @@ private:
     static Error failed(std::string text) { return {{}, std::move(text)}; }
     /// The nodes that a selection means at this moment; with `any`, all nodes of the set.
     std::vector<NodeId> nodesOf(const std::string& words) const { return m_judge.nodesOf(words, m_witness); }
+    /// Returns false if the selection is empty.
+    template <class Predicate>
+    bool holdsForAll(const std::string& selection, Predicate holds) const {
+        const std::vector<NodeId> nodes = nodesOf(selection);
+        return !nodes.empty() && std::ranges::all_of(nodes, holds);
+    }
 
     Judge& m_judge;
     const Witness& m_witness;
@@ -327,64 +291,45 @@ VirtualTime patienceOf(const Action& action) {
 }
 
 std::string Judge::missing(const Action& action, const Witness& witness) const {
-    const auto after = [](VirtualTime t) { return " within " + formatDuration(t) + "; "; };
-    const auto text = std::visit(
-        overload{
-            [](const Delay&) { return std::string(); },
-            [](const Do&) { return std::string(); },
-            [](const HandleEvents&) { return std::string(); },
-            [](const By&) { return std::string(); },
-            [](const Say&) { return std::string(); },
-            [](const Ask&) { return std::string(); },
-            [](const Task&) { return std::string(); },
-            [](const Explain&) { return std::string(); },
-            [](const Verify&) { return std::string(); },
-            [&](const On& s) {
-                const std::string about = s.kind ? std::string(toString(*s.kind)) : s.path.empty() ? "so far" : s.path;
-                return "no " + wordFor(EventWords, s.what) + " " + about + " at " + s.node + after(s.within);
-            },
-            [&](const ExpectLeader& s) {
-                return (s.none ? "there still is a leader" : "no such leader") + after(s.within);
-            },
-            [&](const ExpectCommitted& s) { return s.path + " was not committed" + after(s.within); },
-            [&](const ExpectAnswer& s) { return "client " + s.client + " was not answered" + after(s.within); },
-            [&](const ExpectAnswers& s) {
-                return "client " + s.client + " still waits for " + std::to_string(m_observed.pending(s.client)) +
-                       " answers" + after(s.within);
-            },
-            [&](const ExpectRole& s) {
-                return "node " + s.node + " is not " + wordFor(RoleWords, s.role) + after(s.within);
-            },
-            [&](const ExpectZnode& s) {
-                const std::string what = !s.present ? " is still there, or not served, on node "
-                                         : s.data   ? " does not have the data \"" + *s.data + "\" on node "
-                                                    : " is not there on node ";
-                return s.path + what + s.node + after(s.within);
-            },
-            [&](const ExpectSync& s) {
-                return "node " + s.node + " was not brought up to date by " + wordFor(SyncWords, s.mode) +
-                       after(s.within);
-            },
-            [&](const ExpectFired& s) {
-                return std::to_string(m_observed.fired(s.path)) + " watches fired on " + s.path + ", not " +
-                       std::to_string(s.times) + "," + after(s.within);
-            },
-            [&](const ExpectConverged& s) { return "not converged" + after(s.within); },
-            [&](const ExpectEpoch& s) { return "nobody leads epoch " + std::to_string(s.epoch) + after(s.within); },
-            [&](const ExpectChosen& s) { return s.value + " was not chosen" + after(s.within); },
-            [&](const ExpectLearned& s) {
-                return "node " + s.node + " does not know that " + s.value + " is chosen" + after(s.within);
-            },
-            [&](const ExpectBallots& s) {
-                return "only " + std::to_string(m_observed.ballots()) + " ballots began" + after(s.within);
-            },
-            [&](const WaitClient& s) {
-                return "no client " + s.client + " has connected" + after(s.within) +
-                       "connected: " + namesOf(witness.clients()) + "; ";
-            },
-            [&](const ExpectViolation& s) { return s.check + " found no violation" + after(s.within); },
+    const auto expectation = overload{
+        [](const Deed auto&) { return std::string(); },
+        [](const Verify&) { return std::string(); },
+        [](const On& s) {
+            const std::string about = s.kind ? std::string(toString(*s.kind)) : s.path.empty() ? "so far" : s.path;
+            return fmt::format("no {} {} at {}", wordFor(EventWords, s.what), about, s.node);
         },
-        action);
+        [](const ExpectLeader& s) { return std::string(s.none ? "there still is a leader" : "no such leader"); },
+        [](const ExpectCommitted& s) { return s.path + " was not committed"; },
+        [](const ExpectAnswer& s) { return fmt::format("client {} was not answered", s.client); },
+        [&](const ExpectAnswers& s) {
+            return fmt::format("client {} still waits for {} answers", s.client, m_observed.pending(s.client));
+        },
+        [](const ExpectRole& s) { return fmt::format("node {} is not {}", s.node, wordFor(RoleWords, s.role)); },
+        [](const ExpectZnode& s) {
+            if (!s.present) return fmt::format("{} is still there, or not served, on node {}", s.path, s.node);
+            if (s.data) return fmt::format("{} does not have the data \"{}\" on node {}", s.path, *s.data, s.node);
+            return fmt::format("{} is not there on node {}", s.path, s.node);
+        },
+        [](const ExpectSync& s) {
+            return fmt::format("node {} was not brought up to date by {}", s.node, wordFor(SyncWords, s.mode));
+        },
+        [&](const ExpectFired& s) {
+            return fmt::format("{} watches fired on {}, not {},", m_observed.fired(s.path), s.path, s.times);
+        },
+        [](const ExpectConverged&) { return std::string("not converged"); },
+        [](const ExpectEpoch& s) { return fmt::format("nobody leads epoch {}", s.epoch); },
+        [](const ExpectChosen& s) { return s.value + " was not chosen"; },
+        [](const ExpectLearned& s) { return fmt::format("node {} does not know that {} is chosen", s.node, s.value); },
+        [&](const ExpectBallots&) { return fmt::format("only {} ballots began", m_observed.ballots()); },
+        [](const WaitClient& s) { return fmt::format("no client {} has connected", s.client); },
+        [](const ExpectViolation& s) { return s.check + " found no violation"; },
+    };
+    std::string text = std::visit(expectation, action);
+    if (!text.empty()) text += fmt::format(" within {}; ", formatDuration(patienceOf(action)));
+    if (isOneOf<WaitClient>(action)) {
+        const std::string clients = fmt::to_string(fmt::join(witness.clients(), ", "));
+        text += fmt::format("connected: {}; ", clients.empty() ? "nobody" : clients);
+    }
     return text + "now: " + witness.status();
 }
 

@@ -9,11 +9,6 @@ namespace {
 
 constexpr std::size_t MostChoices = 4;
 
-template <class... Kinds>
-bool isOneOf(const Action& action) {
-    return (std::holds_alternative<Kinds>(action) || ...);
-}
-
 /// Whether the step makes sure of something about the run.
 bool isExpectation(const Action& action) {
     return isOneOf<ExpectLeader, ExpectCommitted, ExpectAnswer, ExpectAnswers, ExpectRole, ExpectZnode, ExpectSync,

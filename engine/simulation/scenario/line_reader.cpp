@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "engine/base/format.h"
 #include "engine/base/utf8.h"
 #include "engine/trace/command/select.h"
 #include "engine/zookeeper/tree/txn.h"
@@ -12,13 +13,6 @@ namespace qs::scenario {
 using command::Token;
 
 namespace {
-
-std::optional<std::uint64_t> parseNumber(std::string_view text) {
-    std::uint64_t n = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), n);
-    if (text.empty() || error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-    return n;
-}
 
 /// Column of an error in command text: the N of its place "column N".
 int columnOf(const Error& e) {
@@ -51,6 +45,13 @@ std::string missingNode(const sim::LabConfig& ensemble, const command::Selection
 }
 
 }  // namespace
+
+std::optional<std::uint64_t> parseNumber(std::string_view text, std::uint64_t min, std::uint64_t max) {
+    std::uint64_t n = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), n);
+    if (error != std::errc{} || end != text.data() + text.size() || n < min || n > max) return std::nullopt;
+    return n;
+}
 
 bool isParameterChar(char c) {
     return isLetter(c) || (c >= '0' && c <= '9');
@@ -99,8 +100,8 @@ void LineReader::replaceParameters(Token& token, const std::vector<Parameter>& p
 
 bool LineReader::expand(const Token& at, std::uint64_t bytes) {
     if (bytes > MaxExpansionBytes - m_expansion) {
-        fail(at, "param, repeat and branch expand the file by more than the limit of " +
-                     std::to_string(MaxExpansionBytes >> 20U) + " MiB");
+        fail(at, fmt::format("param, repeat and branch expand the file by more than the limit of {} MiB",
+                             MaxExpansionBytes >> 20U));
         return false;
     }
     m_expansion += bytes;
@@ -110,11 +111,19 @@ bool LineReader::expand(const Token& at, std::uint64_t bytes) {
 void LineReader::failAt(int column, std::string text) {
     constexpr std::size_t MaxMessageBytes = 1000;  // A message can quote a word of many megabytes.
     if (text.size() > MaxMessageBytes) text.replace(MaxMessageBytes, text.npos, "...");
-    if (!m_error) m_error = Error{std::to_string(m_number) + ":" + std::to_string(column), std::move(text)};
+    if (!m_error) m_error = Error{fmt::format("{}:{}", m_number, column), std::move(text)};
 }
 
 void LineReader::fail(const Token& at, const std::string& text) {
     failAt(at.column, text);
+}
+
+void LineReader::failExpected(const Token& found, std::string_view what) {
+    fail(found, fmt::format("expected {}, found {}", what, command::quote(found.text)));
+}
+
+void LineReader::failValue(const Token& found, std::string_view key, std::string_view what) {
+    fail(found, fmt::format("{} takes {}, found {}", key, what, command::quote(found.text.substr(key.size() + 1))));
 }
 
 void LineReader::failHere(const std::string& text) {
@@ -155,17 +164,15 @@ std::optional<Token> LineReader::takeOut(std::string_view key) {
 VirtualTime LineReader::duration() {
     const Token t = next("a duration such as 500ms or 3s");
     const auto d = parseDuration(t.text);
-    if (!d) fail(t, "expected a duration such as 500ms or 3s, at most 1000 days, found " + command::quote(t.text));
+    if (!d) failExpected(t, "a duration such as 500ms or 3s, at most 1000 days");
     return d.value_or(VirtualTime{});
 }
 
 std::uint64_t LineReader::number(const std::string& expected, std::uint64_t low, std::uint64_t high) {
     const Token t = next(expected);
-    const auto n = parseNumber(t.text);
-    if (n && *n >= low && *n <= high) return *n;
-    fail(t, "expected " + expected + " from " + std::to_string(low) + " to " + std::to_string(high) + ", found " +
-                command::quote(t.text));
-    return low;
+    const auto n = parseNumber(t.text, low, high);
+    if (!n) failExpected(t, fmt::format("{} from {} to {}", expected, low, high));
+    return n.value_or(low);
 }
 
 void LineReader::expectKnown(command::WordKind kind, const Token& word) {
@@ -202,8 +209,7 @@ std::string LineReader::nodes() {
     if (error()) return words;
     const auto parsed = command::parseSelection(words, m_names);
     if (!parsed) {
-        fail(first, "expected nodes (1 to 63, leader, followers, all, any, a bound name ...), found " +
-                        command::quote(first.text));
+        failExpected(first, "nodes (1 to 63, leader, followers, all, any, a bound name ...)");
     } else if (m_ensemble) {
         expectKnown(command::foreignWord(m_ensemble->protocol, *parsed), from);
         if (const std::string problem = missingNode(*m_ensemble, *parsed); !problem.empty()) fail(first, problem);
@@ -214,8 +220,7 @@ std::string LineReader::nodes() {
 MessageKind LineReader::messageKind() {
     const Token t = next("a kind of message such as PROPOSAL");
     const auto kind = parseMessageKind(t.text);
-    if (!kind || *kind == MessageKind::End)
-        fail(t, "expected a kind of message such as PROPOSAL, found " + command::quote(t.text));
+    if (!kind || *kind == MessageKind::End) failExpected(t, "a kind of message such as PROPOSAL");
     expectKnown(command::WordKind::Message, t);
     return kind.value_or(MessageKind::Proposal);
 }
@@ -224,22 +229,20 @@ std::string LineReader::name() {
     const Token t = next("a name");
     const bool good = !t.text.empty() && isLetter(t.text.front()) && t.text != "any" && t.text != "not" &&
                       !command::isSetWord(t.text) && std::all_of(t.text.begin(), t.text.end(), isNameChar);
-    if (!good) fail(t, "expected a name such as A, found " + command::quote(t.text));
+    if (!good) failExpected(t, "a name such as A");
     return t.text;
 }
 
 std::string LineReader::client() {
     const Token t = next("the name of a client");
-    if (!command::isClientName(t.text))
-        fail(t, "expected a client name of letters, digits, _ and -, found " + command::quote(t.text));
+    if (!command::isClientName(t.text)) failExpected(t, "a client name of letters, digits, _ and -");
     return t.text;
 }
 
 std::string LineReader::answer() {
     constexpr const char* Words = "ok, lost, refused or the name of an error such as NoNode";
     const Token t = next(Words);
-    if (t.text != "lost" && t.text != "refused" && !tree::errorNamed(t.text))
-        fail(t, std::string("expected ") + Words + ", found " + command::quote(t.text));
+    if (t.text != "lost" && t.text != "refused" && !tree::errorNamed(t.text)) failExpected(t, Words);
     return t.text;
 }
 
@@ -279,11 +282,11 @@ std::string LineReader::valueOf(std::string_view key) {
     const std::string expected = std::string(key) + (key == "path" ? "=/..." : "=...");
     const Token t = next(expected);
     if (!hasKey(t, key)) {
-        fail(t, "expected " + expected + ", found " + command::quote(t.text));
+        failExpected(t, expected);
         return {};
     }
     std::string value = t.text.substr(key.size() + 1);
-    if (key == "path" && !value.starts_with('/')) fail(t, "expected " + expected + ", found " + command::quote(t.text));
+    if (key == "path" && !value.starts_with('/')) failExpected(t, expected);
     if (!t.quoted && value.find('"') != std::string::npos) {
         fail(t, "quotes go around the whole word: \"" + std::string(key) + "=a b\"");
     }
@@ -291,19 +294,15 @@ std::string LineReader::valueOf(std::string_view key) {
 }
 
 std::uint64_t LineReader::numberIn(const Token& t, std::string_view key, std::uint64_t low, std::uint64_t high) {
-    const std::string value = t.text.substr(key.size() + 1);
-    const auto n = parseNumber(value);
-    if (n && *n >= low && *n <= high) return *n;
-    fail(t, std::string(key) + " takes a number from " + std::to_string(low) + " to " + std::to_string(high) +
-                ", found " + command::quote(value));
-    return low;
+    const auto n = parseNumber(t.text.substr(key.size() + 1), low, high);
+    if (!n) failValue(t, key, fmt::format("a number from {} to {}", low, high));
+    return n.value_or(low);
 }
 
 VirtualTime LineReader::durationIn(const Token& t, std::string_view key) {
-    const std::string value = t.text.substr(key.size() + 1);
-    const auto d = parseDuration(value);
+    const auto d = parseDuration(t.text.substr(key.size() + 1));
     if (d && d->us > 0) return *d;
-    fail(t, std::string(key) + " takes a duration such as 10ms, found " + command::quote(value));
+    failValue(t, key, "a duration such as 10ms");
     return VirtualTime{1};
 }
 

@@ -16,6 +16,9 @@ namespace qs::scenario {
 /// Whether the name of a parameter may hold the character: a letter or a digit.
 bool isParameterChar(char c);
 
+/// Parses a decimal number. Returns nullopt if the text contains anything else or the number is out of range.
+std::optional<std::uint64_t> parseNumber(std::string_view text, std::uint64_t min = 0, std::uint64_t max = UINT64_MAX);
+
 /// The limit for the text that parameters, `repeat` and branches together add to one file.
 inline constexpr std::size_t MaxExpansionBytes = std::size_t{16} << 20U;
 
@@ -39,6 +42,10 @@ public:
     int indent() const { return m_tokens.empty() ? 1 : m_tokens.front().column; }
 
     void fail(const command::Token& at, const std::string& text);
+    /// Fails with the message "expected `what`, found TOKEN".
+    void failExpected(const command::Token& found, std::string_view what);
+    /// Fails at a KEY=VALUE token with the message "KEY takes `what`, found VALUE".
+    void failValue(const command::Token& found, std::string_view key, std::string_view what);
     /// Fails at the next word, or at the end of the line, and says what was found there.
     void failHere(const std::string& text);
     void expectEnd();
@@ -73,7 +80,7 @@ public:
         for (const auto& [text, value] : words) {
             if (t.text == text) return value;
         }
-        fail(t, "expected " + choices(words) + ", found " + command::quote(t.text));
+        failExpected(t, choices(words));
         return words.front().second;
     }
 

@@ -69,38 +69,13 @@ void Observed::killed(const std::string& client) {
     abandoned = pending(client);
 }
 
-int Observed::pending(const std::string& client) const {
-    const auto it = m_pending.find(client);
-    return it == m_pending.end() ? 0 : it->second;
-}
-
 bool Observed::committed(std::string_view pattern) const {
     return std::ranges::any_of(m_committed, [&](const auto& path) { return tree::isNamedBy(path, pattern); });
-}
-
-Zxid Observed::ack(std::uint64_t sent) const {
-    const auto it = m_acks.find(sent);
-    return it == m_acks.end() ? Zxid{} : it->second;
-}
-
-int Observed::fired(const std::string& path) const {
-    const auto it = m_fired.find(path);
-    return it == m_fired.end() ? 0 : it->second;
 }
 
 std::optional<trace::SyncMode> Observed::sync(NodeId node) const {
     const auto it = m_sync.find(node);
     return it == m_sync.end() ? std::nullopt : std::optional(it->second);
-}
-
-Epoch Observed::epoch(NodeId node) const {
-    const auto it = m_epochs.find(node);
-    return it == m_epochs.end() ? Epoch{} : it->second;
-}
-
-trace::TxnRef Observed::proposed(Zxid zxid) const {
-    const auto it = m_proposed.find(zxid);
-    return it == m_proposed.end() ? trace::TxnRef{} : it->second;
 }
 
 }  // namespace qs::scenario

@@ -37,22 +37,22 @@ public:
     /// be a transaction of an earlier leader, which the new one committed with its epoch.
     bool committed(std::string_view pattern) const;
     /// Number of watch events about the path that servers have sent since the start.
-    int fired(const std::string& path) const;
+    int fired(const std::string& path) const { return valueOrDefault(m_fired, path); }
     /// Mode that a leader last chose to synchronize the node; nullopt: none since the node last died.
     std::optional<trace::SyncMode> sync(NodeId node) const;
     /// Epoch in which the node last began to serve; 0 if it never did.
-    Epoch epoch(NodeId node) const;
+    Epoch epoch(NodeId node) const { return valueOrDefault(m_epochs, node); }
     /// Answers to the client that no step has examined, oldest first. Steps remove those they examine.
     std::deque<client::NamedAnswer>& answers(const std::string& client) { return m_answers[client]; }
     /// Number of the client's requests without an answer.
-    int pending(const std::string& client) const;
+    int pending(const std::string& client) const { return valueOrDefault(m_pending, client); }
     /// Whether the client has submitted a request.
     bool hasAsked(const std::string& client) const { return m_pending.contains(client); }
     /// The transaction last proposed with this zxid; 0 if there is none.
-    trace::TxnRef proposed(Zxid zxid) const;
+    trace::TxnRef proposed(Zxid zxid) const { return valueOrDefault(m_proposed, zxid); }
     /// The zxid that an ACK acknowledges, by the seq of its MessageSent record; 0: it is none. Known until the records
     /// after those of its receipt are taken.
-    Zxid ack(std::uint64_t sent) const;
+    Zxid ack(std::uint64_t sent) const { return valueOrDefault(m_acks, sent); }
     /// Whether a quorum of Paxos has accepted the value.
     bool isChosen(const std::string& value) const { return m_chosen.contains(value); }
     bool isAnyChosen() const { return !m_chosen.empty(); }
@@ -66,6 +66,11 @@ public:
     std::uint64_t ballots() const { return m_ballots.size(); }
 
 private:
+    template <class Key, class Value>
+    static Value valueOrDefault(const std::map<Key, Value>& map, const Key& key) {
+        const auto it = map.find(key);
+        return it == map.end() ? Value{} : it->second;
+    }
     void committed(trace::TxnRef txn, const trace::Tables& tables);
 
     check::CommittedOrder m_order;

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <map>
 
+#include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/check.h"
 #include "engine/simulation/scenario/ensemble_line.h"
@@ -56,7 +57,7 @@ public:
     Result<Scenario> finish() {
         if (m_error) return *m_error;
         if (m_out.steps.empty())
-            return Error{m_out.file + ":" + std::to_string(m_line + 1) + ":1",
+            return Error{fmt::format("{}:{}:1", m_out.file, m_line + 1),
                          "expected at least one step, found the end of the file"};
         for (const auto& [name, value] : m_settings) {
             if (!isParameter(name))
@@ -95,10 +96,7 @@ private:
         if (verb.text == "ensemble") return ensemble(in, verb);
         if (verb.text == "param") return parameter(in);
         if (verb.text == "branch") return branch(in, verb);
-        if (verb.text == "wait" && in.take("client")) {
-            const std::string client = in.client();
-            return add(in, WaitClient{client, within(in)});
-        }
+        if (verb.text == "wait" && in.take("client")) return add(in, WaitClient{in.client(), within(in)});
         if (verb.text == "wait") return add(in, Delay{false, in.duration()});
         if (verb.text == "say") return add(in, Say{sentence(in, "a sentence in quotes")});
         if (verb.text == "ask" || verb.text == "task") return openLesson(in, verb.text == "ask");
@@ -193,8 +191,7 @@ private:
     }
 
     bool isParameter(std::string_view name) const {
-        return std::any_of(m_out.parameters.begin(), m_out.parameters.end(),
-                           [&](const auto& p) { return p.name == name; });
+        return std::ranges::count(m_out.parameters, name, &Parameter::name) > 0;
     }
 
     void parameter(LineReader& in) {
@@ -202,11 +199,10 @@ private:
         const auto equals = t.text.find('=');
         const std::string name = t.text.substr(0, equals);
         const bool good = equals != std::string::npos && !name.empty() && std::ranges::all_of(name, isParameterChar);
-        if (!good)
-            return in.fail(t, "expected NAME=VALUE, a name of letters and digits, found " + command::quote(t.text));
+        if (!good) return in.failExpected(t, "NAME=VALUE, a name of letters and digits");
         if (isParameter(name)) return in.fail(t, "there is a parameter " + command::quote(name) + " already");
         if (m_out.parameters.size() == MaxParameters)
-            return in.fail(t, "a scenario has at most " + std::to_string(MaxParameters) + " parameters");
+            return in.fail(t, fmt::format("a scenario has at most {} parameters", MaxParameters));
         const auto set = m_settings.find(name);
         const std::string value = set == m_settings.end() ? t.text.substr(equals + 1) : set->second;
         if (value.find('$') != std::string::npos) return in.fail(t, "a value holds no $");
@@ -217,11 +213,10 @@ private:
         const Token first = in.peek();
         const BilingualText name = words(in, "the name of the branch");
         if (!m_blocks.empty()) return in.fail(verb, "a branch begins at the margin");
-        if (std::any_of(m_out.branches.begin(), m_out.branches.end(),
-                        [&](const auto& b) { return b.text == name.text; }))
+        if (std::ranges::count(m_out.branches, name.text, &BilingualText::text) > 0)
             return in.fail(first, "there is a branch " + command::quote(name.text) + " already");
         if (m_out.branches.size() == MaxBranches)
-            return in.fail(verb, "a scenario has at most " + std::to_string(MaxBranches) + " branches");
+            return in.fail(verb, fmt::format("a scenario has at most {} branches", MaxBranches));
         in.expand(verb, m_size);
         m_out.branches.push_back(name);
         m_branch = m_out.branches.size();
@@ -245,7 +240,7 @@ private:
         const Token detail = in.peek();
         if (out.what <= On::What::Sent) aboutTxn(in, out);
         if (sent && out.kind && !out.path.empty() && !isAboutTxn(*out.kind))
-            in.fail(detail, std::string(toString(*out.kind)) + " tells no path");
+            in.fail(detail, fmt::format("{} tells no path", *out.kind));
         out.within = within(in);
         add(in, out);
         m_blocks.push_back(m_indent);
@@ -257,7 +252,7 @@ private:
         if (in.nextHasKey("zxid")) {
             const Token t = in.peek();
             out.zxid = parseZxid(in.valueOf("zxid"));
-            if (!out.zxid) in.fail(t, "expected zxid=EPOCH:COUNTER, found " + command::quote(t.text));
+            if (!out.zxid) in.failExpected(t, "zxid=EPOCH:COUNTER");
         }
     }
 
@@ -276,8 +271,7 @@ private:
         if (t.text == "linearizable" && protocol == Protocol::Zab) return "S-01";
         const auto is = [&](const trace::CheckStatus& c) { return c.id == t.text; };
         if (std::ranges::none_of(known.checks, is))
-            in.fail(t, "expected the id of a check such as " + std::string(known.checks.front().id) +
-                           " (list checks), found " + command::quote(t.text));
+            in.failExpected(t, fmt::format("the id of a check such as {} (list checks)", known.checks.front().id));
         return t.text;
     }
 
@@ -297,39 +291,25 @@ private:
             return expectPaxos(in, what.text);
         if (what.text == "present" || what.text == "discarded") return expectZnode(in, what.text == "present");
         if (what.text == "answer") return expectAnswer(in);
-        if (what.text == "committed") {
-            const std::string path = in.valueOf("path");
-            add(in, ExpectCommitted{path, within(in)});
-        } else if (what.text == "answers") {
-            const std::string client = in.client();
-            const std::string answer = in.answer();
-            add(in, ExpectAnswers{client, answer, within(in)});
-        } else if (what.text == "role") {
+        // The arguments of a braced initializer are evaluated from left to right.
+        if (what.text == "committed") return add(in, ExpectCommitted{in.valueOf("path"), within(in)});
+        if (what.text == "answers") return add(in, ExpectAnswers{in.client(), in.answer(), within(in)});
+        if (what.text == "sync") return add(in, ExpectSync{in.nodes(), in.word(SyncWords), within(in)});
+        if (what.text == "converged") return add(in, ExpectConverged{within(in)});
+        if (what.text == "violation") return add(in, ExpectViolation{checkId(in), within(in)});
+        if (what.text == "role") {
             const std::string node = in.nodes();
             in.expectKnown(command::WordKind::Role, in.peek());
-            const trace::Role role = in.word(RoleWords);
-            add(in, ExpectRole{node, role, within(in)});
-        } else if (what.text == "sync") {
-            const std::string node = in.nodes();
-            const trace::SyncMode mode = in.word(SyncWords);
-            add(in, ExpectSync{node, mode, within(in)});
+            add(in, ExpectRole{node, in.word(RoleWords), within(in)});
         } else if (what.text == "fired") {
-            const std::string path = in.valueOf("path");
-            const auto times = static_cast<int>(in.number("how often", 0, MostRepeats));
-            add(in, ExpectFired{path, times, within(in)});
-        } else if (what.text == "converged") {
-            add(in, ExpectConverged{within(in)});
+            add(in,
+                ExpectFired{in.valueOf("path"), static_cast<int>(in.number("how often", 0, MostRepeats)), within(in)});
         } else if (what.text == "epoch") {
-            const auto epoch = static_cast<std::uint32_t>(in.number("an epoch", 1, UINT32_MAX));
-            add(in, ExpectEpoch{epoch, within(in)});
-        } else if (what.text == "violation") {
-            const std::string id = checkId(in);
-            add(in, ExpectViolation{id, within(in)});
+            add(in, ExpectEpoch{static_cast<std::uint32_t>(in.number("an epoch", 1, UINT32_MAX)), within(in)});
         } else {
-            in.fail(what,
-                    "expected leader, no leader, committed, answer, answers, role, present, discarded, sync, fired, "
-                    "converged, epoch, chosen, nothing chosen, learned, ballots or violation, found " +
-                        command::quote(what.text));
+            in.failExpected(what,
+                            "leader, no leader, committed, answer, answers, role, present, discarded, sync, fired, "
+                            "converged, epoch, chosen, nothing chosen, learned, ballots or violation");
         }
     }
 
@@ -339,14 +319,12 @@ private:
             add(in, ExpectChosen{});  // fails at once if a value is chosen, so it has no time limit
         } else if (what == "ballots") {
             if (!in.take(">=")) return in.failHere("expected >=");
-            const std::uint64_t least = in.number("a number of ballots", 1, MostEvents);
-            add(in, ExpectBallots{least, within(in)});
+            add(in, ExpectBallots{in.number("a number of ballots", 1, MostEvents), within(in)});
         } else {
             const std::string value = in.next("a value").text;
             if (what == "chosen") return add(in, ExpectChosen{value, within(in)});
             if (!in.take("on")) return in.failHere("expected on NODE");
-            const std::string node = in.nodes();
-            add(in, ExpectLearned{value, node, within(in)});
+            add(in, ExpectLearned{value, in.nodes(), within(in)});
         }
     }
 

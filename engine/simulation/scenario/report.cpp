@@ -1,5 +1,6 @@
 #include "engine/simulation/scenario/report.h"
 
+#include "engine/base/format.h"
 #include "engine/base/printable.h"
 #include "engine/simulation/scenario/judge.h"
 
@@ -26,27 +27,38 @@ std::string escaped(const std::string& text) {
     return out;
 }
 
-struct Suite {
+std::string junitSuite(const Scenario& scenario, const Report& report) {
+    const std::string suite = escaped(scenario.name.text.empty() ? scenario.file : scenario.name.text);
     std::string cases;
     int tests = 0;
     int failures = 0;
     int skipped = 0;
-
-    /// `inside`: elements of the test case; empty: it has passed.
-    void add(const std::string& suite, const std::string& name, const std::string& inside) {
+    const auto add = [&](const std::string& name, const std::string& content) {
         ++tests;
-        cases += "  <testcase classname=\"" + escaped(suite) + "\" name=\"" + escaped(name) + "\"";
-        cases += inside.empty() ? "/>\n" : ">" + inside + "</testcase>\n";
-    }
-    void fail(const std::string& suite, const std::string& name, const std::string& why) {
+        cases += fmt::format(R"(  <testcase classname="{}" name="{}")", suite, escaped(name));
+        cases += content.empty() ? "/>\n" : ">" + content + "</testcase>\n";
+    };
+    const auto fail = [&](const std::string& name, const std::string& message) {
         ++failures;
-        add(suite, name, "<failure message=\"" + escaped(why) + "\"/>");
+        add(name, fmt::format(R"(<failure message="{}"/>)", escaped(message)));
+    };
+    for (std::size_t i = 0; i < scenario.steps.size(); ++i) {
+        const Action& action = scenario.steps[i].action;
+        if (i == report.done && report.failure) {
+            const auto* deed = std::get_if<Do>(&action);
+            fail(format(deed ? Do{withoutPassword(deed->text), deed->times} : action), report.failure->message());
+        } else if (Judge::decides(action)) {
+            if (i >= report.done) ++skipped;
+            add(format(action), i >= report.done ? "<skipped/>" : "");
+        }
     }
-    void skip(const std::string& suite, const std::string& name) {
-        ++skipped;
-        add(suite, name, "<skipped/>");
-    }
-};
+    for (const trace::CheckStatus& check : report.checks)
+        if (check.violations > 0 && report.violations > 0)
+            fail(fmt::format("{} {}", check.id, check.name), fmt::format("{} violations", check.violations));
+    return fmt::format(R"(<testsuite name="{}" tests="{}" failures="{}" skipped="{}" errors="0" time="{}">)", suite,
+                       tests, failures, skipped, std::to_string(static_cast<double>(report.end.us) / 1e6)) +
+           "\n" + cases + "</testsuite>\n";
+}
 
 }  // namespace
 
@@ -61,8 +73,7 @@ std::string stateWord(const trace::CheckStatus& c) {
 }
 
 std::string lampLine(const trace::CheckStatus& c) {
-    return std::string(c.id) + " " + std::string(c.name) + ": " + stateWord(c) + " (premise true " +
-           std::to_string(c.premiseTrue) + ")";
+    return fmt::format("{} {}: {} (premise true {})", c.id, c.name, stateWord(c), c.premiseTrue);
 }
 
 std::string inWords(const Scenario& scenario, const Report& report) {
@@ -72,50 +83,15 @@ std::string inWords(const Scenario& scenario, const Report& report) {
     for (const trace::CheckStatus& check : report.checks)
         if (!report.failure || check.violations > 0) out += lampLine(check) + "\n";
     const std::string name = printable(scenario.name.text);
-    return out +
-           (report.exitCode() == 0  ? "ok: "
-            : report.violations > 0 ? "violated: "
-                                    : "failed: ") +
-           name + (name.empty() ? "" : ", ") + toString(report.end) + (report.isRealTime ? "\n" : " of virtual time\n");
+    const char* verdict = report.exitCode() == 0 ? "ok" : report.violations > 0 ? "violated" : "failed";
+    return fmt::format("{}{}: {}{}{}{}\n", out, verdict, name, name.empty() ? "" : ", ", report.end,
+                       report.isRealTime ? "" : " of virtual time");
 }
-
-namespace {
-
-std::string suiteOf(const Scenario& scenario, const Report& report) {
-    const std::string name = scenario.name.text.empty() ? scenario.file : scenario.name.text;
-    Suite suite;
-    for (std::size_t i = 0; i < scenario.steps.size(); ++i) {
-        const Action& action = scenario.steps[i].action;
-        const bool hasFailed = i == report.done && report.failure;
-        if (!hasFailed && !Judge::decides(action)) continue;
-        if (hasFailed) {
-            const auto* deed = std::get_if<Do>(&action);
-            suite.fail(name, format(deed ? Do{withoutPassword(deed->text), deed->times} : action),
-                       report.failure->message());
-        } else if (i < report.done) {
-            suite.add(name, format(action), {});
-        } else {
-            suite.skip(name, format(action));
-        }
-    }
-    for (const trace::CheckStatus& check : report.checks)
-        if (check.violations > 0 && report.violations > 0)
-            suite.fail(name, std::string(check.id) + " " + std::string(check.name),
-                       std::to_string(check.violations) + " violations");
-    const auto count = [](const char* what, int number) {
-        return std::string(" ") + what + "=\"" + std::to_string(number) + "\"";
-    };
-    return "<testsuite name=\"" + escaped(name) + "\"" + count("tests", suite.tests) +
-           count("failures", suite.failures) + count("skipped", suite.skipped) + " errors=\"0\" time=\"" +
-           std::to_string(static_cast<double>(report.end.us) / 1e6) + "\">\n" + suite.cases + "</testsuite>\n";
-}
-
-}  // namespace
 
 std::string inJunit(const std::vector<Played>& runs) {
     std::string suites;
     for (const Played& run : runs)
-        suites += suiteOf(run.scenario, run.report);
+        suites += junitSuite(run.scenario, run.report);
     if (runs.size() > 1) suites = "<testsuites>\n" + suites + "</testsuites>\n";
     return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" + suites;
 }

@@ -215,21 +215,24 @@ using Action =
     std::variant<Delay, Do, HandleEvents, By, Say, Ask, Task, Explain, On, ExpectLeader, ExpectCommitted, ExpectAnswer,
                  ExpectAnswers, ExpectRole, ExpectZnode, ExpectSync, ExpectFired, ExpectConverged, ExpectEpoch,
                  ExpectChosen, ExpectLearned, ExpectBallots, ExpectViolation, Verify, WaitClient>;
+template <class... Kinds>
+bool isOneOf(const Action& action) {
+    return (std::holds_alternative<Kinds>(action) || ...);
+}
+
 struct Step {
     int line = 0;   ///< line in the file, from 1; 0: the step comes from a program
     int depth = 0;  ///< number of `on` and `branch` blocks around the step
     Action action;
     std::size_t branch = 0;  ///< 0: the step belongs to every branch; otherwise only to branches[branch - 1]
     /// Compares everything but `line`, the place in the file.
-    bool operator==(const Step& other) const {
-        return depth == other.depth && action == other.action && branch == other.branch;
-    }
+    bool operator==(const Step& other) const;
 };
 /// The steps of a scenario. Copies share them, because a saved run has as many steps as its clients had requests.
 class Steps {
 public:
     Steps() = default;
-    Steps(std::vector<Step> steps) : m_steps(std::make_shared<std::vector<Step>>(std::move(steps))) {}
+    Steps(std::vector<Step> steps);
 
     std::size_t size() const { return all().size(); }
     bool empty() const { return all().empty(); }
@@ -238,19 +241,15 @@ public:
     const Step& back() const { return all().back(); }
     auto begin() const { return all().begin(); }
     auto end() const { return all().end(); }
-    void push_back(Step step) { own().push_back(std::move(step)); }
+    void push_back(Step step);
+    /// Appends a top-level step that has no line in a file.
+    void add(Action action);
     /// The steps, to be changed; copies made before keep what they have.
-    std::vector<Step>& own() {
-        if (m_steps.use_count() != 1) m_steps = std::make_shared<std::vector<Step>>(all());
-        return *m_steps;
-    }
-    friend bool operator==(const Steps& a, const Steps& b) { return a.all() == b.all(); }
+    std::vector<Step>& own();
+    bool operator==(const Steps& other) const;
 
 private:
-    const std::vector<Step>& all() const {
-        static const std::vector<Step> none;
-        return m_steps ? *m_steps : none;
-    }
+    const std::vector<Step>& all() const;
     std::shared_ptr<std::vector<Step>> m_steps;
 };
 

@@ -1,5 +1,6 @@
 #include "engine/simulation/scenario/transcript.h"
 
+#include "engine/base/format.h"
 #include "engine/trace/text/transcript.h"
 
 namespace qs::scenario {
@@ -17,9 +18,8 @@ void Transcript::add(const trace::Batch& batch, const trace::Tables& tables) {
             m_text += trace::transcriptLine(r, tables) + "\n";
         }
     }
-    for (const trace::Finding& f : batch.findings) {
-        m_text += "VIOLATION of " + f.check + " at record " + std::to_string(f.record) + ": " + f.text.english + "\n";
-    }
+    for (const trace::Finding& f : batch.findings)
+        m_text += fmt::format("VIOLATION of {} at record {}: {}\n", f.check, f.record, f.text.english);
 }
 
 void Transcript::line(VirtualTime at, const std::string& text) {
@@ -27,7 +27,7 @@ void Transcript::line(VirtualTime at, const std::string& text) {
 }
 
 void Transcript::stepDone() {
-    if (m_leftOut > 0) m_text += "(" + std::to_string(m_leftOut) + " more of these kinds left out)\n";
+    if (m_leftOut > 0) m_text += fmt::format("({} more of these kinds left out)\n", m_leftOut);
     m_leftOut = 0;
     m_lines.clear();
 }
