@@ -348,7 +348,7 @@ void ClientNetwork::setFault(const std::string& client, const command::ClientFau
     m_faults.insert_or_assign(client, fault);
     if (!fault.any()) m_faults.erase(client);
     const trace::ClientLinkChanged changed{m_journal->text(client), fault.cutFrom.bits(), fault.delay};
-    m_journal->write({}, trace::Event{changed});
+    m_journal->write({}, changed);
     if (isShorter) shortenDelay(client);
     if (!fault.any()) forgetFormerSessions(client);
     releaseParked();

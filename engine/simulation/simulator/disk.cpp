@@ -61,7 +61,7 @@ const T& anyOf(const std::vector<T>& all, Rng& rng) {
 
 std::optional<Durable> Disk::start(NodeId node, const tree::Tree& fresh, Journal& journal) {
     m_failure = {};
-    const auto repairs = m_storage.read(m_files.read(), fresh);
+    const auto repairs = m_storage->read(m_files.read(), fresh);
     if (!repairs) {
         m_failure.text = say<Phrase::DiskUnreadable>();
         m_failure.unreadable = true;
@@ -69,11 +69,11 @@ std::optional<Durable> Disk::start(NodeId node, const tree::Tree& fresh, Journal
     }
     for (const storage::Step& step : *repairs)
         if (!carryOut(step.op)) return std::nullopt;
-    return m_storage.open(node, std::exchange(m_damaged, false), journal);
+    return m_storage->open(node, std::exchange(m_damaged, false), journal);
 }
 
 std::string Disk::problem() const {
-    return m_damaged ? m_storage.problemOf(m_files.read()) : std::string();
+    return m_damaged ? m_storage->problemOf(m_files.read()) : std::string();
 }
 
 std::uint64_t Disk::bytes() const {
@@ -84,7 +84,7 @@ std::uint64_t Disk::bytes() const {
 }
 
 void Disk::crash() {
-    m_storage.close();
+    m_storage->close();
     m_steps.clear();
     m_syncing = false;
     m_death.reset();
@@ -100,15 +100,15 @@ void Disk::losePower(Rng& rng) {
 // --- Work ----------------------------------------------------------------------------------------------------------
 
 bool Disk::busyWithMoreThanSessions() const {
-    return m_syncing && !m_storage.opensSessionsOnly();
+    return m_syncing && !m_storage->opensSessionsOnly();
 }
 
 Disk::Work Disk::advance(const Journal& journal) {
-    if (m_syncing || !m_storage.isOpen()) return Work::None;
+    if (m_syncing || !m_storage->isOpen()) return Work::None;
     for (;;) {
-        if (const auto cause = m_storage.waitingSince(); cause && m_steps.empty()) {
+        if (const auto cause = m_storage->waitingSince(); cause && m_steps.empty()) {
             m_workCause = *cause;
-            for (storage::Step& step : m_storage.write(journal))
+            for (storage::Step& step : m_storage->write(journal))
                 m_steps.push_back(std::move(step));
         }
         if (m_steps.empty()) return Work::None;
@@ -139,13 +139,13 @@ bool Disk::finish(NodeId node, Journal& journal, std::uint64_t& durable) {
     const storage::Step step = std::move(m_steps.front());
     m_steps.pop_front();
     if (!carryOut(step.op)) return false;
-    durable = m_storage.finish(node, step.durable, journal);
+    durable = m_storage->finish(node, step.durable, journal);
     return true;
 }
 
 void Disk::tidy(NodeId node, const Process& process, std::size_t snapCount, Journal& journal) {
     if (!m_steps.empty()) return;
-    const std::uint64_t begun = m_storage.tidy(node, process, snapCount, journal, m_steps);
+    const std::uint64_t begun = m_storage->tidy(node, process, snapCount, journal, m_steps);
     if (begun != 0) m_workCause = begun;
 }
 
@@ -161,16 +161,16 @@ bool Disk::failOfItself(Text text) {
 }
 
 std::uint64_t Disk::giveUp(bool goOn) {
-    const std::uint64_t lost = m_storage.lastOrdered();
-    m_storage.close();
+    const std::uint64_t lost = m_storage->lastOrdered();
+    m_storage->close();
     m_steps.clear();
     m_syncing = false;
     if (!goOn) return lost;
-    const auto repairs = m_storage.read(m_files.read());
+    const auto repairs = m_storage->read(m_files.read(), tree::Tree());
     if (!repairs) return lost;
     for (const storage::Step& step : *repairs)
         m_files.carryOut(step.op);
-    m_storage.openAgain();
+    m_storage->openAgain();
     return lost;
 }
 
@@ -200,7 +200,7 @@ void Disk::change(trace::DiskChanged what) {
 
 // --- Damage to the files of a dead process --------------------------------------------------------------------------
 
-Text Disk::refusal(const Damage& damage) const {
+Text Disk::refusal(const command::DiskFault& damage) const {
     const storage::Files files = m_files.read();
     if (damage.what == FaultKind::Wipe) return {};
     if (damage.what == FaultKind::Vanish) return files.empty() ? say<Phrase::HasNoFileToLose>() : Text();
@@ -214,7 +214,7 @@ Text Disk::refusal(const Damage& damage) const {
     return there ? Text() : say<Phrase::HasNoRecord>(*damage.zxid);
 }
 
-Text Disk::harm(const Damage& damage, Rng& rng) {
+Text Disk::harm(const command::DiskFault& damage, Rng& rng) {
     m_damaged = true;
     switch (damage.what) {
         case FaultKind::Wipe:

@@ -30,7 +30,7 @@ public:
     std::string problem() const;
 
     /// The transaction that ends the log once all operations ordered so far are done.
-    trace::TxnRef ordered() const { return m_storage.ordered(); }
+    trace::TxnRef ordered() const { return m_storage->ordered(); }
     /// Queues a durable operation of the node's protocol; writes TxnLogged to the trace for a transaction.
     template <class Op>
     void order(NodeId node, const machine::Persist<Op>& persist, Journal& journal) {
@@ -78,16 +78,11 @@ public:
     /// loses its power too. An earlier end of the process cancels this.
     void dieAfter(std::uint64_t operations, bool power) { m_death = {operations, power}; }
 
-    /// Damage to the files of a dead process.
-    struct Damage {
-        command::DiskFault::What what = command::DiskFault::What::Rot;
-        std::optional<Zxid> zxid;  ///< Rot: zxid of the log record to damage; none: any place in a log
-    };
     /// Reason why the damage is impossible ("has no file to lose"); empty if it is possible.
-    Text refusal(const Damage& damage) const;
+    Text refusal(const command::DiskFault& damage) const;
     /// Damages the files and returns a description for the trace. Requires: the process is dead, and refusal() is
     /// empty.
-    Text harm(const Damage& damage, Rng& rng);
+    Text harm(const command::DiskFault& damage, Rng& rng);
     /// Exchanges the files of the two disks. Requires: both processes are dead.
     void swapWith(Disk& other);
 
@@ -118,7 +113,7 @@ private:
     bool failOfItself(Text text);
 
     storage::MemoryFiles m_files;
-    Storage m_storage;
+    AnyStorage m_storage;
     std::deque<storage::Step> m_steps;  ///< file operations under way
     std::uint64_t m_workCause = 0;      ///< see workCause()
     bool m_syncing = false;

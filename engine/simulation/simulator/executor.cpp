@@ -24,7 +24,7 @@ public:
     explicit SimTarget(Simulation& simulation) : m_sim(simulation) {}
 
     std::uint64_t record(const std::string& command, trace::CommandSource source) override {
-        return m_sim.journal.write({}, trace::Event{trace::CommandIssued{source, m_sim.journal.text(command)}});
+        return m_sim.journal.write({}, trace::CommandIssued{source, m_sim.journal.text(command)});
     }
     void setCause(std::uint64_t cause) override { m_sim.journal.setCause(cause); }
 
@@ -43,13 +43,13 @@ public:
 
     void changeDisk(NodeId id, trace::DiskChanged change) override { m_sim.nodes.changeDisk(id, change); }
     Text damageDisk(NodeId id, const command::DiskFault& damage) override {
-        m_sim.nodes.damageDisk(id, {damage.what, damage.zxid});
+        m_sim.nodes.damageDisk(id, damage);
         return {};
     }
     bool inspectsDisks() const override { return true; }
     Text startProblem(NodeId id) const override { return m_sim.nodes[id].disk.problem(); }
     Text damageProblem(NodeId id, const command::DiskFault& damage) const override {
-        return m_sim.nodes[id].disk.refusal({damage.what, damage.zxid});
+        return m_sim.nodes[id].disk.refusal(damage);
     }
 
     const std::set<Link>& cuts() const override { return m_sim.network.cuts(); }

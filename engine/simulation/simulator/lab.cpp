@@ -16,10 +16,6 @@ Membership LabConfig::membership() const {
     return out;
 }
 
-struct Lab::Simulation : sim::Simulation {
-    using sim::Simulation::Simulation;
-};
-
 Lab::Lab(const LabConfig& config) : m_simulation(std::make_unique<Simulation>(config)) {
     QS_CHECK(config.voters >= 1 && config.voters <= 9 && config.observers >= 0 && config.observers <= 9);
     QS_CHECK(config.membership().problem().empty());

@@ -99,6 +99,8 @@ struct Activity {
     bool any() const { return kind != Kind::None; }
 };
 
+struct Simulation;
+
 class Lab {
 public:
     explicit Lab(const LabConfig& config);
@@ -185,7 +187,6 @@ public:
     const tree::Tree* treeOf(NodeId node) const;
 
 private:
-    struct Simulation;
     std::unique_ptr<Simulation> m_simulation;
 };
 

@@ -124,8 +124,7 @@ void Network::supersedeHeldVote(NodeId from, NodeId to) {
     for (auto it = m_flights.begin(); it != m_flights.end();) {
         const Flight& f = it->second;
         if (f.held && f.from == from && f.to == to && f.channel == trace::Channel::Election) {
-            m_journal->write(from,
-                             trace::Event{trace::MessageDropped{f.sent, trace::DropReason::Superseded, f.channel}});
+            m_journal->write(from, trace::MessageDropped{f.sent, trace::DropReason::Superseded, f.channel});
             it = m_flights.erase(it);
         } else {
             ++it;
@@ -195,13 +194,13 @@ void Network::reconsider(NodeId from, NodeId to) {
         if (hold) {
             count(flight);
             ++flight.attempt;
-            if (flight.sent != 0) m_journal->write(from, trace::Event{trace::MessageHeld{flight.sent}});
+            if (flight.sent != 0) m_journal->write(from, trace::MessageHeld{flight.sent});
             continue;
         }
         const VirtualTime due = arrivalOf(flight);
         count(flight);
         m_scheduler->at(due, FlightArrives{id, flight.attempt});
-        if (flight.sent != 0) m_journal->write(from, trace::Event{trace::MessageReleased{flight.sent, due}});
+        if (flight.sent != 0) m_journal->write(from, trace::MessageReleased{flight.sent, due});
     }
 }
 
@@ -209,8 +208,7 @@ void Network::reconsider(NodeId from, NodeId to) {
 
 void Network::setCut(NodeId from, NodeId to, bool cut) {
     QS_CHECK(cut ? m_cuts.insert({from, to}).second : m_cuts.erase({from, to}) == 1);
-    m_journal->write({},
-                     trace::Event{trace::LinkChanged{from, to, cut ? trace::LinkState::Cut : trace::LinkState::Up}});
+    m_journal->write({}, trace::LinkChanged{from, to, cut ? trace::LinkState::Cut : trace::LinkState::Up});
     reconsider(from, to);
 }
 
@@ -220,7 +218,7 @@ bool Network::hold(const MessagePattern& messages) {
     if (std::find(m_holds.begin(), m_holds.end(), messages) != m_holds.end()) return false;
     m_holds.push_back(messages);
     const trace::TextRef path = m_heldPaths.try_emplace(messages.path, m_journal->text(messages.path)).first->second;
-    m_journal->write({}, trace::Event{described(messages, true, path)});
+    m_journal->write({}, described(messages, true, path));
     reconsider(messages.from, messages.to);
     return true;
 }
@@ -228,7 +226,7 @@ bool Network::hold(const MessagePattern& messages) {
 bool Network::release(const MessagePattern& messages) {
     if (std::erase(m_holds, messages) == 0) return false;
     const auto path = m_heldPaths.find(messages.path);
-    m_journal->write({}, trace::Event{described(messages, false, path->second)});
+    m_journal->write({}, described(messages, false, path->second));
     const auto isOfPath = [&](const MessagePattern& hold) { return hold.path == messages.path; };
     if (std::ranges::none_of(m_holds, isOfPath)) m_heldPaths.erase(path);
     reconsider(messages.from, messages.to);
@@ -249,8 +247,7 @@ int Network::deliver(const MessagePattern& messages) {
         count(flight);
         if (flight.datagram == 0) m_lastArrival[laneOf(flight)] = m_journal->now();
         m_scheduler->at(m_journal->now(), FlightArrives{id, flight.attempt});
-        if (flight.sent != 0)
-            m_journal->write(flight.from, trace::Event{trace::MessageReleased{flight.sent, m_journal->now()}});
+        if (flight.sent != 0) m_journal->write(flight.from, trace::MessageReleased{flight.sent, m_journal->now()});
         ++delivered;
     }
     if (delivered > 0) reconsider(messages.from, messages.to);
@@ -280,8 +277,7 @@ int Network::drop(const MessagePattern& messages) {
             ++it;
             continue;
         }
-        m_journal->write(flight.from,
-                         trace::Event{trace::MessageDropped{flight.sent, trace::DropReason::Lost, flight.channel}});
+        m_journal->write(flight.from, trace::MessageDropped{flight.sent, trace::DropReason::Lost, flight.channel});
         count(flight, false);
         it = m_flights.erase(it);
         ++lost;
@@ -310,7 +306,7 @@ int Network::duplicate(const MessagePattern& messages) {
         const trace::Channel channel = copy.channel;
         const std::uint64_t original = copy.sent;
         const std::uint64_t repeated = dispatch(add(std::move(copy)));
-        m_journal->write(from, trace::Event{trace::MessageRepeated{original, repeated, channel}});
+        m_journal->write(from, trace::MessageRepeated{original, repeated, channel});
     }
     return static_cast<int>(copies.size());
 }
@@ -321,15 +317,9 @@ VirtualTime Network::extra(NodeId from, NodeId to) {
     const auto it = m_delays.find({from, to});
     if (it == m_delays.end()) return {};
     const ExtraLatency& e = it->second;
-    switch (e.spread) {
-        case command::Spread::None:
-            return e.mean;
-        case command::Spread::Exponential:
-            return scaled(e.mean, Exponential[m_faultRng.below(Exponential.size())]);
-        case command::Spread::Pareto:
-            return scaled(e.mean, Pareto[m_faultRng.below(Pareto.size())]);
-    }
-    return {};
+    if (e.spread == command::Spread::None) return e.mean;
+    const auto& quantiles = e.spread == command::Spread::Pareto ? Pareto : Exponential;
+    return scaled(e.mean, quantiles[m_faultRng.below(quantiles.size())]);
 }
 
 void Network::delay(NodeId from, NodeId to, ExtraLatency added) {
@@ -340,7 +330,7 @@ void Network::delay(NodeId from, NodeId to, ExtraLatency added) {
     } else {
         m_delays.insert_or_assign({from, to}, added);
     }
-    m_journal->write({}, trace::Event{trace::LinkDelayed{from, to, added.mean, added.spread}});
+    m_journal->write({}, trace::LinkDelayed{from, to, added.mean, added.spread});
     if (isShorter) replan(from, to);
 }
 
@@ -353,19 +343,19 @@ void Network::replan(NodeId from, NodeId to) {
         if (flight.from != from || flight.to != to || flight.arrived || flight.held) continue;
         const VirtualTime due = arrivalOf(flight);
         m_scheduler->at(due, FlightArrives{id, ++flight.attempt});
-        if (flight.sent != 0) m_journal->write(from, trace::Event{trace::MessageReleased{flight.sent, due}});
+        if (flight.sent != 0) m_journal->write(from, trace::MessageReleased{flight.sent, due});
     }
 }
 
 void Network::clog(NodeId from, NodeId to, VirtualTime time) {
     m_clogs.insert_or_assign({from, to}, m_journal->now() + time);
-    m_journal->write({}, trace::Event{trace::LinkClogged{from, to, m_journal->now() + time}});
+    m_journal->write({}, trace::LinkClogged{from, to, m_journal->now() + time});
     replan(from, to);
 }
 
 void Network::unclog(NodeId from, NodeId to) {
     if (m_clogs.erase({from, to}) == 0) return;
-    m_journal->write({}, trace::Event{trace::LinkClogged{from, to, m_journal->now()}});
+    m_journal->write({}, trace::LinkClogged{from, to, m_journal->now()});
     replan(from, to);
 }
 

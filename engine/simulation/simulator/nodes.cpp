@@ -66,7 +66,7 @@ void Nodes::start(NodeId id) {
     ++node.incarnation;
     node.poweredOff = false;
     node.busyUntil = {};
-    m_journal->setCause(m_journal->write(id, trace::Event{trace::NodeStarted{node.incarnation}}));
+    m_journal->setCause(m_journal->write(id, trace::NodeStarted{node.incarnation}));
     const std::size_t before = m_journal->fresh().size();
     const auto durable = node.disk.start(id, tree::Tree(m_config.firstSequence), *m_journal);
     m_agreement.observe(before, *m_journal);
@@ -79,7 +79,7 @@ void Nodes::start(NodeId id) {
 
 void Nodes::kill(NodeId id, bool powerFailure) {
     Computer& node = computer(id);
-    m_journal->setCause(m_journal->write(id, trace::Event{trace::NodeKilled{node.incarnation, powerFailure}}));
+    m_journal->setCause(m_journal->write(id, trace::NodeKilled{node.incarnation, powerFailure}));
     node.process.reset();
     node.frozen = false;
     node.poweredOff = powerFailure;
@@ -94,13 +94,13 @@ void Nodes::kill(NodeId id, bool powerFailure) {
 
 void Nodes::freeze(NodeId id) {
     computer(id).frozen = true;
-    m_journal->setCause(m_journal->write(id, trace::Event{trace::NodeFrozen{}}));
+    m_journal->setCause(m_journal->write(id, trace::NodeFrozen{}));
 }
 
 void Nodes::thaw(NodeId id) {
     Computer& node = computer(id);
     node.frozen = false;
-    const std::uint64_t thawed = m_journal->write(id, trace::Event{trace::NodeThawed{}});
+    const std::uint64_t thawed = m_journal->write(id, trace::NodeThawed{});
     if (node.cost.us > 0) return scheduleReady(id);
     while (!node.backlog.empty() && node.isRunning()) {
         const Planned event = std::move(node.backlog.front());
@@ -114,7 +114,7 @@ void Nodes::slow(NodeId id, VirtualTime cost) {
     Computer& node = computer(id);
     node.cost = cost;
     node.busyUntil = std::min(node.busyUntil, m_journal->now() + cost);
-    m_journal->write(id, trace::Event{trace::NodeSlowed{cost}});
+    m_journal->write(id, trace::NodeSlowed{cost});
     if (!node.frozen && !node.backlog.empty()) scheduleReady(id);
 }
 
@@ -184,7 +184,7 @@ void Nodes::setClock(NodeId id, VirtualTime wallAhead, std::int64_t perMille) {
     node.clockPerMille = perMille;
     node.wallAhead = wallAhead;
     if (node.process) node.process->setClock(m_config, wallAhead);
-    m_journal->write(id, trace::Event{trace::ClockChanged{wallAhead, static_cast<std::uint32_t>(perMille)}});
+    m_journal->write(id, trace::ClockChanged{wallAhead, static_cast<std::uint32_t>(perMille)});
 }
 
 void Nodes::armTimer(NodeId id, const machine::SetTimer& timer) {
@@ -195,7 +195,7 @@ void Nodes::armTimer(NodeId id, const machine::SetTimer& timer) {
     const auto [it, isNew] = node.timers.try_emplace(timer.timer);
     it->second.generation = ++m_timerGeneration;
     it->second.overdue = false;
-    if (isNew) it->second.setBy = m_journal->write(id, trace::Event{trace::TimerSet{timer.timer, due}});
+    if (isNew) it->second.setBy = m_journal->write(id, trace::TimerSet{timer.timer, due});
     m_scheduler->at(due, TimerDue{id, timer.timer, it->second.generation});
 }
 
@@ -213,14 +213,14 @@ void Nodes::handle(const TimerDue& due) {
 
 void Nodes::fireTimer(NodeId id, trace::TimerKind timer) {
     QS_CHECK(computer(id).timers.erase(timer) == 1);
-    m_journal->setCause(m_journal->write(id, trace::Event{trace::TimerFired{timer}}));
+    m_journal->setCause(m_journal->write(id, trace::TimerFired{timer}));
     feed(id, machine::TimerFired{timer});
 }
 
 void Nodes::holdTimers(NodeId id, bool on) {
     Computer& node = computer(id);
     node.timersHeld = on;
-    m_journal->write(id, trace::Event{trace::TimersHeld{on}});
+    m_journal->write(id, trace::TimersHeld{on});
     if (on) return;
     for (const auto& [kind, timer] : node.timers)
         if (timer.overdue) m_scheduler->at(m_journal->now(), TimerDue{id, kind, timer.generation});
@@ -272,13 +272,13 @@ void Nodes::onDiskFailure(NodeId id) {
         return;
     }
     const trace::DiskFailed failed{m_journal->text(failure.text), failure.unreadable};
-    m_journal->setCause(m_journal->write(id, trace::Event{failed}));
+    m_journal->setCause(m_journal->write(id, failed));
     kill(id, failure.power);
 }
 
 void Nodes::changeDisk(NodeId id, trace::DiskChanged what) {
     computer(id).disk.change(what);
-    m_journal->write(id, trace::Event{what});
+    m_journal->write(id, what);
     if (computer(id).syncWaits && !computer(id).disk.held()) finishSync(id);
 }
 
@@ -292,11 +292,11 @@ void Nodes::finishSync(NodeId id) {
 void Nodes::dieAfter(NodeId id, std::uint32_t operations, bool powerFailure) {
     const Text note =
         powerFailure ? say<Phrase::WillLosePowerAfter>(operations) : say<Phrase::WillDieAfter>(operations);
-    m_journal->write(id, trace::Event{trace::Noted{m_journal->text(note)}});
+    m_journal->write(id, trace::Noted{m_journal->text(note)});
     computer(id).disk.dieAfter(operations, powerFailure);
 }
 
-void Nodes::damageDisk(NodeId id, const Disk::Damage& damage) {
+void Nodes::damageDisk(NodeId id, const command::DiskFault& damage) {
     recordDamage(id, computer(id).disk.harm(damage, m_diskRng));
 }
 
@@ -307,7 +307,7 @@ void Nodes::swapDisks(NodeId a, NodeId b) {
 }
 
 void Nodes::recordDamage(NodeId id, const Text& what) {
-    m_journal->write(id, trace::Event{trace::DiskDamaged{m_journal->text(what), computer(id).disk.problem().empty()}});
+    m_journal->write(id, trace::DiskDamaged{m_journal->text(what), computer(id).disk.problem().empty()});
 }
 
 }  // namespace qs::sim

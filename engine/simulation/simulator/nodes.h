@@ -84,7 +84,7 @@ public:
     /// See Disk::dieAfter().
     void dieAfter(NodeId id, std::uint32_t operations, bool powerFailure);
     /// The node must be dead, and Disk::refusal() must be empty.
-    void damageDisk(NodeId id, const Disk::Damage& damage);
+    void damageDisk(NodeId id, const command::DiskFault& damage);
     /// Both nodes must be dead.
     void swapDisks(NodeId a, NodeId b);
     /// Requires Computer::syncWaits.

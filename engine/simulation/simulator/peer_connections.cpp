@@ -72,7 +72,7 @@ void PeerConnections::handle(const DialArrives& due) {
     const std::uint32_t connection = ++m_lastConnection;
     m_connections.emplace(connection, Connection{dial.from, dial.to});
     const trace::ConnectionOpened opened{dial.from, Channel::Quorum, connection};
-    m_journal->setCause(m_journal->write(dial.to, trace::Event{opened}));
+    m_journal->setCause(m_journal->write(dial.to, opened));
     sendControl(dial.to, dial.from, connection, m_journal->cause(), Accepted{});
     m_nodes->feed(dial.to, machine::ConnectionUp{dial.from, connection});
 }
@@ -107,7 +107,7 @@ void PeerConnections::handle(const FlightArrives& due) {
                        if (!isOpen(flight.connection, flight.to)) return;
                        const trace::ConnectionOpened opened{flight.from, Channel::Quorum, flight.connection};
                        m_journal->setCause(flight.cause);
-                       m_journal->setCause(m_journal->write(flight.to, trace::Event{opened}));
+                       m_journal->setCause(m_journal->write(flight.to, opened));
                        m_nodes->feed(flight.to, machine::ConnectionUp{flight.from, flight.connection});
                    },
                    [&](const Refused&) {
@@ -133,7 +133,7 @@ void PeerConnections::receive(Flight& flight, Message& message) {
         !node.process || (flight.channel != Channel::Datagram && node.incarnation != flight.receiverIncarnation);
     if (isDown || (flight.channel == Channel::Quorum && !isOpen(flight.connection, flight.to))) {
         const auto reason = isDown ? trace::DropReason::ReceiverDown : trace::DropReason::ConnectionBroken;
-        m_journal->write(flight.to, trace::Event{trace::MessageDropped{flight.sent, reason, flight.channel}});
+        m_journal->write(flight.to, trace::MessageDropped{flight.sent, reason, flight.channel});
         // A machine that has restarted after a power failure resets the connections that it no longer knows.
         Connection* c = find(flight.connection);
         if (c && !node.poweredOff && std::exchange(c->silent, false))
@@ -141,7 +141,7 @@ void PeerConnections::receive(Flight& flight, Message& message) {
         return;
     }
     const trace::MessageReceived received{flight.sent, flight.from, flight.kind, flight.channel};
-    m_journal->setCause(m_journal->write(flight.to, trace::Event{received}));
+    m_journal->setCause(m_journal->write(flight.to, received));
     if (!flight.routine) ++m_delivered;
     m_nodes->feed(flight.to, machine::Received<Message>{flight.from, flight.connection, std::move(message)});
     Connection* c = find(flight.connection);
@@ -191,8 +191,7 @@ std::uint64_t PeerConnections::closeEnd(NodeId id, std::uint32_t connection, boo
     if (!c || !std::exchange(c->open(id), false)) return 0;
     const NodeId other = c->other(id);
     m_nodes->discardOutbox(id, other, connection);
-    const std::uint64_t closed =
-        m_journal->write(id, trace::Event{trace::ConnectionClosed{other, Channel::Quorum, connection}});
+    const std::uint64_t closed = m_journal->write(id, trace::ConnectionClosed{other, Channel::Quorum, connection});
     if (c->open(other)) {
         c->silent = silently;
         if (!silently) sendControl(id, other, connection, closed, Fin{});

@@ -1,8 +1,8 @@
 #include "engine/simulation/simulator/process.h"
 
-namespace qs::sim {
+#include "engine/base/format.h"
 
-// --- ZAB -----------------------------------------------------------------------------------------------------------
+namespace qs::sim {
 
 namespace {
 
@@ -27,80 +27,6 @@ node::ReplicaConfig configOf(const LabConfig& config, NodeId self, VirtualTime w
     return out;
 }
 
-}  // namespace
-
-ReplicaProcess::ReplicaProcess(const LabConfig& config, NodeId self, VirtualTime wallAhead,
-                               const zab::DurableState& durable, VirtualTime now)
-    : m_replica(configOf(config, self, wallAhead), durable, now) {}
-
-Send Effects::packed(zab::Send& send) {
-    trace::Emitted said = zab::describe(send.message);
-    return {send.to, send.connection, send.afterPersist,
-            Message{std::get<trace::MessageSent>(said.event), std::move(said.txn), {}, std::move(send.message)}};
-}
-
-void ReplicaProcess::setClock(const LabConfig& config, VirtualTime wallAhead) {
-    m_replica.setClockOrigin(clockOrigin(config, wallAhead));
-}
-
-Status ReplicaProcess::status() const {
-    const zab::Peer& peer = m_replica.peer();
-    return {peer.role(), peer.epoch(), peer.core().history().lastZxid(), m_replica.serving()};
-}
-
-std::string ReplicaProcess::describe(bool frozen) const {
-    const Status s = status();
-    return trace::standingWords(m_replica.peer().core().config.self, s.role, s.epoch, s.lastZxid, s.serving, frozen);
-}
-
-std::string ReplicaProcess::describe(const AskSurroundings& asked, std::uint64_t diskBytes) const {
-    node::Surroundings around;
-    around.dataBytes = around.logBytes = diskBytes;
-    return m_replica.describe(asked.word, around);
-}
-
-/// The snapshot holds only applied transactions. These are committed, so no leader will order a truncation that removes
-/// one of them.
-zab::SnapshotPtr ReplicaProcess::snapshotUpTo(Zxid zxid) const {
-    const zab::Core& core = m_replica.peer().core();
-    return m_replica.serving() && core.appliedZxid() <= zxid ? core.snapshotNow() : nullptr;
-}
-
-// --- Paxos ---------------------------------------------------------------------------------------------------------
-
-namespace {
-
-paxos::Config paxosConfigOf(const LabConfig& config, NodeId self) {
-    return {self, config.paxos.rules, config.paxos.backoff, config.paxos.retry, config.seed};
-}
-
-}  // namespace
-
-PaxosProcess::PaxosProcess(const LabConfig& config, NodeId self, const paxos::Durable& disk, VirtualTime now)
-    : m_node(paxosConfigOf(config, self), disk), m_again(now.us > 0) {}
-
-Send Effects::packed(paxos::Send& send) {
-    trace::Emitted said = paxos::describe(send.message);
-    return {send.to, send.connection, send.afterPersist,
-            Message{std::get<trace::MessageSent>(said.event), nullptr, std::move(said.text), std::move(send.message)}};
-}
-
-std::string PaxosProcess::describe(bool frozen) const {
-    const auto words = [](const std::optional<paxos::Proposal>& p) { return p ? "\"" + p->value + "\"" : "nothing"; };
-    std::string out = m_node.config().rules.nameOf(m_node.config().self);
-    if (const auto& proposer = m_node.proposer()) out += " ballot " + toString(proposer->ballot());
-    if (const auto& acceptor = m_node.acceptor()) {
-        out += " promised " + toString(acceptor->promised()) + " accepted " + words(acceptor->accepted());
-        if (acceptor->accepted()) out += " in " + toString(acceptor->accepted()->ballot);
-    }
-    if (const auto& learner = m_node.learner()) out += " learned " + words(learner->learned());
-    return out + (frozen ? " frozen" : "");
-}
-
-// --- The AP store --------------------------------------------------------------------------------------------------
-
-namespace {
-
 eventual::Config storeConfigOf(const LabConfig& config, NodeId self, VirtualTime wallAhead) {
     eventual::Config out;
     out.self = self;
@@ -114,11 +40,43 @@ eventual::Config storeConfigOf(const LabConfig& config, NodeId self, VirtualTime
     return out;
 }
 
+Machine makeMachine(const LabConfig& config, NodeId self, VirtualTime wallAhead, const Durable& durable,
+                    VirtualTime now) {
+    if (config.protocol == Protocol::Paxos) {
+        const paxos::Config own{self, config.paxos.rules, config.paxos.backoff, config.paxos.retry, config.seed};
+        return paxos::Node(own, std::get<paxos::Durable>(durable));
+    }
+    if (config.protocol == Protocol::Eventual)
+        return eventual::Store(storeConfigOf(config, self, wallAhead), std::get<eventual::Durable>(durable), now);
+    QS_CHECK(config.protocol == Protocol::Zab);
+    return node::Replica(configOf(config, self, wallAhead), std::get<zab::DurableState>(durable), now);
+}
+
+std::string describePaxos(const paxos::Node& node) {
+    const auto words = [](const std::optional<paxos::Proposal>& p) { return p ? "\"" + p->value + "\"" : "nothing"; };
+    std::string out = node.config().rules.nameOf(node.config().self);
+    if (const auto& proposer = node.proposer()) out += " ballot " + toString(proposer->ballot());
+    if (const auto& acceptor = node.acceptor()) {
+        out += " promised " + toString(acceptor->promised()) + " accepted " + words(acceptor->accepted());
+        if (acceptor->accepted()) out += " in " + toString(acceptor->accepted()->ballot);
+    }
+    if (const auto& learner = node.learner()) out += " learned " + words(learner->learned());
+    return out;
+}
+
 }  // namespace
 
-StoreProcess::StoreProcess(const LabConfig& config, NodeId self, VirtualTime wallAhead, const eventual::Durable& disk,
-                           VirtualTime now)
-    : m_store(storeConfigOf(config, self, wallAhead), disk, now) {}
+Send Effects::packed(zab::Send& send) {
+    trace::Emitted said = zab::describe(send.message);
+    return {send.to, send.connection, send.afterPersist,
+            Message{std::get<trace::MessageSent>(said.event), std::move(said.txn), {}, std::move(send.message)}};
+}
+
+Send Effects::packed(paxos::Send& send) {
+    trace::Emitted said = paxos::describe(send.message);
+    return {send.to, send.connection, send.afterPersist,
+            Message{std::get<trace::MessageSent>(said.event), nullptr, std::move(said.text), std::move(send.message)}};
+}
 
 Send Effects::packed(eventual::Send& send) {
     trace::Emitted said = eventual::describe(send.message);
@@ -127,35 +85,76 @@ Send Effects::packed(eventual::Send& send) {
                     std::move(send.message)}};
 }
 
-void StoreProcess::setClock(const LabConfig& config, VirtualTime wallAhead) {
-    m_store.setClockOrigin(clockOrigin(config, wallAhead));
-}
-
-std::string StoreProcess::describe(bool frozen) const {
-    return toString(m_store.config().self) + " serving " + std::to_string(m_store.versions().size()) + " versions" +
-           (frozen ? " frozen" : "");
-}
-
-Held StoreProcess::held() const {
-    return {m_store.versions().digestWithoutDeletions(eventual::Stamp::last()), {}};
-}
-
-// --- All protocols -------------------------------------------------------------------------------------------------
-
-namespace {
-
-AnyProcess made(const LabConfig& config, NodeId self, VirtualTime wallAhead, const Durable& durable, VirtualTime now) {
-    if (config.protocol == Protocol::Paxos) return PaxosProcess(config, self, std::get<paxos::Durable>(durable), now);
-    if (config.protocol == Protocol::Eventual)
-        return StoreProcess(config, self, wallAhead, std::get<eventual::Durable>(durable), now);
-    QS_CHECK(config.protocol == Protocol::Zab);
-    return ReplicaProcess(config, self, wallAhead, std::get<zab::DurableState>(durable), now);
-}
-
-}  // namespace
-
 Process::Process(const LabConfig& config, NodeId self, VirtualTime wallAhead, const Durable& durable, VirtualTime now)
-    : m_process(made(config, self, wallAhead, durable, now)) {}
+    : m_machine(makeMachine(config, self, wallAhead, durable, now)), m_isRestart(now.us > 0) {}
+
+void Process::start(Effects& out) {
+    std::visit(overload{
+                   [&](node::Replica& m) { m.start(out.m_ofReplica); },
+                   [&](paxos::Node& m) { m.start(m_isRestart, out.m_ofPaxos); },
+                   [&](eventual::Store& m) { m.start(out.m_ofStore); },
+               },
+               m_machine);
+}
+
+void Process::step(machine::Received<Message>&& received, VirtualTime now, Effects& out) {
+    std::visit(overload{
+                   [&](zab::PeerMessage& m) {
+                       step(zab::Received{received.from, received.connection, std::move(m)}, now, out);
+                   },
+                   [&](paxos::Message& m) {
+                       step(paxos::Received{received.from, 0, std::move(m)}, now, out);
+                   },
+                   [&](eventual::Message& m) {
+                       step(eventual::Received{received.from, 0, std::move(m)}, now, out);
+                   },
+               },
+               received.message.content);
+}
+
+void Process::setClock(const LabConfig& config, VirtualTime wallAhead) {
+    if (auto* m = std::get_if<node::Replica>(&m_machine)) m->setClockOrigin(clockOrigin(config, wallAhead));
+    if (auto* m = std::get_if<eventual::Store>(&m_machine)) m->setClockOrigin(clockOrigin(config, wallAhead));
+}
+
+/// Only ZAB has roles. Every server of the AP store counts as a follower. A Paxos node counts as an observer, so that
+/// neither `leader` nor `followers` selects it.
+Status Process::status() const {
+    if (!replica()) return {store() ? trace::Role::Following : trace::Role::Observing, {}, {}, true};
+    const zab::Peer& peer = replica()->peer();
+    return {peer.role(), peer.epoch(), peer.core().history().lastZxid(), serving()};
+}
+
+std::string Process::describe(bool frozen) const {
+    const char* suffix = frozen ? " frozen" : "";
+    if (store())
+        return fmt::format("{} serving {} versions{}", store()->config().self, store()->versions().size(), suffix);
+    if (!replica()) return describePaxos(std::get<paxos::Node>(m_machine)) + suffix;
+    const Status s = status();
+    return trace::standingWords(replica()->peer().core().config.self, s.role, s.epoch, s.lastZxid, s.serving, frozen);
+}
+
+const tree::Tree* Process::tree() const {
+    return replica() ? &replica()->tree() : store() ? &store()->versions().tree() : nullptr;
+}
+
+Held Process::held() const {
+    if (store()) return {store()->versions().digestWithoutDeletions(eventual::Stamp::last()), {}};
+    return replica() ? Held{tree()->digest(), tree()->lastZxid()} : Held{};
+}
+
+std::string Process::describe(const AskSurroundings& asked, std::uint64_t diskBytes) const {
+    node::Surroundings around;
+    around.dataBytes = around.logBytes = diskBytes;
+    return replica() ? replica()->describe(asked.word, around) : std::string();
+}
+
+/// The snapshot holds only applied transactions. These are committed, so no leader will order a truncation that removes
+/// one of them.
+zab::SnapshotPtr Process::snapshotUpTo(Zxid zxid) const {
+    const zab::Core& core = replica()->peer().core();
+    return serving() && core.appliedZxid() <= zxid ? core.snapshotNow() : nullptr;
+}
 
 // --- Facts about the protocol --------------------------------------------------------------------------------------
 
@@ -187,43 +186,9 @@ TimeLimits timeLimitsOf(const LabConfig& config) {
 
 bool isOfElection(trace::MessageKind kind) {
     using enum trace::MessageKind;
-    switch (kind) {
-        case Notification:
-        case FollowerInfo:
-        case ObserverInfo:
-        case LeaderInfo:
-        case AckEpoch:
-        case Diff:
-        case Trunc:
-        case Snap:
-        case SnapData:
-        case NewLeader:
-        case UpToDate:
-            return true;
-        case Ack:
-        case Proposal:
-        case Commit:
-        case Inform:
-        case Request:
-        case Ping:
-        case Revalidate:
-        case Sync:
-        case Prepare:
-        case Promise:
-        case Reject:
-        case Accept:
-        case Accepted:
-        case Chosen:
-        case Ask:
-        case End:
-        case Write:
-        case Kept:
-        case Read:
-        case Digest:
-        case List:
-            break;
-    }
-    return false;
+    const bool isDiscovery = kind == FollowerInfo || kind == ObserverInfo || kind == LeaderInfo || kind == AckEpoch;
+    const bool isTransfer = kind == Diff || kind == Trunc || kind == Snap || kind == SnapData;
+    return kind == Notification || isDiscovery || isTransfer || kind == NewLeader || kind == UpToDate;
 }
 
 bool onlyRepeats(TimerKind timer) {

@@ -65,9 +65,7 @@ public:
     }
 
 private:
-    friend class ReplicaProcess;
-    friend class PaxosProcess;
-    friend class StoreProcess;
+    friend class Process;
     static Send packed(zab::Send& send);
     static Send packed(paxos::Send& send);
     static Send packed(eventual::Send& send);
@@ -91,111 +89,7 @@ struct Held {
     bool operator==(const Held&) const = default;
 };
 
-/// Runs node::Replica: ZAB, with sessions and watches around it. The functions are those of Process.
-class ReplicaProcess {
-public:
-    ReplicaProcess(const LabConfig& config, NodeId self, VirtualTime wallAhead, const zab::DurableState& durable,
-                   VirtualTime now);
-
-    void start(Effects& out) { m_replica.start(out.m_ofReplica); }
-    template <class Input>
-    void step(Input&& input, VirtualTime now, Effects& out) {
-        m_replica.step(unpacked(std::forward<Input>(input)), now, out.m_ofReplica);
-    }
-    void step(Propose&&, VirtualTime, Effects&) {}
-    void setClock(const LabConfig& config, VirtualTime wallAhead);
-
-    Status status() const;
-    std::string describe(bool frozen) const;
-    bool serving() const { return m_replica.serving(); }
-    bool listens() const { return m_replica.acceptsLearners(); }
-    const tree::Tree* tree() const { return &m_replica.tree(); }
-    Held held() const { return {tree()->digest(), tree()->lastZxid()}; }
-    std::string describe(const AskSurroundings& asked, std::uint64_t diskBytes) const;
-    /// A snapshot of the applied transactions; null: the process does not serve, or has applied one after `zxid`.
-    zab::SnapshotPtr snapshotUpTo(Zxid zxid) const;
-
-private:
-    static node::Input unpacked(machine::Received<Message>&& e) {
-        return node::Input(
-            std::in_place_type<zab::Input>,
-            zab::Received{e.from, e.connection, std::get<zab::PeerMessage>(std::move(e.message.content))});
-    }
-    template <class Other>
-    static node::Input unpacked(Other&& e) {
-        if constexpr (std::is_constructible_v<zab::Input, Other>)
-            return node::Input(std::in_place_type<zab::Input>, std::forward<Other>(e));
-        else
-            return node::Input(std::forward<Other>(e));
-    }
-
-    node::Replica m_replica;
-};
-
-/// Runs paxos::Node.
-class PaxosProcess {
-public:
-    PaxosProcess(const LabConfig& config, NodeId self, const paxos::Durable& disk, VirtualTime now);
-
-    void start(Effects& out) { m_node.start(m_again, out.m_ofPaxos); }
-    void step(machine::Received<Message>&& e, VirtualTime, Effects& out) {
-        m_node.step(paxos::Received{e.from, 0, std::get<paxos::Message>(std::move(e.message.content))}, out.m_ofPaxos);
-    }
-    void step(machine::TimerFired e, VirtualTime, Effects& out) { m_node.step(e, out.m_ofPaxos); }
-    void step(machine::Persisted e, VirtualTime, Effects& out) { m_node.step(e, out.m_ofPaxos); }
-    void step(Propose&& e, VirtualTime, Effects& out) { m_node.step(std::move(e), out.m_ofPaxos); }
-    /// Other inputs, which clients and connections cause, have no effect.
-    template <class Other>
-    void step(Other&&, VirtualTime, Effects&) {}
-    void setClock(const LabConfig&, VirtualTime) {}
-
-    /// The roles of ZAB mean nothing here; a Paxos node counts as one that no ensemble word selects.
-    Status status() const { return {trace::Role::Observing, {}, {}, true}; }
-    std::string describe(bool frozen) const;
-    bool serving() const { return true; }
-    bool listens() const { return false; }
-    const tree::Tree* tree() const { return nullptr; }
-    Held held() const { return {}; }
-    std::string describe(const AskSurroundings&, std::uint64_t) const { return {}; }
-
-private:
-    paxos::Node m_node;
-    bool m_again;  ///< the node ran before
-};
-
-/// Runs eventual::Store.
-class StoreProcess {
-public:
-    StoreProcess(const LabConfig& config, NodeId self, VirtualTime wallAhead, const eventual::Durable& disk,
-                 VirtualTime now);
-
-    void start(Effects& out) { m_store.start(out.m_ofStore); }
-    void step(machine::Received<Message>&& e, VirtualTime now, Effects& out) {
-        auto message = std::get<eventual::Message>(std::move(e.message.content));
-        m_store.step(eventual::Received{e.from, 0, std::move(message)}, now, out.m_ofStore);
-    }
-    /// Inputs other than those of the store, which connections between nodes cause, have no effect.
-    template <class Other>
-    void step(Other&& e, VirtualTime now, Effects& out) {
-        if constexpr (std::is_constructible_v<eventual::Input, Other>)
-            m_store.step(eventual::Input(std::forward<Other>(e)), now, out.m_ofStore);
-    }
-    void setClock(const LabConfig& config, VirtualTime wallAhead);
-
-    /// Nobody leads here, and nobody looks for a leader.
-    Status status() const { return {trace::Role::Following, {}, {}, true}; }
-    std::string describe(bool frozen) const;
-    bool serving() const { return true; }
-    bool listens() const { return false; }
-    const tree::Tree* tree() const { return &m_store.versions().tree(); }
-    Held held() const;
-    std::string describe(const AskSurroundings&, std::uint64_t) const { return {}; }
-
-private:
-    eventual::Store m_store;
-};
-
-using AnyProcess = std::variant<ReplicaProcess, PaxosProcess, StoreProcess>;
+using Machine = std::variant<node::Replica, paxos::Node, eventual::Store>;
 
 /// The process of one node, whatever its protocol. A copy is a checkpoint.
 class Process {
@@ -203,52 +97,49 @@ public:
     /// `wallAhead`: how far the node's wall clock is ahead of true time. `now`: by the node's own clock.
     Process(const LabConfig& config, NodeId self, VirtualTime wallAhead, const Durable& durable, VirtualTime now);
 
-    void start(Effects& out) {
-        std::visit([&](auto& p) { p.start(out); }, m_process);
-    }
-    /// `input`: a message, or one of the inputs in engine/protocols/common/step.h.
+    void start(Effects& out);
+    void step(machine::Received<Message>&& received, VirtualTime now, Effects& out);
+    /// Passes a command or one of the inputs in engine/protocols/common/step.h. A protocol ignores the inputs that it
+    /// does not define.
     template <class Input>
     void step(Input&& input, VirtualTime now, Effects& out) {
-        std::visit([&](auto& p) { p.step(std::forward<Input>(input), now, out); }, m_process);
+        if (auto* server = std::get_if<node::Replica>(&m_machine)) {
+            if constexpr (std::is_constructible_v<zab::Input, Input>)
+                server->step(node::Input(std::in_place_type<zab::Input>, std::forward<Input>(input)), now,
+                             out.m_ofReplica);
+            else if constexpr (std::is_constructible_v<node::Input, Input>)
+                server->step(std::forward<Input>(input), now, out.m_ofReplica);
+        } else if (auto* paxosNode = std::get_if<paxos::Node>(&m_machine)) {
+            if constexpr (std::is_constructible_v<paxos::Input, Input>)
+                paxosNode->step(std::forward<Input>(input), out.m_ofPaxos);
+        } else if constexpr (std::is_constructible_v<eventual::Input, Input>) {
+            std::get<eventual::Store>(m_machine).step(std::forward<Input>(input), now, out.m_ofStore);
+        }
     }
     /// Sets the wall clock, see the constructor.
-    void setClock(const LabConfig& config, VirtualTime wallAhead) {
-        std::visit([&](auto& p) { p.setClock(config, wallAhead); }, m_process);
-    }
+    void setClock(const LabConfig& config, VirtualTime wallAhead);
 
-    Status status() const {
-        return std::visit([](const auto& p) { return p.status(); }, m_process);
-    }
+    Status status() const;
     /// The state in words, as the command `status` prints it.
-    std::string describe(bool frozen) const {
-        return std::visit([&](const auto& p) { return p.describe(frozen); }, m_process);
-    }
-    bool serving() const {
-        return std::visit([](const auto& p) { return p.serving(); }, m_process);
-    }
+    std::string describe(bool frozen) const;
+    bool serving() const { return !replica() || replica()->serving(); }
     /// Whether other nodes can open connections to this one.
-    bool listens() const {
-        return std::visit([](const auto& p) { return p.listens(); }, m_process);
-    }
+    bool listens() const { return replica() && replica()->acceptsLearners(); }
     /// The znode tree in memory; null: the protocol has none.
-    const tree::Tree* tree() const {
-        return std::visit([](const auto& p) { return p.tree(); }, m_process);
-    }
-    Held held() const {
-        return std::visit([](const auto& p) { return p.held(); }, m_process);
-    }
+    const tree::Tree* tree() const;
+    Held held() const;
     /// The answer to a four-letter word. `diskBytes`: size of the node's files.
-    std::string describe(const AskSurroundings& asked, std::uint64_t diskBytes) const {
-        return std::visit([&](const auto& p) { return p.describe(asked, diskBytes); }, m_process);
-    }
-    /// The process as that of its protocol, for the storage of the same protocol.
-    template <class P>
-    const P& as() const {
-        return std::get<P>(m_process);
-    }
+    std::string describe(const AskSurroundings& asked, std::uint64_t diskBytes) const;
+    /// Returns a snapshot of the applied transactions, or null if the process is not serving or has applied a
+    /// transaction after `zxid`. Requires ZAB.
+    zab::SnapshotPtr snapshotUpTo(Zxid zxid) const;
 
 private:
-    AnyProcess m_process;
+    const node::Replica* replica() const { return std::get_if<node::Replica>(&m_machine); }
+    const eventual::Store* store() const { return std::get_if<eventual::Store>(&m_machine); }
+
+    Machine m_machine;
+    bool m_isRestart;
 };
 
 /// Whether the message belongs to the opening of a session. `known`: tables that hold the transactions of the ensemble.

@@ -62,7 +62,7 @@ void SimClients::act(const std::string& name, command::ClientAct::What action) {
     SimClient& c = m_clients.at(name);
     const auto setState = [&](trace::ClientState state) {
         c.state = state;
-        m_journal->setCause(m_journal->write({}, trace::Event{trace::ClientChanged{m_journal->text(name), state}}));
+        m_journal->setCause(m_journal->write({}, trace::ClientChanged{m_journal->text(name), state}));
     };
     recipe::Crew::Effects effects;
     switch (action) {
@@ -209,7 +209,7 @@ void SimClients::send(SimClient& c, const std::string& bytes) {
 void SimClients::onAnswer(SimClient& c, const client::Answer& answer) {
     if (answer.withdrawn && answer.request == c.closing) c.closing = 0;
     if (answer.zxid != Zxid{})
-        m_journal->write({}, trace::Event{trace::AnswerArrived{c.machine.session(), answer.error, answer.zxid}});
+        m_journal->write({}, trace::AnswerArrived{c.machine.session(), answer.error, answer.zxid});
     if (m_recipes.has(c.start.name)) return;  // No command is waiting for this response.
     const client::NamedAnswer& named = m_answers.emplace_back(client::named(c.start.name, answer));
     if (!answer.connectionLoss && !answer.withdrawn) return;
@@ -218,8 +218,7 @@ void SimClients::onAnswer(SimClient& c, const client::Answer& answer) {
     for (const auto& [id, node] : m_nodes->all())
         if (node.isRunning() && m_nodes->config().protocol != Protocol::Eventual) running.insert(id);
     const trace::GivenUp outcome = client::outcomeOf(named, m_nodes->membership(), running, m_network->cuts());
-    m_journal->write(named.server,
-                     trace::Event{trace::RequestGivenUp{m_journal->text(named.client), named.request, outcome}});
+    m_journal->write(named.server, trace::RequestGivenUp{m_journal->text(named.client), named.request, outcome});
 }
 
 }  // namespace qs::sim

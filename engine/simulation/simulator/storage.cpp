@@ -17,71 +17,62 @@ Result<storage::Steps> ReplicaStorage::read(const storage::Files& files, const t
     return std::exchange(m_found->repairs, {});
 }
 
-std::string ReplicaStorage::problemOf(const storage::Files& files) {
+std::string ReplicaStorage::problemOf(const storage::Files& files) const {
     const auto found = storage::recover(files, tree::Tree());
     return found ? std::string() : found.error().message();
 }
 
 Durable ReplicaStorage::open(NodeId node, bool damaged, Journal& journal) {
+    openAgain();
     storage::Recovered found = *std::exchange(m_found, std::nullopt);
-    m_store.emplace(std::move(found.store));
     const Zxid snapshot = found.state.history.base().zxid();
-    journal.write(node, trace::Event{trace::DiskRead{snapshot, found.state.history.lastZxid(), found.logs, found.torn,
-                                                     found.unfinished}});
+    journal.write(node,
+                  trace::DiskRead{snapshot, found.state.history.lastZxid(), found.logs, found.torn, found.unfinished});
     m_told.learn(node, found.state, damaged, journal);
     m_given = journal.tables().zxid(ordered());
     m_sinceSnapshot = found.state.history.log().size();
     return std::move(found.state);
 }
 
+void ReplicaStorage::openAgain() {
+    PersistQueue::openAgain();
+    m_store.emplace(std::move(m_found.value().store));
+}
+
 void ReplicaStorage::close() {
+    PersistQueue::close();
     m_store.reset();
     m_told.forgetWaiting();
-    m_waiting.clear();
-    m_underWay.clear();
     m_sinceSnapshot = 0;
 }
 
 void ReplicaStorage::order(NodeId node, const zab::Persist& persist, Journal& journal) {
     m_told.order(node, persist, journal);
-    m_waiting.push_back({persist, journal.cause()});
-}
-
-std::uint64_t ReplicaStorage::lastOrdered() const {
-    if (!m_waiting.empty()) return m_waiting.back().persist.id;
-    return m_underWay.empty() ? 0 : m_underWay.back().id;
-}
-
-std::optional<std::uint64_t> ReplicaStorage::waitingSince() const {
-    return m_waiting.empty() ? std::nullopt : std::optional(m_waiting.front().cause);
+    enqueue(persist, journal);
 }
 
 bool ReplicaStorage::opensSessionsOnly() const {
-    const auto opensSession = [](const zab::Persist& persist) {
-        const auto* append = std::get_if<zab::AppendTxn>(&persist.op);
-        return append && std::holds_alternative<tree::CreateSessionTxn>(append->txn->body);
-    };
-    return !m_underWay.empty() && std::ranges::all_of(m_underWay, opensSession);
+    for (std::size_t i = 0; i < m_underWay; ++i) {
+        const auto* append = std::get_if<zab::AppendTxn>(&m_waiting[i].persist.op);
+        if (!append || !std::holds_alternative<tree::CreateSessionTxn>(append->txn->body)) return false;
+    }
+    return m_underWay > 0;
 }
 
 storage::Steps ReplicaStorage::write(const Journal& journal) {
     std::vector<zab::Persist> persists;
-    for (Waiting& w : m_waiting) {
-        persists.push_back(w.persist);
-        m_underWay.push_back(std::move(w.persist));
-    }
-    m_waiting.clear();
+    writeWaiting([&](const zab::Persist& persist) { persists.push_back(persist); });
     m_given = journal.tables().zxid(ordered());
     return m_store->write(persists);
 }
 
 std::uint64_t ReplicaStorage::finish(NodeId node, std::uint64_t step, Journal& journal) {
     std::uint64_t durable = 0;
-    for (; !m_underWay.empty() && m_underWay.front().id <= step; m_underWay.pop_front()) {
-        if (std::holds_alternative<zab::AppendTxn>(m_underWay.front().op)) ++m_sinceSnapshot;
-        if (std::holds_alternative<zab::SaveSnapshot>(m_underWay.front().op)) m_sinceSnapshot = 0;
+    finishUpTo(step, journal, [&](const zab::DurableOp& op) {
+        if (std::holds_alternative<zab::AppendTxn>(op)) ++m_sinceSnapshot;
+        if (std::holds_alternative<zab::SaveSnapshot>(op)) m_sinceSnapshot = 0;
         durable = step;
-    }
+    });
     m_told.durable(node, durable, journal);
     return durable;
 }
@@ -89,12 +80,12 @@ std::uint64_t ReplicaStorage::finish(NodeId node, std::uint64_t step, Journal& j
 std::uint64_t ReplicaStorage::tidy(NodeId node, const Process& process, std::size_t snapCount, Journal& journal,
                                    std::deque<storage::Step>& out) {
     if (m_sinceSnapshot < snapCount) return 0;
-    const zab::SnapshotPtr snapshot = process.as<ReplicaProcess>().snapshotUpTo(m_given);
+    const zab::SnapshotPtr snapshot = process.snapshotUpTo(m_given);
     if (!snapshot) return 0;
     for (storage::Step& step : m_store->roll(*snapshot))
         out.push_back(std::move(step));
     m_sinceSnapshot = 0;
-    return journal.write(node, trace::Event{trace::SnapshotBegun{snapshot->zxid()}});
+    return journal.write(node, trace::SnapshotBegun{snapshot->zxid()});
 }
 
 // --- Paxos ---------------------------------------------------------------------------------------------------------
@@ -112,7 +103,7 @@ Result<storage::Steps> PaxosStorage::read(const storage::Files& files, const tre
     return storage::Steps{{storage::SyncDirectory{}}};
 }
 
-std::string PaxosStorage::problemOf(const storage::Files& files) {
+std::string PaxosStorage::problemOf(const storage::Files& files) const {
     const auto file = files.find(paxos::StateFile);
     if (file == files.end()) return {};
     const auto found = paxos::decodeState(file->second);
@@ -133,7 +124,7 @@ Durable PaxosStorage::open(NodeId node, bool damaged, Journal& journal) {
     if (accepted > knownAccepted)
         journal.write(node, trace::Emitted{trace::ValueAccepted{accepted, {}}, nullptr, value});
     if (m_state.promised > std::max(m_known.promised, accepted))
-        journal.write(node, trace::Event{trace::BallotPromised{m_state.promised}});
+        journal.write(node, trace::BallotPromised{m_state.promised});
     m_known = m_state;
     journal.write(node,
                   trace::Emitted{trace::VotesRead{m_state.promised, accepted, {}, m_state.isFaulty}, nullptr, value});
@@ -141,7 +132,7 @@ Durable PaxosStorage::open(NodeId node, bool damaged, Journal& journal) {
 }
 
 storage::Steps PaxosStorage::write(const Journal&) {
-    writeWaiting([this](const paxos::DurableOp& op) { paxos::apply(op, m_state); });
+    writeWaiting([this](const paxos::Persist& persist) { paxos::apply(persist.op, m_state); });
     storage::Steps out;
     storage::replaceFile(paxos::StateFile, paxos::encodeState(m_state), lastOrdered(), out);
     return out;
@@ -152,7 +143,7 @@ std::uint64_t PaxosStorage::finish(NodeId node, std::uint64_t step, Journal& jou
     return finishUpTo(step, journal, [&](const paxos::DurableOp& op) {
         paxos::apply(op, m_known);
         if (const auto* promise = std::get_if<paxos::SavePromise>(&op))
-            journal.write(node, trace::Event{trace::BallotPromised{promise->ballot}});
+            journal.write(node, trace::BallotPromised{promise->ballot});
         if (const auto* accepted = std::get_if<paxos::SaveAccepted>(&op))
             journal.write(node, trace::Emitted{trace::ValueAccepted{accepted->proposal.ballot, {}}, nullptr,
                                                accepted->proposal.value});
@@ -170,8 +161,7 @@ void Agreement::observe(std::size_t first, Journal& journal) {
         m_acceptors[accepted->ballot] = acceptors.bits();
         if (!m_rules.isQuorum(acceptors) || !m_chosen.insert(accepted->value.index).second) continue;
         journal.setCause(record.seq);
-        journal.write(record.node,
-                      trace::Event{trace::ValueChosen{accepted->ballot, accepted->value, acceptors.bits()}});
+        journal.write(record.node, trace::ValueChosen{accepted->ballot, accepted->value, acceptors.bits()});
     }
     journal.setCause(cause);
 }
@@ -199,7 +189,7 @@ Result<storage::Steps> StoreStorage::read(const storage::Files& files, const tre
     return repairs;
 }
 
-std::string StoreStorage::problemOf(const storage::Files& files) {
+std::string StoreStorage::problemOf(const storage::Files& files) const {
     const auto file = files.find(eventual::StoreFile);
     if (file == files.end()) return {};
     const auto found = eventual::decodeLog(file->second);
@@ -233,14 +223,14 @@ Durable StoreStorage::open(NodeId node, bool damaged, Journal& journal) {
     });
     m_known = m_found;
     const auto count = static_cast<std::uint32_t>(m_found.versions.size());
-    journal.write(node, trace::Event{trace::VersionsRead{count, m_found.versions.digest()}});
+    journal.write(node, trace::VersionsRead{count, m_found.versions.digest()});
     return m_found;
 }
 
 storage::Steps StoreStorage::write(const Journal&) {
     std::string records;
-    writeWaiting([&](const eventual::DurableOp& op) {
-        records += eventual::encodeRecord(op);
+    writeWaiting([&](const eventual::Persist& persist) {
+        records += eventual::encodeRecord(persist.op);
         ++m_grown;
     });
     return {{storage::Append{eventual::StoreFile, eventual::encodeWrite(records)}},
@@ -281,32 +271,24 @@ std::uint64_t StoreStorage::finish(NodeId node, std::uint64_t step, Journal& jou
 
 std::uint64_t StoreStorage::tidy(NodeId node, const Process&, std::size_t snapCount, Journal& journal,
                                  std::deque<storage::Step>& out) {
-    if (m_grown < std::max(snapCount, m_known.versions.size()) || isWriting()) return 0;
+    if (m_grown < std::max(snapCount, m_known.versions.size()) || m_underWay > 0) return 0;
     m_grown = 0;
     storage::Steps steps;
     storage::replaceFile(eventual::StoreFile, eventual::encodeState(m_known), 0, steps);
     out.insert(out.end(), steps.begin(), steps.end());
-    return journal.write(node, trace::Event{trace::SnapshotBegun{eventual::zxidOf(m_known.newest)}});
+    return journal.write(node, trace::SnapshotBegun{eventual::zxidOf(m_known.newest)});
 }
 
 // --- All protocols -------------------------------------------------------------------------------------------------
-
-namespace {
-
-AnyStorage storageOf(Protocol protocol) {
-    if (protocol == Protocol::Paxos) return PaxosStorage();
-    if (protocol == Protocol::Eventual) return StoreStorage();
-    QS_CHECK(protocol == Protocol::Zab);
-    return ReplicaStorage();
-}
-
-}  // namespace
 
 bool isLog(const std::string& name) {
     return storage::zxidOf(name, storage::LogPrefix).has_value() || name == paxos::StateFile ||
            name == eventual::StoreFile;
 }
 
-Storage::Storage(Protocol protocol) : m_storage(storageOf(protocol)) {}
+AnyStorage::AnyStorage(Protocol protocol) {
+    if (protocol == Protocol::Paxos) m_storage.emplace<PaxosStorage>();
+    if (protocol == Protocol::Eventual) m_storage.emplace<StoreStorage>();
+}
 
 }  // namespace qs::sim

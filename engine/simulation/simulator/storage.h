@@ -22,72 +22,71 @@ namespace qs::sim {
 
 using trace::Journal;
 
-/// Keeps ZAB's log, snapshots and epochs in ZooKeeper's formats. The functions are those of Storage.
-class ReplicaStorage {
+/// The storage of one node, whatever its protocol.
+class Storage {
 public:
-    using Persist = zab::Persist;
+    virtual ~Storage() = default;
 
-    Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh);
-    static std::string problemOf(const storage::Files& files);
-    Durable open(NodeId node, bool damaged, Journal& journal);
-    void openAgain() { m_store.emplace(std::move(m_found.value().store)); }
-    bool isOpen() const { return m_store.has_value(); }
-    void close();
+    /// Reads the files with which a process starts. `fresh` is the tree that a new disk begins with. Returns the
+    /// repairs that the caller must carry out before open(). Errors: the files cannot be read.
+    virtual Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) = 0;
+    /// Reason why no process can start with the files; empty if one can.
+    virtual std::string problemOf(const storage::Files& files) const = 0;
+    /// Begins with what read() found. Writes to the trace how that differs from what it has recorded so far.
+    /// `damaged`: see trace::KnownDurable::learn.
+    virtual Durable open(NodeId node, bool damaged, Journal& journal) = 0;
+    /// Begins with what read() found, and tells the trace nothing.
+    virtual void openAgain() = 0;
+    virtual bool isOpen() const = 0;
+    /// Drops all operations that are not durable. Nothing is written until the storage is opened again.
+    virtual void close() = 0;
 
-    void order(NodeId node, const zab::Persist& persist, Journal& journal);
-    trace::TxnRef ordered() const { return m_told.ordered(); }
-    std::uint64_t lastOrdered() const;
-    std::optional<std::uint64_t> waitingSince() const;
-    bool opensSessionsOnly() const;
-    storage::Steps write(const Journal& journal);
-    std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal);
-    /// Takes a snapshot when `snapCount` transactions were logged since the last one.
-    std::uint64_t tidy(NodeId node, const Process& process, std::size_t snapCount, Journal& journal,
-                       std::deque<storage::Step>& out);
-
-private:
-    struct Waiting {
-        zab::Persist persist;
-        std::uint64_t cause = 0;
-    };
-
-    std::optional<storage::Recovered> m_found;  ///< what read() found, until open() or openAgain()
-    std::optional<storage::Store> m_store;      ///< none while no process runs
-    std::vector<Waiting> m_waiting;             ///< persists that are ordered, but not yet turned into file operations
-    std::deque<zab::Persist> m_underWay;
-    zab::PersistTrace m_told;
-    Zxid m_given;  ///< zxid of the last transaction in the log once the file operations under way are done
-    std::size_t m_sinceSnapshot = 0;  ///< number of transactions in the log since the last snapshot
+    /// The transaction that ends the log once all operations ordered so far are done; 0: the protocol has no log.
+    virtual trace::TxnRef ordered() const { return {}; }
+    /// Id of the last persist that was ordered and is not durable; 0: there is none.
+    virtual std::uint64_t lastOrdered() const = 0;
+    /// Seq of the trace record that caused the first persist for write(); nullopt: none waits.
+    virtual std::optional<std::uint64_t> waitingSince() const = 0;
+    /// Whether all persists that write() has returned, and that are not durable yet, store openings of sessions. False:
+    /// there is none.
+    virtual bool opensSessionsOnly() const { return false; }
+    /// Returns the file operations for all waiting persists. Adjacent transactions share a sync.
+    virtual storage::Steps write(const Journal& journal) = 0;
+    /// A file operation with Step::durable == `step` is done. Returns the id of the last persist that is durable by it;
+    /// 0: it makes none durable.
+    virtual std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) = 0;
+    /// Begins to shorten what a start has to read, if it is time to: adds file operations to `out`, and returns the seq
+    /// of the trace record that caused them. Otherwise returns 0. `snapCount`: see LabConfig. Requires: `process` is
+    /// that of this node, and no file operation is under way.
+    virtual std::uint64_t tidy(NodeId /*node*/, const Process& /*process*/, std::size_t /*snapCount*/, Journal&,
+                               std::deque<storage::Step>& /*out*/) {
+        return 0;
+    }
 };
 
-/// The part of a storage that protocols without a log of transactions share: a queue of the persists that are not
-/// durable.
-template <class P>
-class PersistQueue {
+/// The queue of persists that are not durable yet, which all protocols share.
+template <class Persist>
+class PersistQueue : public Storage {
 public:
-    using Persist = P;
-
-    void openAgain() { m_isOpen = true; }
-    bool isOpen() const { return m_isOpen; }
-    void close() {
+    void openAgain() override { m_isOpen = true; }
+    bool isOpen() const override { return m_isOpen; }
+    void close() override {
         m_isOpen = false;
         m_waiting.clear();
         m_underWay = 0;
     }
-    void order(NodeId, const Persist& persist, Journal& journal) { m_waiting.push_back({persist, journal.cause()}); }
-    static trace::TxnRef ordered() { return {}; }
-    std::uint64_t lastOrdered() const { return m_waiting.empty() ? 0 : m_waiting.back().persist.id; }
-    std::optional<std::uint64_t> waitingSince() const {
+    void enqueue(const Persist& persist, Journal& journal) { m_waiting.push_back({persist, journal.cause()}); }
+    std::uint64_t lastOrdered() const override { return m_waiting.empty() ? 0 : m_waiting.back().persist.id; }
+    std::optional<std::uint64_t> waitingSince() const override {
         return m_underWay == m_waiting.size() ? std::nullopt : std::optional(m_waiting[m_underWay].cause);
     }
-    static bool opensSessionsOnly() { return false; }
 
 protected:
-    /// Calls `write` with the operation of each persist that has not been written yet.
+    /// Calls `write` with each persist that has not been written yet.
     template <class Write>
     void writeWaiting(const Write& write) {
         for (; m_underWay < m_waiting.size(); ++m_underWay)
-            write(m_waiting[m_underWay].persist.op);
+            write(m_waiting[m_underWay].persist);
     }
     /// Calls `tell` with the operation of each persist up to the id `step`, and its cause in the journal. Returns
     /// `step`.
@@ -103,9 +102,6 @@ protected:
         journal.setCause(cause);
         return step;
     }
-    bool isWriting() const { return m_underWay > 0; }
-
-private:
     struct Waiting {
         Persist persist;
         std::uint64_t cause = 0;
@@ -116,17 +112,42 @@ private:
     std::size_t m_underWay = 0;     ///< number of these that are written and not synced
 };
 
+/// Keeps ZAB's log, snapshots and epochs in ZooKeeper's formats.
+class ReplicaStorage : public PersistQueue<zab::Persist> {
+public:
+    Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) override;
+    std::string problemOf(const storage::Files& files) const override;
+    Durable open(NodeId node, bool damaged, Journal& journal) override;
+    void openAgain() override;
+    void close() override;
+
+    void order(NodeId node, const zab::Persist& persist, Journal& journal);
+    trace::TxnRef ordered() const override { return m_told.ordered(); }
+    bool opensSessionsOnly() const override;
+    storage::Steps write(const Journal& journal) override;
+    std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
+    /// Takes a snapshot when `snapCount` transactions were logged since the last one.
+    std::uint64_t tidy(NodeId node, const Process& process, std::size_t snapCount, Journal& journal,
+                       std::deque<storage::Step>& out) override;
+
+private:
+    std::optional<storage::Recovered> m_found;  ///< what read() found, until open() or openAgain()
+    std::optional<storage::Store> m_store;      ///< none while no process runs
+    zab::PersistTrace m_told;
+    Zxid m_given;  ///< zxid of the last transaction in the log once the file operations under way are done
+    std::size_t m_sinceSnapshot = 0;  ///< number of transactions in the log since the last snapshot
+};
+
 /// Keeps the votes of a Paxos node in one small file.
 class PaxosStorage : public PersistQueue<paxos::Persist> {
 public:
-    Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh);
-    static std::string problemOf(const storage::Files& files);
-    Durable open(NodeId node, bool damaged, Journal& journal);
+    Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) override;
+    std::string problemOf(const storage::Files& files) const override;
+    Durable open(NodeId node, bool damaged, Journal& journal) override;
 
     /// One write of the file makes all waiting persists durable.
-    storage::Steps write(const Journal& journal);
-    std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal);
-    static std::uint64_t tidy(NodeId, const Process&, std::size_t, Journal&, std::deque<storage::Step>&) { return 0; }
+    storage::Steps write(const Journal& journal) override;
+    std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
 
 private:
     paxos::Durable m_state;  ///< state after all persists that write() has returned
@@ -136,15 +157,15 @@ private:
 /// Keeps the versions of a server of the AP store in a log, which is written anew from time to time.
 class StoreStorage : public PersistQueue<eventual::Persist> {
 public:
-    Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh);
-    static std::string problemOf(const storage::Files& files);
-    Durable open(NodeId node, bool damaged, Journal& journal);
+    Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) override;
+    std::string problemOf(const storage::Files& files) const override;
+    Durable open(NodeId node, bool damaged, Journal& journal) override;
 
-    storage::Steps write(const Journal& journal);
-    std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal);
+    storage::Steps write(const Journal& journal) override;
+    std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
     /// Writes the whole log anew when it has grown by `snapCount` records, and by as many as it has versions.
     std::uint64_t tidy(NodeId node, const Process& process, std::size_t snapCount, Journal& journal,
-                       std::deque<storage::Step>& out);
+                       std::deque<storage::Step>& out) override;
 
 private:
     void tell(NodeId node, const eventual::DurableOp& op, Journal& journal);
@@ -154,86 +175,30 @@ private:
     eventual::Durable m_known;  ///< state on disk as the trace tells it
 };
 
-using AnyStorage = std::variant<ReplicaStorage, PaxosStorage, StoreStorage>;
-
-/// The storage of one node, whatever its protocol.
-class Storage {
+/// Holds the Storage of any protocol by value.
+class AnyStorage {
 public:
-    explicit Storage(Protocol protocol);
+    explicit AnyStorage(Protocol protocol);
 
-    /// Reads the files with which a process starts. `fresh` is the tree that a new disk begins with. Returns the
-    /// repairs that the caller must carry out before open(). Errors: the files cannot be read.
-    Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh = tree::Tree()) {
-        return std::visit([&](auto& s) { return s.read(files, fresh); }, m_storage);
+    Storage* operator->() {
+        return std::visit([](Storage& s) { return &s; }, m_storage);
     }
-    /// Reason why no process can start with the files; empty if one can.
-    std::string problemOf(const storage::Files& files) const {
-        return std::visit([&](const auto& s) { return s.problemOf(files); }, m_storage);
+    const Storage* operator->() const {
+        return std::visit([](const Storage& s) { return &s; }, m_storage);
     }
-    /// Begins with what read() found. Writes to the trace how that differs from what it has recorded so far.
-    /// `damaged`: see trace::KnownDurable::learn.
-    Durable open(NodeId node, bool damaged, Journal& journal) {
-        return std::visit([&](auto& s) { return s.open(node, damaged, journal); }, m_storage);
-    }
-    /// Begins with what read() found, and tells the trace nothing.
-    void openAgain() {
-        std::visit([](auto& s) { s.openAgain(); }, m_storage);
-    }
-    bool isOpen() const {
-        return std::visit([](const auto& s) { return s.isOpen(); }, m_storage);
-    }
-    /// Drops all operations that are not durable. Nothing is written until the storage is opened again.
-    void close() {
-        std::visit([](auto& s) { s.close(); }, m_storage);
-    }
-
     /// Queues a durable operation of the protocol; writes TxnLogged to the trace for a transaction.
-    template <class Op>
-    void order(NodeId node, const machine::Persist<Op>& persist, Journal& journal) {
-        std::visit(
-            [&](auto& s) {
-                constexpr bool Fits = std::is_same_v<typename std::decay_t<decltype(s)>::Persist, machine::Persist<Op>>;
-                QS_CHECK(Fits);
-                if constexpr (Fits) s.order(node, persist, journal);
-            },
-            m_storage);
+    void order(NodeId node, const zab::Persist& persist, Journal& journal) {
+        std::get<ReplicaStorage>(m_storage).order(node, persist, journal);
     }
-    /// The transaction that ends the log once all operations ordered so far are done; 0: the protocol has no log.
-    trace::TxnRef ordered() const {
-        return std::visit([](const auto& s) { return s.ordered(); }, m_storage);
+    void order(NodeId, const paxos::Persist& persist, Journal& journal) {
+        std::get<PaxosStorage>(m_storage).enqueue(persist, journal);
     }
-    /// Id of the last persist that was ordered and is not durable; 0: there is none.
-    std::uint64_t lastOrdered() const {
-        return std::visit([](const auto& s) { return s.lastOrdered(); }, m_storage);
-    }
-    /// Seq of the trace record that caused the first persist for write(); nullopt: none waits.
-    std::optional<std::uint64_t> waitingSince() const {
-        return std::visit([](const auto& s) { return s.waitingSince(); }, m_storage);
-    }
-    /// Whether all persists that write() has returned, and that are not durable yet, store openings of sessions. False:
-    /// there is none.
-    bool opensSessionsOnly() const {
-        return std::visit([](const auto& s) { return s.opensSessionsOnly(); }, m_storage);
-    }
-    /// Returns the file operations for all waiting persists. Adjacent transactions share a sync.
-    storage::Steps write(const Journal& journal) {
-        return std::visit([&](auto& s) { return s.write(journal); }, m_storage);
-    }
-    /// A file operation with Step::durable == `step` is done. Returns the id of the last persist that is durable by it;
-    /// 0: it makes none durable.
-    std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) {
-        return std::visit([&](auto& s) { return s.finish(node, step, journal); }, m_storage);
-    }
-    /// Begins to shorten what a start has to read, if it is time to: adds file operations to `out`, and returns the seq
-    /// of the trace record that caused them. Otherwise returns 0. `snapCount`: see LabConfig. Requires: `process` is
-    /// that of this node, and no file operation is under way.
-    std::uint64_t tidy(NodeId node, const Process& process, std::size_t snapCount, Journal& journal,
-                       std::deque<storage::Step>& out) {
-        return std::visit([&](auto& s) { return s.tidy(node, process, snapCount, journal, out); }, m_storage);
+    void order(NodeId, const eventual::Persist& persist, Journal& journal) {
+        std::get<StoreStorage>(m_storage).enqueue(persist, journal);
     }
 
 private:
-    AnyStorage m_storage;
+    std::variant<ReplicaStorage, PaxosStorage, StoreStorage> m_storage;
 };
 
 /// Whether the file holds the votes or the log of a node. Rot can hit such a file.
