@@ -2,6 +2,8 @@
 
 #include <charconv>
 
+#include "engine/base/format.h"
+
 namespace qs::campaign {
 
 namespace {
@@ -128,22 +130,12 @@ std::optional<check::RegisterOp> ClientProgram::registerOp(const client::NamedAn
         return out;
     }
     out.returned = now;
-    switch (answer.error) {
-        case tree::ErrorCode::Ok:
-            out.result = Result::Ok;
-            break;
-        case tree::ErrorCode::NodeExists:
-            out.result = Result::Exists;
-            break;
-        case tree::ErrorCode::NoNode:
-            out.result = Result::Missing;
-            break;
-        case tree::ErrorCode::BadVersion:
-            out.result = Result::BadVersion;
-            break;
-        default:
-            return std::nullopt;  // see refusedForSession(): the request had no effect
-    }
+    static const std::map<tree::ErrorCode, Result> Results{{tree::ErrorCode::Ok, Result::Ok},
+                                                           {tree::ErrorCode::NodeExists, Result::Exists},
+                                                           {tree::ErrorCode::NoNode, Result::Missing},
+                                                           {tree::ErrorCode::BadVersion, Result::BadVersion}};
+    if (!Results.contains(answer.error)) return std::nullopt;  // see refusedForSession(): the request had no effect
+    out.result = Results.at(answer.error);
     if (!writes && out.result == Result::Ok) {
         out.value = answer.data;
         out.version = answer.version;
@@ -156,22 +148,14 @@ std::string ClientProgram::guard(Rng& rng) {
     const bool own = m_others.empty() || rng.chance(1, 3);
     const std::string path = guardOf(own ? m_name : m_others[rng.below(m_others.size())]);
     static constexpr std::string_view ForOthers[] = {"", ",world:anyone:r", ",world:anyone:cw", ",world:anyone:rd"};
-    switch (rng.below(own ? 8 : 6)) {
-        case 0:
-            return other(Kind::Write, "create " + path + "/in by-" + m_name);
-        case 1:
-            return other(Kind::Write, "delete " + path + "/in");
-        case 2:
-            return other(Kind::Write, "set " + path + " " + m_name);
-        case 3:
-            return other(Kind::Read, "get -w " + path);
-        case 4:
-            return other(Kind::Read, "getacl " + path);
-        case 5:
-            return other(Kind::Read, "ls -w " + path);
-        default:
-            return other(Kind::Write, "setacl " + path + " auth::cdrwa" + std::string(ForOthers[rng.below(4)]));
-    }
+    const std::uint64_t roll = rng.below(own ? 8 : 6);
+    if (roll == 0) return other(Kind::Write, "create " + path + "/in by-" + m_name);
+    if (roll == 1) return other(Kind::Write, "delete " + path + "/in");
+    if (roll == 2) return other(Kind::Write, "set " + path + " " + m_name);
+    if (roll == 3) return other(Kind::Read, "get -w " + path);
+    if (roll == 4) return other(Kind::Read, "getacl " + path);
+    if (roll == 5) return other(Kind::Read, "ls -w " + path);
+    return other(Kind::Write, fmt::format("setacl {} auth::cdrwa{}", path, ForOthers[rng.below(4)]));
 }
 
 std::string ClientProgram::read(Rng& rng) {
@@ -258,8 +242,6 @@ std::string ClientProgram::answered(const client::NamedAnswer& answer, std::set<
     const Asked asked = it->second;
     m_asked.erase(it);
     m_last = asked;
-    const std::string what =
-        "client " + m_name + ", request " + std::to_string(answer.request) + " about " + asked.path;
     const auto held = m_held.find(asked.path);
     if (held != m_held.end()) held->second.busy = false;
     if (answer.connectionLoss) {
@@ -272,7 +254,9 @@ std::string ClientProgram::answered(const client::NamedAnswer& answer, std::set<
         const bool ordered = answer.zxid != Zxid{} && answer.error != tree::ErrorCode::NotReadOnly;
         if (asked.kind == Kind::Register && ordered) m_ordered = answer.request;
         if (asked.kind == Kind::ReadRegister) m_version = answer.error == tree::ErrorCode::Ok ? answer.version : -1;
-        boxAnswered(asked, answer);
+        // After a lost answer m_boxed may be wrong, so it is cleared even if Emptied fails.
+        if (asked.kind == Kind::Boxed && answer.error == tree::ErrorCode::Ok) m_boxed.push_back(answer.path);
+        if (asked.kind == Kind::Emptied) m_boxed.clear();
         return "";
     }
     if (asked.kind == Kind::Refused && answer.error == tree::ErrorCode::BadVersion) {
@@ -283,7 +267,9 @@ std::string ClientProgram::answered(const client::NamedAnswer& answer, std::set<
         if (refusedForSession(answer.error)) return "";
         // The create of the counter may have failed; then a later set finds no znode, which is no loss.
         if (asked.kind == Kind::Counter && !m_counterExists && answer.error == tree::ErrorCode::NoNode) return "";
-        return what + ": answered " + tree::toString(answer.error) + ", which contradicts what was acknowledged before";
+        return fmt::format(
+            "client {}, request {} about {}: answered {}, which contradicts what was acknowledged before", m_name,
+            answer.request, asked.path, answer.error);
     }
     ++m_writesOk;
     return settle(asked, answer, granted);
@@ -294,8 +280,7 @@ std::string ClientProgram::settle(const Asked& asked, const client::NamedAnswer&
     switch (asked.kind) {
         case Kind::Last:
             m_lastOk = true;
-            m_held[asked.path] = {true, asked.data, 0, false, false};
-            break;
+            [[fallthrough]];
         case Kind::Create:
             m_held[asked.path] = {true, asked.data, 0, false, false};
             break;
@@ -319,23 +304,10 @@ std::string ClientProgram::settle(const Asked& asked, const client::NamedAnswer&
             break;
         case Kind::Refused:
             return asked.path + " was created by a multi that had to fail";
-        case Kind::Boxed:
-        case Kind::Emptied:
-        case Kind::Register:
-        case Kind::ReadRegister:
-        case Kind::Write:
-        case Kind::Read:
+        default:  // answered() handles the other kinds.
             break;
     }
     return "";
-}
-
-/// Updates the list of the znodes below the box. After a lost answer the list may be wrong, so that Emptied fails; the
-/// list is then cleared, too.
-void ClientProgram::boxAnswered(const Asked& asked, const client::NamedAnswer& answer) {
-    const bool ok = answer.error == tree::ErrorCode::Ok;
-    if (asked.kind == Kind::Boxed && ok) m_boxed.push_back(answer.path);
-    if (asked.kind == Kind::Emptied) m_boxed.clear();
 }
 
 // --- The end -------------------------------------------------------------------------------------------------------
@@ -344,29 +316,23 @@ std::optional<ClientProgram::Loss> ClientProgram::judge(const tree::Tree& tree) 
     for (const auto& [path, held] : m_held) {
         if (held.unknown) continue;
         const tree::Znode* znode = tree.find(path);
-        if (held.exists != (znode != nullptr)) {
-            return Loss{path, held.exists,
-                        held.exists ? "the acknowledged write of " + path + " is lost"
-                                    : path + " is back after its acknowledged delete"};
-        }
+        if (held.exists && !znode) return Loss{path, true, "the acknowledged write of " + path + " is lost"};
+        if (!held.exists && znode) return Loss{path, false, path + " is back after its acknowledged delete"};
         if (!znode) continue;
         const std::string data(*znode->data);
-        if (data != held.data || znode->version != held.version) {
-            return Loss{path, true,
-                        path + " holds \"" + data + "\" version " + std::to_string(znode->version) +
-                            ", acknowledged was \"" + held.data + "\" version " + std::to_string(held.version)};
-        }
+        if (data == held.data && znode->version == held.version) continue;
+        return Loss{path, true,
+                    fmt::format(R"({} holds "{}" version {}, acknowledged was "{}" version {})", path, data,
+                                znode->version, held.data, held.version)};
     }
     const std::string path = "/" + m_name + "-counter";
     const tree::Znode* counter = tree.find(path);
     if (m_counterExists && !counter) return Loss{path, true, "the acknowledged write of " + path + " is lost"};
     const std::uint64_t value = counter ? numberOf(*counter) : 0;
-    if (counter && (value < m_counterOk || value > m_counter)) {
-        return Loss{path, true,
-                    path + " holds " + std::to_string(value) + ", where " + std::to_string(m_counterOk) +
-                        " was acknowledged and " + std::to_string(m_counter) + " the last one asked"};
-    }
-    return std::nullopt;
+    if (!counter || (value >= m_counterOk && value <= m_counter)) return std::nullopt;
+    return Loss{path, true,
+                fmt::format("{} holds {}, where {} was acknowledged and {} the last one asked", path, value,
+                            m_counterOk, m_counter)};
 }
 
 }  // namespace qs::campaign

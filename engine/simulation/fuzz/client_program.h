@@ -104,7 +104,6 @@ private:
     std::string mortal(Rng& rng);
     std::string other(Kind kind, std::string request);
     std::optional<std::string> pick(Rng& rng) const;
-    void boxAnswered(const Asked& asked, const client::NamedAnswer& answer);
     std::string settle(const Asked& asked, const client::NamedAnswer& answer, std::set<std::string>& granted);
 
     std::string m_name;

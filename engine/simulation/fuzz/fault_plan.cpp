@@ -1,5 +1,7 @@
 #include "engine/simulation/fuzz/fault_plan.h"
 
+#include "engine/base/format.h"
+
 namespace qs::campaign {
 
 namespace {
@@ -21,75 +23,6 @@ std::string split(const Membership& membership, Rng& rng) {
     return "cut " + left + "<->" + right;
 }
 
-}  // namespace
-
-std::string drawFault(const Membership& membership, Rng& rng) {
-    const std::string a = anyNode(membership, rng);
-    const std::string b = anyNode(membership, rng);
-    switch (rng.below(20)) {
-        case 0:
-        case 1:
-            return "kill leader";
-        case 2:
-            return "kill " + a;
-        case 3:
-        case 4:
-        case 5:
-        case 6:
-            return "restart all";
-        case 7:
-            return "restart " + a;
-        case 8:
-            return "cut " + a + "->" + b;
-        case 9:
-            return "cut " + a + "<->" + b;
-        case 10:
-        case 11:
-            return "cut leader->all";
-        case 12:
-            return "cut leader<->all";
-        case 13:
-            return "cut " + a + (rng.chance(1, 2) ? "<->all" : "->all");
-        case 14:
-            return split(membership, rng);
-        case 15:
-            return "freeze " + (rng.chance(1, 2) ? a : std::string("leader"));
-        case 16:
-            return "thaw all";
-        default:
-            return "heal all";
-    }
-}
-
-std::string drawDiskFault(const Membership& membership, Rng& rng) {
-    const std::string disk = "disk " + (rng.chance(1, 3) ? std::string("leader") : anyNode(membership, rng));
-    const std::string soon = ' ' + std::to_string(rng.below(rng.chance(1, 2) ? 12 : 60));
-    switch (rng.below(12)) {
-        case 9:
-            return disk + " nofiles";
-        case 10:
-        case 11:
-            return disk + " short";
-        case 0:
-        case 1:
-            return disk + " crash" + soon;
-        case 2:
-        case 3:
-        case 4:
-            return disk + " poweroff" + soon;
-        case 5:
-            return disk + " full";
-        case 6:
-            return disk + " failing";
-        case 7:
-            return disk + " slow " + std::to_string(rng.between(2, 60));
-        default:
-            return "disk all ok";
-    }
-}
-
-namespace {
-
 std::string anyLink(const Membership& membership, Rng& rng) {
     const std::string a = rng.chance(1, 3) ? std::string("leader") : anyNode(membership, rng);
     const std::string b = rng.chance(1, 3) ? std::string("all") : anyNode(membership, rng);
@@ -100,16 +33,11 @@ std::string drawHold(const Membership& membership, Rng& rng) {
     static constexpr const char* FromLeader[] = {"PROPOSAL", "COMMIT", "NEWLEADER", "UPTODATE", "LEADERINFO"};
     static constexpr const char* ToLeader[] = {"ACK", "ACKEPOCH", "FOLLOWERINFO", "REQUEST"};
     const std::string node = anyNode(membership, rng);
-    switch (rng.below(4)) {
-        case 0:
-            return "hold " + anyLink(membership, rng);
-        case 1:
-            return "hold " + std::string(FromLeader[rng.below(5)]) + " all->" + node;
-        case 2:
-            return "hold " + std::string(ToLeader[rng.below(4)]) + ' ' + node + "->all";
-        default:
-            return "hold NOTIFICATION " + anyLink(membership, rng);
-    }
+    const std::uint64_t roll = rng.below(4);
+    if (roll < 1) return "hold " + anyLink(membership, rng);
+    if (roll < 2) return fmt::format("hold {} all->{}", FromLeader[rng.below(5)], node);
+    if (roll < 3) return fmt::format("hold {} {}->all", ToLeader[rng.below(4)], node);
+    return "hold NOTIFICATION " + anyLink(membership, rng);
 }
 
 std::string drawDelay(const Membership& membership, Rng& rng) {
@@ -122,74 +50,65 @@ std::string drawDelay(const Membership& membership, Rng& rng) {
 
 }  // namespace
 
+std::string drawFault(const Membership& membership, Rng& rng) {
+    const std::string a = anyNode(membership, rng);
+    const std::string b = anyNode(membership, rng);
+    const std::uint64_t roll = rng.below(20);
+    if (roll < 2) return "kill leader";
+    if (roll < 3) return "kill " + a;
+    if (roll < 7) return "restart all";
+    if (roll < 8) return "restart " + a;
+    if (roll < 9) return "cut " + a + "->" + b;
+    if (roll < 10) return "cut " + a + "<->" + b;
+    if (roll < 12) return "cut leader->all";
+    if (roll < 13) return "cut leader<->all";
+    if (roll < 14) return "cut " + a + (rng.chance(1, 2) ? "<->all" : "->all");
+    if (roll < 15) return split(membership, rng);
+    if (roll < 16) return "freeze " + (rng.chance(1, 2) ? a : "leader");
+    return roll < 17 ? "thaw all" : "heal all";
+}
+
+std::string drawDiskFault(const Membership& membership, Rng& rng) {
+    const std::string disk = "disk " + (rng.chance(1, 3) ? std::string("leader") : anyNode(membership, rng));
+    const std::string soon = ' ' + std::to_string(rng.below(rng.chance(1, 2) ? 12 : 60));
+    const std::uint64_t roll = rng.below(12);
+    if (roll < 2) return disk + " crash" + soon;
+    if (roll < 5) return disk + " poweroff" + soon;
+    if (roll < 6) return disk + " full";
+    if (roll < 7) return disk + " failing";
+    if (roll < 8) return fmt::format("{} slow {}", disk, rng.between(2, 60));
+    if (roll < 9) return "disk all ok";
+    return disk + (roll < 10 ? " nofiles" : " short");
+}
+
 std::string drawMessageFault(const Membership& membership, Rng& rng) {
-    switch (rng.below(12)) {
-        case 0:
-        case 1:
-            return drawHold(membership, rng);
-        case 2:
-        case 3:
-        case 4:
-            return "release all";
-        case 5:
-            return "deliver " + anyLink(membership, rng);
-        case 6:
-            return "reset " + anyLink(membership, rng);
-        case 7: {
-            const std::string link = anyLink(membership, rng);
-            return "reset " + link + " after " + std::to_string(rng.between(1, 40));
-        }
-        case 8:
-            return "drop NOTIFICATION " + anyLink(membership, rng);
-        case 9:
-        case 10: {
-            const std::string link = anyLink(membership, rng);
-            return "clog " + link + ' ' + std::to_string(rng.between(100, 4000)) + "ms";
-        }
-        default:
-            return drawDelay(membership, rng);
-    }
+    const std::uint64_t roll = rng.below(12);
+    if (roll < 2) return drawHold(membership, rng);
+    if (roll < 5) return "release all";
+    if (roll == 11) return drawDelay(membership, rng);
+    const std::string link = anyLink(membership, rng);
+    if (roll < 6) return "deliver " + link;
+    if (roll < 7) return "reset " + link;
+    if (roll < 8) return fmt::format("reset {} after {}", link, rng.between(1, 40));
+    if (roll < 9) return "drop NOTIFICATION " + link;
+    return fmt::format("clog {} {}ms", link, rng.between(100, 4000));
 }
 
 std::string drawComputerFault(const Membership& membership, Rng& rng) {
     const std::string node = rng.chance(1, 3) ? std::string("leader") : anyNode(membership, rng);
-    switch (rng.below(10)) {
-        case 0:
-        case 1:
-            return "poweroff " + node;
-        case 2:
-        case 3:
-            return "slow " + node + ' ' + std::to_string(rng.between(1, rng.chance(1, 4) ? 60 : 10)) + "ms";
-        case 4:
-        case 5:
-            return "slow all ok";
-        case 6:
-            return "skew " + node + ' ' + std::to_string(rng.between(-100000, 100000)) + "ms";
-        case 7:
-            return "drift " + node + ' ' + std::to_string(rng.between(700, 1400));
-        case 8:
-            return "drift all 1000";
-        default:
-            return "restart all";
-    }
+    const std::uint64_t roll = rng.below(10);
+    if (roll < 2) return "poweroff " + node;
+    if (roll < 4) return fmt::format("slow {} {}ms", node, rng.between(1, rng.chance(1, 4) ? 60 : 10));
+    if (roll < 6) return "slow all ok";
+    if (roll < 7) return fmt::format("skew {} {}ms", node, rng.between(-100000, 100000));
+    if (roll < 8) return fmt::format("drift {} {}", node, rng.between(700, 1400));
+    return roll < 9 ? "drift all 1000" : "restart all";
 }
 
 std::string drawLeaderChange(Rng& rng) {
-    switch (rng.below(8)) {
-        case 6:
-            return "slow all ok";
-        case 7:
-        case 0:
-            return "kill leader";
-        case 1:
-            return "disk all ok";
-        case 3:
-            return "thaw all";
-        case 2:
-            return "heal all";
-        default:
-            return "restart all";
-    }
+    static constexpr const char* Commands[] = {"kill leader", "disk all ok", "heal all",    "thaw all",
+                                               "restart all", "restart all", "slow all ok", "kill leader"};
+    return Commands[rng.below(std::size(Commands))];
 }
 
 }  // namespace qs::campaign

@@ -1,17 +1,17 @@
 #include "engine/simulation/fuzz/goals.h"
 
+#include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 #include "engine/zookeeper/tree/txn.h"
 
 namespace qs::campaign {
 
-using trace::Phase;
 using trace::Role;
 using trace::SyncMode;
 
 std::string idOf(const Goal& goal) {
-    return (goal.number < 10 ? "W-0" : "W-") + std::to_string(goal.number);
+    return fmt::format("W-{:02}", goal.number);
 }
 
 const std::vector<Goal>& goals() {
@@ -214,9 +214,7 @@ void GoalWatch::onReceived(Node& node, const trace::MessageReceived& e) {
     if (e.kind == trace::MessageKind::Commit && node.sync && node.epochWritten) hit(18);
     if (e.kind == trace::MessageKind::SnapData) node.snapUnderWay = true;
     if (e.kind == trace::MessageKind::NewLeader) node.snapUnderWay = false;
-    if (e.kind != trace::MessageKind::Ack) return;
-    Node& sender = m_nodes[e.from];
-    if (sender.epochWritten) sender.epochWritten = false;
+    if (e.kind == trace::MessageKind::Ack) m_nodes[e.from].epochWritten = false;
 }
 
 void GoalWatch::onPersisted(Node& node, const trace::Persisted& e) {
@@ -251,7 +249,6 @@ void GoalWatch::onRole(NodeId id, Node& node, const trace::RoleChanged& e) {
     }
     const bool beginsToLead = e.role == Role::Leading && node.role != Role::Leading;
     node.role = e.role;
-    node.phase = e.phase;
     if (!beginsToLead) return;
     m_outstanding[id].clear();
     for (const auto& [other, n] : m_nodes)
@@ -291,19 +288,9 @@ void GoalWatch::onEstablished(NodeId id, const trace::EpochEstablished& e, const
 
 void GoalWatch::onSync(NodeId leader, const trace::SyncChosen& e) {
     const bool outstanding = !m_outstanding[leader].empty();
-    switch (e.mode) {
-        case SyncMode::Diff:
-            hit(9);
-            if (outstanding) hit(10);
-            break;
-        case SyncMode::Trunc:
-            hit(11);
-            if (outstanding || e.replayed > 0) hit(12);
-            break;
-        case SyncMode::Snap:
-            hit(13);
-            break;
-    }
+    hit(e.mode == SyncMode::Diff ? 9 : e.mode == SyncMode::Trunc ? 11 : 13);
+    if (e.mode == SyncMode::Diff && outstanding) hit(10);
+    if (e.mode == SyncMode::Trunc && (outstanding || e.replayed > 0)) hit(12);
     Node& learner = m_nodes[e.learner];
     learner.sync = e.mode;
     learner.historyWritten = false;

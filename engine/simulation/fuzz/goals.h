@@ -45,7 +45,6 @@ private:
         bool alive = false;
         bool frozen = false;
         trace::Role role = trace::Role::Down;
-        trace::Phase phase = trace::Phase::None;
         bool ledWhenFrozen = false;
         std::uint64_t establishedWhenFrozen = 0;
         Zxid voteZxid;
@@ -100,9 +99,8 @@ private:
     };
     std::map<SessionId, Session> m_sessions;
     std::map<ConnectionId, std::set<Request>> m_pending;
-    NodeId m_rejected;  ///< proposer whose ballot was rejected last
-    int m_duelRounds =
-        0;  ///< number of ballots in a row that were rejected, each of another proposer than the one before
+    NodeId m_rejected;         ///< proposer whose ballot was rejected last
+    int m_duelRounds = 0;      ///< The number of consecutive rejected ballots with alternating proposers.
     std::set<Request> m_lost;  ///< write requests whose answers were lost and that are not committed so far
 };
 

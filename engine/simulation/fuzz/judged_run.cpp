@@ -2,8 +2,12 @@
 
 namespace qs::campaign {
 
-JudgedRun::JudgedRun(const SeedOptions& options, const Rng& rng, const sim::LabConfig& config)
-    : m_rng(rng), m_config(config), m_lab(m_config), m_suite(m_lab.setting()), m_judge(options.judge) {
+JudgedRun::JudgedRun(const SeedOptions& options, std::uint64_t salt, DrawConfig drawConfig)
+    : m_rng(options.seed * 0x9e3779b97f4a7c15ULL + salt),
+      m_config(drawConfig(options, m_rng)),
+      m_lab(m_config),
+      m_suite(m_lab.setting()),
+      m_judge(options.judge) {
     m_result.seed = options.seed;
     m_result.replicas = options.replicas;
     m_result.protocol = options.protocol;
@@ -56,16 +60,15 @@ std::string JudgedRun::scenarioText() const {
     scenario::Scenario s;
     s.name.text = "swarm seed " + std::to_string(m_result.seed) + (over() ? ": " + m_result.violated : "");
     s.config = m_config;
-    s.steps.push_back({0, 0, scenario::By{trace::CommandSource::Campaign}});
+    s.steps.add(scenario::By{trace::CommandSource::Campaign});
     VirtualTime last;
     for (const auto& [at, text] : m_commands) {
-        if (at != last || s.steps.size() == 1) s.steps.push_back({0, 0, scenario::Delay{true, at}});
-        s.steps.push_back({0, 0, scenario::Do{text, 1}});
+        if (at != last || s.steps.size() == 1) s.steps.add(scenario::Delay{true, at});
+        s.steps.add(scenario::Do{text, 1});
         last = at;
     }
-    for (scenario::Action& each : lastSteps())
-        s.steps.push_back({0, 0, std::move(each)});
-    s.steps.push_back({0, 0, scenario::Verify{}});
+    addLastSteps(s.steps);
+    s.steps.add(scenario::Verify{});
     return scenario::format(s);
 }
 

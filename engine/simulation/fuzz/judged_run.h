@@ -18,7 +18,10 @@ namespace qs::campaign {
 
 class JudgedRun {
 protected:
-    JudgedRun(const SeedOptions& options, const Rng& rng, const sim::LabConfig& config);
+    using DrawConfig = sim::LabConfig (*)(const SeedOptions& options, Rng& rng);
+
+    /// `salt` gives each kind of run a different random sequence for the same seed.
+    JudgedRun(const SeedOptions& options, std::uint64_t salt, DrawConfig drawConfig);
     JudgedRun(const JudgedRun&) = delete;
     JudgedRun& operator=(const JudgedRun&) = delete;
     virtual ~JudgedRun() = default;
@@ -27,8 +30,8 @@ protected:
     virtual void note(const trace::Record& r) = 0;
     /// Takes the answer to a simulated client.
     virtual void onAnswer(const client::NamedAnswer&) {}
-    /// The steps that lead from the last command to the end of the run.
-    virtual std::vector<scenario::Action> lastSteps() const { return {scenario::Delay{true, m_lab.now()}}; }
+    /// Adds the steps that lead from the last command to the end of the run.
+    virtual void addLastSteps(scenario::Steps& steps) const { steps.add(scenario::Delay{true, m_lab.now()}); }
 
     bool over() const { return !m_result.violated.empty(); }
     /// Notes a violation. Only the first one counts, since others may follow from it.

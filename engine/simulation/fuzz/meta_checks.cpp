@@ -78,11 +78,11 @@ std::optional<std::string> MetaChecks::shrinkDrill(std::uint64_t seed) {
     scenario::Scenario failing;
     failing.config.seed = seed;
     for (const Timed& timed : Drill) {
-        failing.steps.push_back({0, 0, scenario::Delay{true, VirtualTime::ofMs(timed.ms)}});
-        failing.steps.push_back({0, 0, scenario::Do{timed.command, 1}});
-        if (rng.chance(1, 2)) failing.steps.push_back({0, 0, scenario::Do{"client d: get /before", 1}});
+        failing.steps.add(scenario::Delay{true, VirtualTime::ofMs(timed.ms)});
+        failing.steps.add(scenario::Do{timed.command, 1});
+        if (rng.chance(1, 2)) failing.steps.add(scenario::Do{"client d: get /before", 1});
     }
-    failing.steps.push_back({0, 0, scenario::Delay{true, VirtualTime::ofMs(DrillEndMs)}});
+    failing.steps.add(scenario::Delay{true, VirtualTime::ofMs(DrillEndMs)});
     return wasShrunk(failing, shrink(failing, DrillCheck, DrillBudget), DrillCheck);
 }
 

@@ -1,5 +1,3 @@
-#include "engine/simulation/fuzz/paxos_run.h"
-
 #include <algorithm>
 #include <optional>
 #include <set>
@@ -31,7 +29,8 @@ sim::LabConfig drawPaxosConfig(const SeedOptions& options, Rng& rng) {
 
 class PaxosRun : StormRun {
 public:
-    explicit PaxosRun(const SeedOptions& options) : PaxosRun(options, Rng(options.seed * 0x9e3779b97f4a7c15ULL + 3)) {}
+    explicit PaxosRun(const SeedOptions& options)
+        : StormRun(options, 3, drawPaxosConfig), m_rottenDisk(options.replicas > 2 && m_rng.chance(1, 2)) {}
 
     SeedResult run() {
         SeedResult out = judge([this] {
@@ -44,12 +43,6 @@ public:
     }
 
 private:
-    PaxosRun(const SeedOptions& options, Rng rng) : PaxosRun(options, drawPaxosConfig(options, rng), rng) {}
-    PaxosRun(const SeedOptions& options, const sim::LabConfig& config, const Rng& rng)
-        : StormRun(options, rng, config),
-          m_goals(m_lab.membership()),
-          m_rottenDisk(options.replicas > 2 && m_rng.chance(1, 2)) {}
-
     void note(const trace::Record& r) override {
         m_goals.observe(r, m_lab.tables());
         if (const auto* begun = trace::as<trace::BallotBegun>(r)) m_ballots.insert(begun->ballot);
@@ -129,7 +122,7 @@ private:
         }
     }
 
-    GoalWatch m_goals;
+    GoalWatch m_goals{m_lab.membership()};
     std::set<Ballot> m_ballots;           ///< ballots that have begun
     NodeSet m_knowing;                    ///< nodes that know what is chosen
     NodeId m_last;                        ///< the proposer that goes on alone after the faults

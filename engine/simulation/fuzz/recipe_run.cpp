@@ -1,8 +1,7 @@
-#include "engine/simulation/fuzz/recipe_run.h"
-
 #include <map>
 #include <set>
 
+#include "engine/base/format.h"
 #include "engine/invariants/committed_order.h"
 #include "engine/simulation/fuzz/fault_plan.h"
 #include "engine/simulation/fuzz/storm_run.h"
@@ -33,8 +32,7 @@ sim::LabConfig drawRecipeConfig(const SeedOptions& options, Rng& rng) {
 
 class RecipeRun : StormRun {
 public:
-    explicit RecipeRun(const SeedOptions& options)
-        : RecipeRun(options, Rng(options.seed * 0x9e3779b97f4a7c15ULL + 7)) {}
+    explicit RecipeRun(const SeedOptions& options) : StormRun(options, 7, drawRecipeConfig) {}
 
     SeedResult run() {
         SeedResult out = judge([this] {
@@ -47,10 +45,6 @@ public:
     }
 
 private:
-    RecipeRun(const SeedOptions& options, Rng rng) : RecipeRun(options, drawRecipeConfig(options, rng), rng) {}
-    RecipeRun(const SeedOptions& options, const sim::LabConfig& config, const Rng& rng)
-        : StormRun(options, rng, config) {}
-
     // --- Promises --------------------------------------------------------------------------------------------------
 
     void note(const trace::Record& r) override {
@@ -105,28 +99,15 @@ private:
 
     std::string drawClientFault() {
         const std::string client = Programs[m_rng.below(std::size(Programs))];
-        switch (m_rng.below(12)) {
-            case 0:
-            case 1:
-                return "freeze client " + client;
-            case 2:
-            case 3:
-            case 4:
-                return "thaw client " + client;
-            case 5:
-                return "reset client " + client + " after " + std::to_string(m_rng.below(200));
-            case 6:
-            case 7:
-                return "release lock";
-            case 8:
-                return "freeze holder";
-            case 9:
-                return "recipe names /names each=" + std::to_string(m_rng.between(1, NamesOfEach));
-            case 10:
-                return "recipe lock /lock wake=" + std::string(m_rng.chance(1, 2) ? "all" : "next");
-            default:
-                return "recipe config /config value=v" + std::to_string(++m_values);
-        }
+        const std::uint64_t roll = m_rng.below(12);
+        if (roll < 2) return "freeze client " + client;
+        if (roll < 5) return "thaw client " + client;
+        if (roll < 6) return fmt::format("reset client {} after {}", client, m_rng.below(200));
+        if (roll < 8) return "release lock";
+        if (roll < 9) return "freeze holder";
+        if (roll < 10) return fmt::format("recipe names /names each={}", m_rng.between(1, NamesOfEach));
+        if (roll < 11) return fmt::format("recipe lock /lock wake={}", m_rng.chance(1, 2) ? "all" : "next");
+        return fmt::format("recipe config /config value=v{}", ++m_values);
     }
 
     std::string drawAnyFault() {

@@ -4,14 +4,12 @@
 #include <optional>
 #include <set>
 
+#include "engine/base/format.h"
 #include "engine/simulation/fuzz/client_program.h"
 #include "engine/simulation/fuzz/fault_plan.h"
 #include "engine/simulation/fuzz/hostile_bytes.h"
-#include "engine/simulation/fuzz/judged_run.h"
 #include "engine/simulation/fuzz/outside_faults.h"
-#include "engine/simulation/fuzz/paxos_run.h"
-#include "engine/simulation/fuzz/recipe_run.h"
-#include "engine/simulation/fuzz/store_run.h"
+#include "engine/simulation/fuzz/storm_run.h"
 
 namespace qs::campaign {
 
@@ -80,18 +78,18 @@ sim::LabConfig drawConfig(const SeedOptions& options, Rng& rng) {
 }
 
 std::string hex(std::string_view bytes) {
-    static constexpr char Digits[] = "0123456789abcdef";
     std::string out;
-    for (const char c : bytes) {
-        out += Digits[static_cast<unsigned char>(c) >> 4U];
-        out += Digits[static_cast<unsigned char>(c) & 15U];
-    }
+    for (const char c : bytes)
+        out += fmt::format("{:02x}", static_cast<unsigned char>(c));
     return out;
 }
 
 class SeedRun : JudgedRun {
 public:
-    explicit SeedRun(const SeedOptions& options) : SeedRun(options, Rng(options.seed * 0x9e3779b97f4a7c15ULL + 1)) {}
+    // Rude clients use a separate generator, so that they do not affect the other draws.
+    explicit SeedRun(const SeedOptions& options)
+        : JudgedRun(options, 1, drawConfig),
+          m_rudeClients(Rng(options.seed * 0x9e3779b97f4a7c15ULL + 2).chance(1, 2)) {}
 
     SeedResult run() {
         SeedResult out = judge([this] {
@@ -106,26 +104,9 @@ public:
     }
 
 private:
-    SeedRun(const SeedOptions& options, Rng rng) : SeedRun(options, drawConfig(options, rng), rng) {}
-    SeedRun(const SeedOptions& options, const sim::LabConfig& config, const Rng& rng)
-        : JudgedRun(options, rng, config), m_goals(m_lab.membership()), m_outsideFaults(m_lab.membership()) {
-        m_badDisks = m_rng.chance(2, 3);
-        m_badMessages = m_rng.chance(1, 2);
-        m_badComputers = m_rng.chance(1, 2);
-        m_badClients = m_rng.chance(1, 2);
-        m_rottenDisks = m_rng.chance(1, 3);
-        m_hostileClients = m_rng.chance(1, 4);
-        // A generator of its own, so that the other seeds draw the same with and without rude clients.
-        m_rudeClients = Rng(options.seed * 0x9e3779b97f4a7c15ULL + 2).chance(1, 2);
-    }
-
     void note(const trace::Record& r) override {
-        count(r);
         m_goals.observe(r, m_lab.tables());
         m_outsideFaults.observe(r, m_lab.tables());
-    }
-
-    void count(const trace::Record& r) {
         Totals& t = m_result.totals;
         if (trace::as<trace::Committed>(r)) ++t.committed;
         if (const auto* sync = trace::as<trace::SyncChosen>(r)) ++t.syncs[sync->mode];
@@ -364,11 +345,10 @@ private:
         const VirtualTime deadline = m_lab.now() + patience();
         while (!over() && !converged() && m_lab.now() < deadline)
             advance(VirtualTime::ofMs(200));
-        if (!converged()) {
-            violation("liveness", "not converged " + toString(patience()) +
-                                      " after the core was healed: " + m_lab.status() +
-                                      "; requests without an answer: " + std::to_string(m_lab.pendingClientRequests()));
-        }
+        if (converged()) return;
+        violation("liveness",
+                  fmt::format("not converged {} after the core was healed: {}; requests without an answer: {}",
+                              patience(), m_lab.status(), m_lab.pendingClientRequests()));
     }
 
     bool allWrote() const {
@@ -378,12 +358,9 @@ private:
     /// Ends the faults in force. Dead nodes stay dead and damaged disks stay damaged. An earlier `reset ... after N`
     /// may still break a connection.
     void liftFaults() {
-        execute("heal all");
-        execute("disk all ok");
-        execute("slow all ok");
-        execute("skew all 0ms");
-        execute("drift all 1000");
-        execute("thaw all");
+        for (const char* text :
+             {"heal all", "disk all ok", "slow all ok", "skew all 0ms", "drift all 1000", "thaw all"})
+            execute(text);
     }
 
     void quietPhase() {
@@ -426,35 +403,33 @@ private:
         const auto verdict = m_registers.judge();
         m_result.totals.registers = verdict.judged;
         m_result.totals.undecidedRegisters = verdict.undecided;
-        if (!verdict.broken.empty()) {
-            violation("linearizability",
-                      "no order of what was asked of " + verdict.broken + " explains all answers about it");
-        }
+        if (verdict.broken.empty()) return;
+        violation("linearizability",
+                  "no order of what was asked of " + verdict.broken + " explains all answers about it");
     }
 
-    std::vector<scenario::Action> lastSteps() const override {
-        const bool whole = m_core == m_lab.membership().all();
-        const bool converges = whole && (!over() || m_lossStep);
-        std::vector<scenario::Action> out =
-            converges ? std::vector<scenario::Action>{scenario::ExpectConverged{patience()}} : JudgedRun::lastSteps();
-        if (m_lossStep) out.emplace_back(*m_lossStep);
-        return out;
+    void addLastSteps(scenario::Steps& steps) const override {
+        if (m_core == m_lab.membership().all() && (!over() || m_lossStep))
+            steps.add(scenario::ExpectConverged{patience()});
+        else
+            JudgedRun::addLastSteps(steps);
+        if (m_lossStep) steps.add(*m_lossStep);
     }
 
-    GoalWatch m_goals;
-    OutsideFaults m_outsideFaults;
+    GoalWatch m_goals{m_lab.membership()};
+    OutsideFaults m_outsideFaults{m_lab.membership()};
     std::vector<ClientProgram> m_clients;
     std::set<std::string> m_granted;
     check::RegisterHistory m_registers;
     std::optional<scenario::ExpectZnode> m_lossStep;
     // Kinds of faults that this seed uses, beside crashes, freezes and cuts.
-    bool m_badDisks = false;
-    bool m_badMessages = false;
-    bool m_badComputers = false;
-    bool m_badClients = false;
-    bool m_rottenDisks = false;
-    bool m_hostileClients = false;
-    bool m_rudeClients = false;
+    const bool m_badDisks = m_rng.chance(2, 3);
+    const bool m_badMessages = m_rng.chance(1, 2);
+    const bool m_badComputers = m_rng.chance(1, 2);
+    const bool m_badClients = m_rng.chance(1, 2);
+    const bool m_rottenDisks = m_rng.chance(1, 3);
+    const bool m_hostileClients = m_rng.chance(1, 4);
+    const bool m_rudeClients;
     std::uint32_t m_hostile = 1000001;  ///< last hostile connection; odd numbers, as simulated clients have even ones
     NodeId m_leader;
     NodeSet m_core;                  ///< nodes that take part in the quiet phase

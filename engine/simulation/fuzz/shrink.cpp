@@ -47,17 +47,8 @@ private:
 
     /// Whether the commands violate the check with this seed. A run that stops at an assertion of the engine does not
     /// count as a violation.
-    bool plays(const Items& items, std::uint64_t seed) {
-        try {
-            return violates(items, seed);
-        } catch (const CheckFailed&) {
-            return false;
-        }
-    }
-
-    /// Plays the commands. Returns true if the check finds a violation; then m_items, m_until and the seed of
-    /// m_scenario are those of this run.
-    bool violates(const Items& items, std::uint64_t seed) {
+    /// After a violation, m_items, m_until and the seed of m_scenario describe this run.
+    bool plays(const Items& items, std::uint64_t seed) try {
         sim::LabConfig config = m_scenario.config;
         config.seed = seed;
         sim::Lab lab(config);
@@ -85,6 +76,8 @@ private:
             if (command && lab.execute(*command, trace::CommandSource::Campaign).ok()) done.push_back(item);
         }
         return m_spent <= m_budget && spoke(m_until);
+    } catch (const CheckFailed&) {
+        return false;
     }
 
     /// Leaves out smaller and smaller pieces, until every single command is needed.
@@ -117,12 +110,12 @@ private:
         out.steps = {};
         VirtualTime last;
         for (const Item& item : m_items) {
-            if (item.at != last || out.steps.empty()) out.steps.push_back({0, 0, scenario::Delay{true, item.at}});
-            out.steps.push_back({0, 0, scenario::Do{item.command, 1}});
+            if (item.at != last || out.steps.empty()) out.steps.add(scenario::Delay{true, item.at});
+            out.steps.add(scenario::Do{item.command, 1});
             last = item.at;
         }
-        out.steps.push_back({0, 0, scenario::Delay{true, m_until}});
-        out.steps.push_back({0, 0, scenario::Verify{}});
+        out.steps.add(scenario::Delay{true, m_until});
+        out.steps.add(scenario::Verify{});
         return out;
     }
 

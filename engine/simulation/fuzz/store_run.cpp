@@ -1,5 +1,3 @@
-#include "engine/simulation/fuzz/store_run.h"
-
 #include "engine/simulation/fuzz/storm_run.h"
 
 namespace qs::campaign {
@@ -30,7 +28,7 @@ sim::LabConfig drawStoreConfig(const SeedOptions& options, Rng& rng) {
 
 class StoreRun : StormRun {
 public:
-    explicit StoreRun(const SeedOptions& options) : StoreRun(options, Rng(options.seed * 0x9e3779b97f4a7c15ULL + 5)) {}
+    explicit StoreRun(const SeedOptions& options) : StormRun(options, 5, drawStoreConfig) {}
 
     SeedResult run() {
         return judge([this] {
@@ -43,10 +41,6 @@ public:
     }
 
 private:
-    StoreRun(const SeedOptions& options, Rng rng) : StoreRun(options, drawStoreConfig(options, rng), rng) {}
-    StoreRun(const SeedOptions& options, const sim::LabConfig& config, const Rng& rng)
-        : StormRun(options, rng, config) {}
-
     void note(const trace::Record& r) override {
         const auto* kept = trace::as<trace::VersionKept>(r);
         if (kept && m_lab.tables().zxid(kept->txn).epoch().value == r.node.value) ++m_result.totals.committed;
@@ -61,19 +55,12 @@ private:
     std::string drawRequest() {
         const std::string path = drawPath();
         const std::string value = " v" + std::to_string(m_result.totals.operations);
-        switch (m_rng.below(8)) {
-            case 0:
-            case 1:
-                return "create " + path + value;
-            case 2:
-                return "delete " + path;
-            case 3:
-                return "ls " + path;
-            case 4:
-                return "get " + path;
-            default:
-                return "set " + path + value;
-        }
+        const std::uint64_t roll = m_rng.below(8);
+        if (roll < 2) return "create " + path + value;
+        if (roll < 3) return "delete " + path;
+        if (roll < 4) return "ls " + path;
+        if (roll < 5) return "get " + path;
+        return "set " + path + value;
     }
     /// A read follows some of the requests at once.
     void ask() {

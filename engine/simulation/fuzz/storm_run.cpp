@@ -1,12 +1,8 @@
 #include "engine/simulation/fuzz/storm_run.h"
 
-namespace qs::campaign {
+#include "engine/base/format.h"
 
-StormRun::StormRun(const SeedOptions& options, const Rng& rng, const sim::LabConfig& config)
-    : JudgedRun(options, rng, config),
-      m_badDisks(m_rng.chance(1, 2)),
-      m_badMessages(m_rng.chance(2, 3)),
-      m_badComputers(m_rng.chance(2, 3)) {}
+namespace qs::campaign {
 
 std::string StormRun::anyOf(const NodeSet& nodes) {
     const std::vector<NodeId> all = nodes.nodes();
@@ -20,83 +16,50 @@ std::string StormRun::anyLink() {
 }
 
 std::string StormRun::drawProcessFault() {
-    switch (m_rng.below(8)) {
-        case 0:
-        case 1:
-            return "kill " + anyNode();
-        case 2:
-        case 3:
-        case 4:
-            return "restart all";
-        case 5:
-            return "freeze " + anyNode();
-        default:
-            return "thaw all";
-    }
+    const std::uint64_t roll = m_rng.below(8);
+    if (roll < 2) return "kill " + anyNode();
+    if (roll < 5) return "restart all";
+    if (roll < 6) return "freeze " + anyNode();
+    return "thaw all";
 }
 
 std::string StormRun::drawMessageFault(const std::vector<std::string>& kinds) {
     const std::string link = anyLink();
     const std::string kind = kinds[m_rng.below(kinds.size())];
     const std::string which = kind.empty() ? link : kind + ' ' + link;
-    switch (m_rng.below(10)) {
-        case 0:
-        case 1:
-        case 2:
-            return "drop " + which;
-        case 3:
-        case 4:
-            return "duplicate " + which;
-        case 5:
-            return "hold " + which;
-        case 6:
-            return "release all";
-        case 7: {
-            const std::string by = std::to_string(m_rng.between(1, 100));
-            return "delay " + anyLink() + ' ' + by + "ms exp";
-        }
-        case 8:
-            return "cut " + anyLink();
-        default:
-            return "heal all";
+    const std::uint64_t roll = m_rng.below(10);
+    if (roll < 3) return "drop " + which;
+    if (roll < 5) return "duplicate " + which;
+    if (roll < 6) return "hold " + which;
+    if (roll < 7) return "release all";
+    if (roll < 8) {
+        const std::int64_t ms = m_rng.between(1, 100);
+        return fmt::format("delay {} {}ms exp", anyLink(), ms);
     }
+    return roll < 9 ? "cut " + anyLink() : "heal all";
 }
 
 std::string StormRun::drawComputerFault() {
-    switch (m_rng.below(6)) {
-        case 0:
-        case 1:
-            return "poweroff " + anyNode();
-        case 2: {
-            const std::string cost = std::to_string(m_rng.between(1, 20));
-            return "slow " + anyNode() + ' ' + cost + "ms";
-        }
-        case 3: {
-            const std::string speed = std::to_string(m_rng.between(700, 1400));
-            return "drift " + anyNode() + ' ' + speed;
-        }
-        case 4:
-            return "slow all ok";
-        default:
-            return "restart all";
+    const std::uint64_t roll = m_rng.below(6);
+    if (roll < 2) return "poweroff " + anyNode();
+    if (roll < 3) {
+        const std::int64_t ms = m_rng.between(1, 20);
+        return fmt::format("slow {} {}ms", anyNode(), ms);
     }
+    if (roll < 4) {
+        const std::int64_t speed = m_rng.between(700, 1400);
+        return fmt::format("drift {} {}", anyNode(), speed);
+    }
+    return roll < 5 ? "slow all ok" : "restart all";
 }
 
 std::string StormRun::drawDiskFault() {
     const std::string disk = "disk " + anyNode();
-    switch (m_rng.below(6)) {
-        case 0:
-            return disk + " crash " + std::to_string(m_rng.below(12));
-        case 1:
-        case 2:
-            return disk + " poweroff " + std::to_string(m_rng.below(12));
-        case 3:
-            return disk + " slow " + std::to_string(m_rng.between(2, 30));
-        case 4:
-            return disk + " failing";
-        default:
-            return "disk all ok";
-    }
+    const std::uint64_t roll = m_rng.below(6);
+    if (roll < 1) return fmt::format("{} crash {}", disk, m_rng.below(12));
+    if (roll < 3) return fmt::format("{} poweroff {}", disk, m_rng.below(12));
+    if (roll < 4) return fmt::format("{} slow {}", disk, m_rng.between(2, 30));
+    return roll < 5 ? disk + " failing" : "disk all ok";
 }
 
 std::string StormRun::drawStormFault(const std::vector<std::string>& kinds) {

@@ -13,7 +13,8 @@ protected:
     static constexpr VirtualTime Slice = VirtualTime::ofMs(10);
     static constexpr VirtualTime LongestStorm = VirtualTime::ofMs(4000);
 
-    StormRun(const SeedOptions& options, const Rng& rng, const sim::LabConfig& config);
+    StormRun(const SeedOptions& options, std::uint64_t salt, DrawConfig drawConfig)
+        : JudgedRun(options, salt, drawConfig) {}
 
     std::string anyOf(const NodeSet& nodes);
     std::string anyNode() { return anyOf(m_config.membership().all()); }
@@ -24,9 +25,9 @@ protected:
     std::string drawStormFault(const std::vector<std::string>& kinds);
 
     // Kinds of faults that this seed uses, beside crashes and freezes.
-    bool m_badDisks = false;
-    bool m_badMessages = false;
-    bool m_badComputers = false;
+    const bool m_badDisks = m_rng.chance(1, 2);
+    const bool m_badMessages = m_rng.chance(2, 3);
+    const bool m_badComputers = m_rng.chance(2, 3);
 
 private:
     std::string drawProcessFault();
@@ -34,5 +35,16 @@ private:
     std::string drawComputerFault();
     std::string drawDiskFault();
 };
+
+/// One seed of a swarm over Paxos: proposers are handed values while faults strike; then the faults end, one proposer
+/// goes on alone, and it and every learner must come to know what is chosen.
+SeedResult runPaxosSeed(const SeedOptions& options);
+/// One seed of a swarm over the AP store: clients at every server write, read and delete while faults strike. Then the
+/// faults end, and all servers must come to hold the same data.
+SeedResult runStoreSeed(const SeedOptions& options);
+/// One seed of a swarm whose clients run recipes: a lock, unique names, a registry, a configuration centre and an
+/// election, while faults strike servers, connections and clients. The recipes must keep their promises all the time.
+/// Then the faults end, and all clients must come to agree.
+SeedResult runRecipeSeed(const SeedOptions& options);
 
 }  // namespace qs::campaign

@@ -22,7 +22,7 @@ struct SeedOptions {
     /// a run ends with the first finding that counts. What the run itself finds, such as "durability", always counts.
     std::string judge = {};
     bool hash = false;     ///< fills SeedResult::traceHash
-    bool recipes = false;  ///< the clients run recipes (recipe_run.h); only for Protocol::Zab
+    bool recipes = false;  ///< the clients run recipes (runRecipeSeed()); only for Protocol::Zab
 };
 
 /// Totals of one seed, or of all seeds of a swarm together. With Paxos `operations` counts the values handed over,
