@@ -17,7 +17,6 @@ ALLOWED = {
     "engine/simulation/model_check/": "unordered_map",
     # Reports state times in seconds or hours.
     "engine/simulation/model_check/explore.": "double|ctime",
-    "engine/simulation/operator_fuzz/operators.": "double",
     "engine/simulation/scenario/report.cpp": "double",
     # The transport interface passes durations as std::chrono types.
     "engine/simulation/operator_fuzz/vote_network.cpp": "std::chrono",

@@ -4,10 +4,10 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "engine/base/format.h"
 #include "engine/base/printable.h"
 #include "engine/simulation/compare/breach.h"
 #include "engine/simulation/compare/linearizable.h"
-#include "engine/trace/stream/stream_writer.h"
 
 namespace qs::campaign {
 
@@ -95,24 +95,24 @@ nlohmann::json jsonOf(const compare::System& system, const compare::Plan& plan) 
 }
 
 std::string millis(VirtualTime t) {
-    return std::to_string((t.us + 500) / 1000) + " ms";
+    return fmt::format("{} ms", (t.us + 500) / 1000);
 }
 
 std::string answeredText(const compare::Share& share) {
-    const std::string excluded = share.excluded == 0 ? ""
-                                                     : "; " + std::to_string(share.excluded) +
-                                                           " requests to crashed or frozen nodes are not counted";
-    if (share.due == 0) return "no request was due" + excluded;
-    return std::to_string(share.percent()) + " % (" + std::to_string(share.answered) + " of " +
-           std::to_string(share.due) + " requests)" + excluded;
+    std::string out = share.due == 0
+                          ? "no request was due"
+                          : fmt::format("{} % ({} of {} requests)", share.percent(), share.answered, share.due);
+    if (share.excluded != 0)
+        out += fmt::format("; {} requests to crashed or frozen nodes are not counted", share.excluded);
+    return out;
 }
 
 std::string lostText(const compare::Lost& lost) {
-    const auto n = [](std::size_t v) { return std::to_string(v); };
-    const std::string causes = " (" + n(lost.toOtherSide) + " overwritten across a partition, " + n(lost.toEarlier) +
-                               " overwritten by an earlier write, " + n(lost.toNothing) + " not overwritten)";
-    return n(lost.withoutCrossed()) + (lost.withoutCrossed() > 0 ? causes : "") +
-           "; overwritten by concurrent writes: " + n(lost.toOwnSide);
+    const std::string causes =
+        fmt::format(" ({} overwritten across a partition, {} overwritten by an earlier write, {} not overwritten)",
+                    lost.toOtherSide, lost.toEarlier, lost.toNothing);
+    return fmt::format("{}{}; overwritten by concurrent writes: {}", lost.withoutCrossed(),
+                       lost.withoutCrossed() > 0 ? causes : "", lost.toOwnSide);
 }
 
 std::string latencyText(const compare::Latency& latency) {
@@ -124,30 +124,28 @@ std::string distanceText(const compare::System& system) {
     if (system.distances().size() < 2) return {};
     std::string out = "  by the round trip to a quorum:\n";
     for (const compare::Served& served : compare::servedBy(system))
-        out += "    node " + toString(served.node) + ", " + millis(served.distance) + ": a write takes " +
-               millis(served.writes.median) + ", the oldest read by " + millis(served.oldReads.oldest) + "\n";
+        out += fmt::format("    node {}, {}: a write takes {}, the oldest read by {}\n", served.node,
+                           millis(served.distance), millis(served.writes.median), millis(served.oldReads.oldest));
     return out;
 }
 
 }  // namespace
 
 std::string describe(const compare::Comparison& comparison) {
-    const auto n = [](std::uint64_t v) { return std::to_string(v); };
     std::string out;
     for (const compare::System& system : comparison.systems()) {
         const Figures f(system, comparison.plan());
-        out += compare::format(system.plan()) + "\n  answered: " + answeredText(f.available.together) +
-               "\n  consistency: " + std::string(toString(f.consistency)) + "\n  old reads: " + n(f.oldReads.count) +
-               (f.oldReads.count > 0 ? ", the oldest by " + millis(f.oldReads.oldest) : "") +
-               "\n  writes at risk in the cut: " + n(f.atRisk) + "\n  lost writes: " + lostText(f.lost) +
-               "\n  a write takes " + latencyText(f.writes) + "\n  a read takes " + latencyText(f.reads) + "\n";
+        out += fmt::format("{}\n  answered: {}\n  consistency: {}\n  old reads: {}", compare::format(system.plan()),
+                           answeredText(f.available.together), f.consistency, f.oldReads.count);
+        if (f.oldReads.count > 0) out += ", the oldest by " + millis(f.oldReads.oldest);
+        out += fmt::format("\n  writes at risk in the cut: {}\n  lost writes: {}\n", f.atRisk, lostText(f.lost));
+        out += fmt::format("  a write takes {}\n  a read takes {}\n", latencyText(f.writes), latencyText(f.reads));
         out += distanceText(system);
         for (const auto& refusal : system.refusals())
-            out += "  not done at " + toString(refusal.at) + ": " + refusal.command + " (" + refusal.reason.english +
-                   ")\n";
+            out += fmt::format("  not done at {}: {} ({})\n", refusal.at, refusal.command, refusal.reason.english);
         if (const auto& first = system.firstFinding())
-            out += "  VIOLATED: " + n(f.violations) + " findings of the checks; the first is " + first->check + ": " +
-                   first->text.english + "\n";
+            out += fmt::format("  VIOLATED: {} findings of the checks; the first is {}: {}\n", f.violations,
+                               first->check, first->text.english);
     }
     return out;
 }

@@ -9,14 +9,6 @@
 
 namespace qs::campaign {
 
-namespace {
-
-struct CloseFile {
-    void operator()(std::FILE* file) const { std::fclose(file); }
-};
-
-}  // namespace
-
 Result<InputFile> InputFile::open(const std::string& file, const std::string& kind, std::size_t longest) {
     std::error_code error;
     if (std::filesystem::is_directory(file, error)) return Error{file, "a directory, not a " + kind + " file"};
@@ -29,7 +21,8 @@ Result<InputFile> InputFile::open(const std::string& file, const std::string& ki
         out.m_bytes = {bytes, bytes->data()};
         return out;
     }
-    const std::unique_ptr<std::FILE, CloseFile> in(std::fopen(file.c_str(), "rb"));
+    const auto close = [](std::FILE* opened) { std::fclose(opened); };
+    const std::unique_ptr<std::FILE, decltype(close)> in(std::fopen(file.c_str(), "rb"), close);
     out.m_size = std::filesystem::file_size(file, error);
     if (!in || error) return Error{file, "cannot be read"};
     if (out.m_size == 0) return out;

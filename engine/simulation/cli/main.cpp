@@ -2,7 +2,6 @@
 // codes: 0 ok; 1 an expectation failed, or too little happened in a seed of a swarm; 2 bad input, or an output file
 // cannot be written; 3 a check found a violation, a QS_CHECK failed, or a replay differs.
 #include <CLI/CLI.hpp>
-#include <charconv>
 #include <clocale>
 #include <ctime>
 #include <filesystem>
@@ -21,6 +20,7 @@
 #include "engine/simulation/fuzz/swarm.h"
 #include "engine/simulation/model_check/explore.h"
 #include "engine/simulation/operator_fuzz/operators.h"
+#include "engine/simulation/scenario/line_reader.h"
 #include "engine/simulation/scenario/runner.h"
 #include "engine/trace/stream/stream_writer.h"
 
@@ -66,12 +66,6 @@ struct RunOptions {
     std::string transcript;
 };
 
-Result<scenario::Scenario> readScenario(const std::string& file, const scenario::Settings& settings = {}) {
-    const auto text = campaign::InputFile::open(file, "scenario", scenario::LongestText);
-    if (!text) return text.error();
-    return scenario::parse(text->bytes(), file, settings);
-}
-
 bool writeTrace(const RunOptions& options, scenario::Runner& runner) {
     const trace::Batch batch = runner.takeBatch();
     std::string stream;
@@ -110,21 +104,20 @@ int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& 
 /// CLI11 would read a negative number, and one that is too large, as some huge one. Returns the problem with the text;
 /// empty: there is none.
 std::string refuseNoSeed(const std::string& text) {
-    std::uint64_t seed = 0;
-    const auto [end, problem] = std::from_chars(text.data(), text.data() + text.size(), seed);
-    const bool isWhole = problem == std::errc() && end == text.data() + text.size();
-    return isWhole ? std::string() : "a seed is a number from 0 to 18446744073709551615, not " + text;
+    return scenario::parseNumber(text) ? "" : "a seed is a number from 0 to 18446744073709551615, not " + text;
 }
 
 /// Reads a scenario with the parameter values of --set.
-Result<scenario::Scenario> readScenario(const std::string& file, const std::vector<std::string>& values) {
+Result<scenario::Scenario> readScenario(const std::string& file, const std::vector<std::string>& values = {}) {
     scenario::Settings settings;
     for (const std::string& set : values) {
         const auto equals = set.find('=');
         if (equals == std::string::npos || equals == 0) return Error{"--set", "expected NAME=VALUE, found " + set};
         settings.insert_or_assign(set.substr(0, equals), set.substr(equals + 1));
     }
-    return readScenario(file, settings);
+    const auto text = campaign::InputFile::open(file, "scenario", scenario::LongestText);
+    if (!text) return text.error();
+    return scenario::parse(text->bytes(), file, settings);
 }
 
 int run(const RunOptions& options) {
@@ -139,8 +132,7 @@ int run(const RunOptions& options) {
     if (options.seed) s.config.seed = *options.seed;
     std::vector<scenario::Scenario> futures = scenario::futures(s);
     if (!options.branch.empty()) {
-        const auto chosen = std::find_if(s.branches.begin(), s.branches.end(),
-                                         [&](const BilingualText& branch) { return branch.text == options.branch; });
+        const auto chosen = std::ranges::find(s.branches, options.branch, &BilingualText::text);
         if (chosen == s.branches.end()) return refuse(options.file + ": there is no branch " + options.branch);
         futures = {futures[static_cast<std::size_t>(chosen - s.branches.begin())]};
     }
@@ -210,21 +202,15 @@ struct SwarmArguments {
     bool json = false;
 };
 
-/// Options: SwarmOptions or OperatorsOptions.
-template <class Options>
-bool parseSeeds(const std::string& range, Options& options) {
+/// Parses "A..B". Reports an invalid range and returns false.
+bool parseSeeds(const std::string& range, std::uint64_t& first, std::uint64_t& last) {
     const auto dots = range.find("..");
-    if (dots == std::string::npos) return false;
-    const auto number = [](const std::string& text, std::uint64_t& out) {
-        const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
-        return !text.empty() && error == std::errc{} && end == text.data() + text.size();
-    };
-    return number(range.substr(0, dots), options.first) && number(range.substr(dots + 2), options.last) &&
-           options.first <= options.last;
-}
-
-int refuseSeeds(const std::string& range) {
-    return refuse("--seeds: expected A..B with A <= B, found " + range);
+    const auto from = dots == std::string::npos ? std::nullopt : scenario::parseNumber(range.substr(0, dots));
+    const auto to = from ? scenario::parseNumber(range.substr(dots + 2), *from) : std::nullopt;
+    if (!to) refuse("--seeds: expected A..B with A <= B, found " + range);
+    first = from.value_or(0);
+    last = to.value_or(0);
+    return to.has_value();
 }
 
 /// Id of the check that must detect the mutant; empty: none is active. One violation of it is enough.
@@ -252,7 +238,7 @@ bool writeFailures(const std::string& folder, const campaign::SwarmResult& resul
 }
 
 int swarm(SwarmArguments args, const std::string& mutant) {
-    if (!parseSeeds(args.seeds, args.options)) return refuseSeeds(args.seeds);
+    if (!parseSeeds(args.seeds, args.options.first, args.options.last)) return BadInput;
     args.options.stopAt = killerOf(mutant);
     args.options.protocol = parseProtocol(args.protocol).value();
     if (args.options.recipes && args.options.protocol != Protocol::Zab) return refuse("--recipes: only with zab");
@@ -280,7 +266,7 @@ struct OperatorsArguments {
 };
 
 int operators(OperatorsArguments args, const std::string& mutant) {
-    if (!parseSeeds(args.seeds, args.options)) return refuseSeeds(args.seeds);
+    if (!parseSeeds(args.seeds, args.options.first, args.options.last)) return BadInput;
     args.options.stopAt = killerOf(mutant);
     const std::clock_t begin = std::clock();
     const campaign::OperatorsResult result = campaign::runOperators(args.options);
@@ -311,7 +297,7 @@ int explore(const ExploreArguments& args) {
         file = args.out + "/explore-" + explored->search.violation->check + ".scenario";
         if (!writeFile(file, scenario::format(*explored->counterexample))) return BadInput;
     }
-    std::cout << (args.json ? explorer::toJson(*explored, file) + "\n" : explorer::describe(*explored, file));
+    std::cout << (args.json ? campaign::toJson(*explored, file) + "\n" : campaign::describe(*explored, file));
     return explored->search.violation ? Violation : 0;
 }
 
@@ -322,14 +308,6 @@ struct CompareArguments {
     std::string history;
     bool json = false;
 };
-
-/// Writes the history of each system to a file of its own: NAME-1, NAME-2 ...
-bool writeHistories(const std::string& name, const compare::Comparison& comparison) {
-    int number = 0;
-    for (const compare::System& system : comparison.systems())
-        if (!writeFile(name + "-" + std::to_string(++number), campaign::historyLines(system))) return false;
-    return true;
-}
 
 int compareSystems(const CompareArguments& args) {
     const auto text = campaign::InputFile::open(args.file, "comparison", scenario::LongestText);
@@ -344,7 +322,11 @@ int compareSystems(const CompareArguments& args) {
         if (const auto exceeded = comparison.exceededLimit()) return refuse(args.file + ": " + *exceeded);
     } while (comparison.now() < plan->end);
     std::cout << (args.json ? campaign::toJson(comparison) + "\n" : campaign::describe(comparison));
-    if (!args.history.empty() && !writeHistories(args.history, comparison)) return BadInput;
+    int number = 0;
+    for (const compare::System& system : comparison.systems()) {
+        const std::string file = args.history + "-" + std::to_string(++number);
+        if (!args.history.empty() && !writeFile(file, campaign::historyLines(system))) return BadInput;
+    }
     const auto isBroken = [](const compare::System& system) {
         return std::ranges::any_of(system.checks(), [](const auto& check) { return check.violations > 0; });
     };
@@ -441,13 +423,14 @@ int dispatch(int argc, char** argv) {
     replayCommand->add_option("FILE", inputs, "what quorumscope-replica --inputs wrote")->required();
 
     SwarmArguments swarmArguments;
+    std::vector<std::string> protocols{"zab", "paxos", "eventual"};
     auto* swarmCommand = app.add_subcommand("swarm", "Random faults and client load, one run a seed");
     swarmCommand->add_option("--seeds", swarmArguments.seeds, "A..B")->capture_default_str();
     swarmCommand->add_option("--replicas", swarmArguments.options.replicas, "voters")
         ->check(CLI::Range(1, 9))
         ->capture_default_str();
     swarmCommand->add_option("--protocol", swarmArguments.protocol, "what the replicas run")
-        ->check(CLI::IsMember({"zab", "paxos", "eventual"}))
+        ->check(CLI::IsMember(protocols))
         ->capture_default_str();
     swarmCommand->add_flag("--recipes", swarmArguments.options.recipes,
                            "clients that run recipes: no old token is taken, and no name given twice");

@@ -1,7 +1,9 @@
 #include "engine/simulation/cli/report.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "engine/base/format.h"
 #include "engine/base/printable.h"
 #include "engine/simulation/scenario/report.h"
 
@@ -10,8 +12,23 @@ namespace qs::campaign {
 namespace {
 
 std::string replayOf(const SeedResult& f, const std::string& replay) {
-    const std::string seed = std::to_string(f.seed);
-    return replay + " --seeds " + seed + ".." + seed;
+    return fmt::format("{0} --seeds {1}..{1}", replay, f.seed);
+}
+
+std::string replayOf(const OperatorsSeed& f, const std::string& replay) {
+    return fmt::format("{0} --seeds {1}..{1} --log", replay, f.seed);
+}
+
+template <class Failure>
+std::string failuresText(const std::vector<Failure>& failures, const std::string& replay) {
+    std::string out;
+    for (const Failure& f : failures)
+        out += fmt::format("VIOLATION seed {} {}: {}\n  replay: {}\n", f.seed, f.violated, f.text, replayOf(f, replay));
+    return out;
+}
+
+double perSecond(const explorer::Exploration& e) {
+    return e.cpuSeconds > 0 ? static_cast<double>(e.search.states) / e.cpuSeconds : 0;
 }
 
 std::uint64_t syncsOf(const Totals& t, trace::SyncMode mode) {
@@ -19,16 +36,14 @@ std::uint64_t syncsOf(const Totals& t, trace::SyncMode mode) {
     return it == t.syncs.end() ? 0 : it->second;
 }
 
-std::string hours(VirtualTime t) {
-    const std::int64_t hundredths = t.us / 36'000'000;
-    const std::string fraction = std::to_string(hundredths % 100);
-    return std::to_string(hundredths / 100) + "." + (fraction.size() < 2 ? "0" : "") + fraction;
+std::string fromHundredths(std::int64_t hundredths) {
+    return fmt::format("{}.{:02}", hundredths / 100, hundredths % 100);
 }
 
 /// Reason why an ensemble of this protocol with this number of voters cannot reach the goal; empty: it can.
 std::string outOfReach(const Goal& goal, int voters, Protocol protocol) {
     if (goal.protocol != protocol) return "another protocol";
-    if (goal.voters != 0 && goal.voters != voters) return "it takes " + std::to_string(goal.voters) + " voters";
+    if (goal.voters != 0 && goal.voters != voters) return fmt::format("it takes {} voters", goal.voters);
     return std::string(goal.outOfReach);
 }
 
@@ -41,52 +56,35 @@ std::string goalsText(const GoalCounts& counts, int voters, Protocol protocol) {
         const std::uint64_t count = counts[static_cast<std::size_t>(goal.number - 1)];
         const std::string why = outOfReach(goal, voters, protocol);
         if (count > 0) {
-            reached += ' ' + idOf(goal) + '=' + std::to_string(count);
+            reached += fmt::format(" {}={}", idOf(goal), count);
         } else if (why.empty()) {
-            missed += "  " + idOf(goal) + " not reached: " + std::string(goal.words) + "\n";
+            missed += fmt::format("  {} not reached: {}\n", idOf(goal), goal.words);
         } else {
-            missed += "  " + idOf(goal) + " out of reach: " + std::string(goal.words) + " (" + why + ")\n";
+            missed += fmt::format("  {} out of reach: {} ({})\n", idOf(goal), goal.words, why);
         }
     }
     return "  goals reached:" + reached + "\n" + missed;
 }
 
-std::string zabText(const Totals& t) {
-    const auto n = [](std::uint64_t v) { return std::to_string(v); };
-    return "  client writes: " + n(t.acknowledged) + " acknowledged of " + n(t.operations) + " asked, " + n(t.lost) +
-           " of unknown outcome\n" +  //
-           "  transactions committed: " + n(t.committed) + "; trace records: " + n(t.records) +
-           "; virtual hours: " + hours(t.simulated) + "\n" +  //
-           "  faults: " + n(t.faults) + " (" + n(t.outside) +
-           " outside the model); epochs after the first: " + n(t.epochs) +
-           "; changes of leader: " + n(t.leaderChanges) +
-           "; synchronisations: " + n(syncsOf(t, trace::SyncMode::Diff)) + " DIFF, " +
-           n(syncsOf(t, trace::SyncMode::Trunc)) + " TRUNC, " + n(syncsOf(t, trace::SyncMode::Snap)) + " SNAP\n";
-}
-
-std::string paxosText(const Totals& t) {
-    const auto n = [](std::uint64_t v) { return std::to_string(v); };
-    return "  values handed over: " + n(t.operations) + "; ballots: " + n(t.epochs) +
-           "; values chosen: " + n(t.committed) +
-           "; runs in which every learner knew the result: " + n(t.acknowledged) + "\n" +  //
-           "  faults: " + n(t.faults) + "; trace records: " + n(t.records) + "; virtual hours: " + hours(t.simulated) +
-           "\n";
-}
-
-std::string storeText(const Totals& t) {
-    const auto n = [](std::uint64_t v) { return std::to_string(v); };
-    return "  client requests: " + n(t.acknowledged) + " answered of " + n(t.operations) + " asked, " + n(t.lost) +
-           " of unknown outcome\n" +  //
-           "  writes on the disk of their server: " + n(t.committed) + "; faults: " + n(t.faults) +
-           "; trace records: " + n(t.records) + "; virtual hours: " + hours(t.simulated) + "\n";
-}
-
-std::string hex(std::uint64_t v) {
-    static constexpr std::string_view Digits = "0123456789abcdef";
-    std::string out = "0x";
-    for (int shift = 60; shift >= 0; shift -= 4)
-        out += Digits[v >> shift & 15];
-    return out;
+std::string totalsText(const Totals& t, Protocol protocol) {
+    const std::string size =
+        fmt::format("trace records: {}; virtual hours: {}", t.records, fromHundredths(t.simulated.us / 36'000'000));
+    if (protocol == Protocol::Paxos)
+        return fmt::format(
+            "  values handed over: {}; ballots: {}; values chosen: {}; "
+            "runs in which every learner knew the result: {}\n  faults: {}; {}\n",
+            t.operations, t.epochs, t.committed, t.acknowledged, t.faults, size);
+    if (protocol == Protocol::Eventual)
+        return fmt::format(
+            "  client requests: {} answered of {} asked, {} of unknown outcome\n"
+            "  writes on the disk of their server: {}; faults: {}; {}\n",
+            t.acknowledged, t.operations, t.lost, t.committed, t.faults, size);
+    return fmt::format(
+        "  client writes: {} acknowledged of {} asked, {} of unknown outcome\n  transactions committed: {}; {}\n"
+        "  faults: {} ({} outside the model); epochs after the first: {}; changes of leader: {}; "
+        "synchronisations: {} DIFF, {} TRUNC, {} SNAP\n",
+        t.acknowledged, t.operations, t.lost, t.committed, size, t.faults, t.outside, t.epochs, t.leaderChanges,
+        syncsOf(t, trace::SyncMode::Diff), syncsOf(t, trace::SyncMode::Trunc), syncsOf(t, trace::SyncMode::Snap));
 }
 
 /// The checks on the runs, then those on the campaign itself.
@@ -96,49 +94,28 @@ std::vector<trace::CheckStatus> allChecks(const SwarmResult& r) {
     return out;
 }
 
-nlohmann::json hashesJson(const SwarmResult& r) {
-    nlohmann::json out = nlohmann::json::object();
-    for (const auto& [seed, hash] : r.traceHashes)
-        out[std::to_string(seed)] = hex(hash);
-    return out;
-}
-
-nlohmann::json goalsJson(const GoalCounts& counts) {
-    nlohmann::json out = nlohmann::json::object();
-    for (const Goal& goal : goals())
-        out[idOf(goal)] = counts[static_cast<std::size_t>(goal.number - 1)];
-    return out;
-}
-
 }  // namespace
 
 std::string fileNameOf(const SeedResult& failure) {
-    return "seed-" + std::to_string(failure.seed) + ".scenario";
+    return fmt::format("seed-{}.scenario", failure.seed);
 }
 
 std::string describe(const SwarmResult& r, const std::string& replay) {
     const Totals& t = r.totals;
-    const auto n = [](std::uint64_t v) { return std::to_string(v); };
-    const bool isZab = r.protocol == Protocol::Zab;
-    std::string out = n(r.seeds) + " seeds, " + n(r.invalidSeeds.size()) + " of them invalid, " + n(r.failures.size()) +
-                      " with a violation\n";
-    out += isZab ? zabText(t) : r.protocol == Protocol::Paxos ? paxosText(t) : storeText(t);
-    for (const trace::CheckStatus& c : allChecks(r)) {
-        out += "  " + std::string(c.id) + " " + std::string(c.name) + ": " + scenario::stateWord(c) + " (evaluated " +
-               n(c.evaluated) + ", premise true " + n(c.premiseTrue) + ", violations " + n(c.violations) + ")\n";
-    }
-    if (isZab)
-        out += "  histories of registers: " + n(t.registers) + " judged, " + n(t.undecidedRegisters) + " undecided\n";
+    std::string out = fmt::format("{} seeds, {} of them invalid, {} with a violation\n", r.seeds, r.invalidSeeds.size(),
+                                  r.failures.size());
+    out += totalsText(t, r.protocol);
+    for (const trace::CheckStatus& c : allChecks(r))
+        out += fmt::format("  {} {}: {} (evaluated {}, premise true {}, violations {})\n", c.id, c.name,
+                           scenario::stateWord(c), c.evaluated, c.premiseTrue, c.violations);
+    if (r.protocol == Protocol::Zab)
+        out += fmt::format("  histories of registers: {} judged, {} undecided\n", t.registers, t.undecidedRegisters);
     if (r.protocol != Protocol::Eventual) out += goalsText(t.goals, r.replicas, r.protocol);
     for (const auto& [seed, hash] : r.traceHashes)
-        out += "  seed " + n(seed) + " trace " + hex(hash) + "\n";
+        out += fmt::format("  seed {} trace 0x{:016x}\n", seed, hash);
     for (const std::uint64_t seed : r.invalidSeeds)
-        out += "INVALID seed " + n(seed) + ": too little happened\n";
-    for (const SeedResult& f : r.failures) {
-        out += "VIOLATION seed " + n(f.seed) + " " + f.violated + ": " + f.text + "\n  replay: " + replayOf(f, replay) +
-               "\n";
-    }
-    return out;
+        out += fmt::format("INVALID seed {}: too little happened\n", seed);
+    return out + failuresText(r.failures, replay);
 }
 
 std::string toJson(const SwarmResult& r, const std::string& replay, double cpuSeconds, const std::string& folder) {
@@ -148,6 +125,12 @@ std::string toJson(const SwarmResult& r, const std::string& replay, double cpuSe
         checks[std::string(c.id)] = {
             {"evaluated", c.evaluated}, {"premiseTrue", c.premiseTrue}, {"violations", c.violations}};
     }
+    nlohmann::json reached = nlohmann::json::object();
+    for (const Goal& goal : goals())
+        reached[idOf(goal)] = t.goals[static_cast<std::size_t>(goal.number - 1)];
+    nlohmann::json hashes = nlohmann::json::object();
+    for (const auto& [seed, hash] : r.traceHashes)
+        hashes[std::to_string(seed)] = fmt::format("0x{:016x}", hash);
     nlohmann::json failures = nlohmann::json::array();
     for (const auto& f : r.failures) {
         failures.push_back(
@@ -179,10 +162,88 @@ std::string toJson(const SwarmResult& r, const std::string& replay, double cpuSe
                                 {"records", t.records},
                                 {"simulatedHours", static_cast<double>(t.simulated.ms()) / 3600000.0},
                                 {"cpuSeconds", cpuSeconds},
-                                {"goals", goalsJson(t.goals)},
+                                {"goals", reached},
                                 {"checks", checks},
-                                {"traceHashes", hashesJson(r)},
+                                {"traceHashes", hashes},
                                 {"failures", failures}};
+    return printableJson(out);
+}
+
+std::string describe(const OperatorsResult& r, const std::string& replay) {
+    std::string out;
+    for (const std::string& line : r.log)
+        out += line + "\n";
+    out += fmt::format("{} seeds, {} with a violation\n  {} transactions committed, {} starts, {} of virtual time\n",
+                       r.seeds, r.failures.size(), r.totals.committed, r.totals.starts, r.totals.simulated);
+    for (std::size_t i = 0; i < Promises.size(); ++i) {
+        const std::uint64_t count = r.totals.exercised[i];
+        const bool broken = std::ranges::count(r.failures, std::string(Promises[i].id), &OperatorsSeed::violated) > 0;
+        const char* state = broken ? "VIOLATED" : count == 0 ? "not exercised" : "holds";
+        out += fmt::format("  {}, {}: {} (exercised {})\n", Promises[i].id, Promises[i].words, state, count);
+    }
+    for (std::size_t i = 0; i < ActWords.size(); ++i) {
+        const std::uint64_t count = r.totals.acts[i];
+        out += fmt::format("  {}: {}\n", count == 0 ? "not exercised" : fmt::format("{} times", count), ActWords[i]);
+    }
+    return out + failuresText(r.failures, replay);
+}
+
+std::string toJson(const OperatorsResult& r, const std::string& replay, double cpuSeconds) {
+    nlohmann::json promises = nlohmann::json::object();
+    for (std::size_t i = 0; i < Promises.size(); ++i)
+        promises[Promises[i].id] = r.totals.exercised[i];
+    nlohmann::json acts = nlohmann::json::object();
+    for (std::size_t i = 0; i < ActWords.size(); ++i)
+        acts[ActWords[i]] = r.totals.acts[i];
+    nlohmann::json failures = nlohmann::json::array();
+    for (const OperatorsSeed& f : r.failures)
+        failures.push_back(
+            {{"seed", f.seed}, {"check", f.violated}, {"text", f.text}, {"replay", replayOf(f, replay)}});
+    const nlohmann::json out = {{"seeds", r.seeds},
+                                {"violations", r.failures.size()},
+                                {"committed", r.totals.committed},
+                                {"starts", r.totals.starts},
+                                {"simulatedHours", static_cast<double>(r.totals.simulated.ms()) / 3600000.0},
+                                {"cpuSeconds", cpuSeconds},
+                                {"exercised", promises},
+                                {"acts", acts},
+                                {"log", r.log},
+                                {"failures", failures}};
+    return printableJson(out);
+}
+
+std::string describe(const explorer::Exploration& e, const std::string& file) {
+    const explorer::SearchCounts& s = e.search;
+    std::string out = fmt::format("depth {}, {}, {} transitions\n{} s of CPU, {} states a second\n", s.depth,
+                                  s.complete ? "complete" : "not complete", s.transitions,
+                                  fromHundredths(static_cast<std::int64_t>(e.cpuSeconds * 100)),
+                                  static_cast<std::uint64_t>(perSecond(e)));
+    const std::string states = fmt::format("{} distinct states\n", s.states);
+    if (!s.violation) return out + "no violation\n" + states;
+    out += fmt::format("VIOLATION {} after {} events: {}\n", s.violation->check, e.events, s.violation->text);
+    for (const std::string& command : e.commands)
+        out += "    " + command + "\n";
+    if (e.counterexample)
+        out += e.labFound.empty() ? "the Lab does not come to it by these events\n"
+                                  : "the Lab breaks " + e.labFound + "\n";
+    if (!file.empty()) out += "written: " + file + "\n";
+    return out + states;
+}
+
+std::string toJson(const explorer::Exploration& e, const std::string& file) {
+    const explorer::SearchCounts& s = e.search;
+    nlohmann::json violation;
+    if (s.violation) {
+        violation = {{"check", s.violation->check},
+                     {"text", s.violation->text},
+                     {"events", e.events},
+                     {"lab", e.labFound},
+                     {"scenario", file.empty() ? nlohmann::json() : nlohmann::json(file)}};
+    }
+    const nlohmann::json out = {{"states", s.states},         {"transitions", s.transitions},
+                                {"depth", s.depth},           {"complete", s.complete},
+                                {"cpuSeconds", e.cpuSeconds}, {"statesPerSecond", perSecond(e)},
+                                {"violation", violation}};
     return printableJson(out);
 }
 

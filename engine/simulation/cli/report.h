@@ -1,9 +1,11 @@
-// Reports on the result of a swarm, as text and as JSON.
+// Reports on the results of the fuzzers and the model checker, as text and as JSON.
 #pragma once
 
 #include <string>
 
 #include "engine/simulation/fuzz/swarm.h"
+#include "engine/simulation/model_check/explore.h"
+#include "engine/simulation/operator_fuzz/operators.h"
 
 namespace qs::campaign {
 
@@ -14,5 +16,12 @@ std::string fileNameOf(const SeedResult& failure);
 std::string describe(const SwarmResult& result, const std::string& replay);
 /// The result as one JSON object. `folder`: the folder with the scenarios of the failures; empty: none were written.
 std::string toJson(const SwarmResult& result, const std::string& replay, double cpuSeconds, const std::string& folder);
+
+std::string describe(const OperatorsResult& result, const std::string& replay);
+std::string toJson(const OperatorsResult& result, const std::string& replay, double cpuSeconds);
+
+/// `file` is the path of the saved counterexample, or empty if none was saved.
+std::string describe(const explorer::Exploration& e, const std::string& file);
+std::string toJson(const explorer::Exploration& e, const std::string& file);
 
 }  // namespace qs::campaign

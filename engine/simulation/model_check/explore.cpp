@@ -1,12 +1,10 @@
 #include "engine/simulation/model_check/explore.h"
 
 #include <algorithm>
-#include <charconv>
 #include <ctime>
-#include <nlohmann/json.hpp>
 
-#include "engine/base/printable.h"
 #include "engine/simulation/model_check/explore_paxos.h"
+#include "engine/simulation/scenario/line_reader.h"
 #include "engine/simulation/scenario/runner.h"
 
 namespace qs::explorer {
@@ -23,16 +21,6 @@ std::string checksThatSpeak(const scenario::Scenario& schedule) {
         return "assertion";
     }
     return out;
-}
-
-double perSecond(const Exploration& e) {
-    return e.cpuSeconds > 0 ? static_cast<double>(e.search.states) / e.cpuSeconds : 0;
-}
-
-std::string hundredths(double value) {
-    const auto n = static_cast<std::uint64_t>(value * 100);
-    const std::string rest = std::to_string(n % 100);
-    return std::to_string(n / 100) + "." + (rest.size() < 2 ? "0" : "") + rest;
 }
 
 /// Runs the search and counts its processor time.
@@ -68,14 +56,9 @@ Result<Exploration> exploreZab(const scenario::Scenario& scenario, const Explore
 /// ensemble, or takes no such scenario.
 Result<std::size_t> paxosValues(const scenario::Scenario& scenario) {
     const auto param = std::ranges::find(scenario.parameters, "values", &scenario::Parameter::name);
-    std::size_t values = 1;
-    if (param != scenario.parameters.end()) {
-        const std::string& text = param->value;
-        const auto read = std::from_chars(text.data(), text.data() + text.size(), values);
-        if (read.ec != std::errc{} || read.ptr != text.data() + text.size() || values < 1 ||
-            values > PaxosModel::Values.size())
-            return Error{scenario.file, "param values: expected a number from 1 to 4, found " + text};
-    }
+    const std::string text = param == scenario.parameters.end() ? "1" : param->value;
+    const std::size_t values = scenario::parseNumber(text, 1, PaxosModel::Values.size()).value_or(0);
+    if (values == 0) return Error{scenario.file, "param values: expected a number from 1 to 4, found " + text};
     const PaxosRules& rules = scenario.config.paxos.rules;
     if (!rules.proposers.intersect(rules.acceptors).empty())
         return Error{scenario.file, "the explorer takes proposers and acceptors on nodes of their own"};
@@ -100,12 +83,12 @@ scenario::Scenario paxosSchedule(const scenario::Scenario& explored, const std::
     out.config.latency = out.config.fsync = NextToNothing;
     out.config.paxos.retry = FarAway;
     out.config.paxos.backoff = Backoff::Fixed;
-    out.steps.push_back({0, 0, scenario::Do{"hold all->all", 1}});
+    out.steps.add(scenario::Do{"hold all->all", 1});
     for (const std::string& command : commands) {
-        out.steps.push_back({0, 0, scenario::Do{command, 1}});
-        out.steps.push_back({0, 0, scenario::Delay{false, Settled}});
+        out.steps.add(scenario::Do{command, 1});
+        out.steps.add(scenario::Delay{false, Settled});
     }
-    out.steps.push_back({0, 0, scenario::Verify{}});
+    out.steps.add(scenario::Verify{});
     return out;
 }
 
@@ -130,42 +113,6 @@ Result<Exploration> explore(const scenario::Scenario& scenario, const ExploreOpt
         return Error{scenario.file, "the explorer knows ZAB and Paxos, not the AP store"};
     return scenario.config.protocol == Protocol::Paxos ? explorePaxos(scenario, options)
                                                        : exploreZab(scenario, options);
-}
-
-std::string describe(const Exploration& e, const std::string& file) {
-    const SearchCounts& s = e.search;
-    std::string out = "depth " + std::to_string(s.depth) + ", " + (s.complete ? "complete" : "not complete") + ", " +
-                      std::to_string(s.transitions) + " transitions\n";
-    out += hundredths(e.cpuSeconds) + " s of CPU, " + std::to_string(static_cast<std::uint64_t>(perSecond(e))) +
-           " states a second\n";
-    const std::string states = std::to_string(s.states) + " distinct states\n";
-    if (!s.violation) return out + "no violation\n" + states;
-    out += "VIOLATION " + s.violation->check + " after " + std::to_string(e.events) + " events: " + s.violation->text +
-           "\n";
-    for (const std::string& command : e.commands)
-        out += "    " + command + "\n";
-    if (e.counterexample)
-        out += e.labFound.empty() ? "the Lab does not come to it by these events\n"
-                                  : "the Lab breaks " + e.labFound + "\n";
-    if (!file.empty()) out += "written: " + file + "\n";
-    return out + states;
-}
-
-std::string toJson(const Exploration& e, const std::string& file) {
-    const SearchCounts& s = e.search;
-    nlohmann::json violation;
-    if (s.violation) {
-        violation = {{"check", s.violation->check},
-                     {"text", s.violation->text},
-                     {"events", e.events},
-                     {"lab", e.labFound},
-                     {"scenario", file.empty() ? nlohmann::json() : nlohmann::json(file)}};
-    }
-    const nlohmann::json out = {{"states", s.states},         {"transitions", s.transitions},
-                                {"depth", s.depth},           {"complete", s.complete},
-                                {"cpuSeconds", e.cpuSeconds}, {"statesPerSecond", perSecond(e)},
-                                {"violation", violation}};
-    return printableJson(out);
 }
 
 }  // namespace qs::explorer

@@ -29,9 +29,4 @@ struct Exploration {
 /// Errors: the scenario asks for an ensemble, a limit or a step that the explorer does not take.
 Result<Exploration> explore(const scenario::Scenario& scenario, const ExploreOptions& options);
 
-/// The result as several lines of text, or as one JSON object. `file`: name of the file with the counterexample; empty:
-/// none was written.
-std::string describe(const Exploration& e, const std::string& file);
-std::string toJson(const Exploration& e, const std::string& file);
-
 }  // namespace qs::explorer

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/format.h"
 #include "engine/base/overload.h"
 
 namespace qs::explorer {
@@ -32,7 +33,7 @@ void ExploreGhost::observe(NodeId node, const NodeOutput& what, const std::vecto
                        judgeDurable(node, e.history, disks, membership, histories);
                    },
                    [&](const TxnCommitted& e) {
-                       onCommitted(node, e.txn, histories);
+                       onCommitted(e.txn, histories);
                        judgeDurable(node, e.txn, disks, membership, histories);
                    },
                    [&](const BeganServing& e) { onServing(node, e, histories); },
@@ -56,7 +57,7 @@ void ExploreGhost::onBegan(NodeId node, const EpochBegan& e, const Histories& hi
     commit(e.history, histories);
 }
 
-void ExploreGhost::onCommitted(NodeId, TxnName txn, const Histories& histories) {
+void ExploreGhost::onCommitted(TxnName txn, const Histories& histories) {
     const Epoch epoch = histories.zxid(txn).epoch();
     const auto later = m_initial.upper_bound(epoch);
     if (later != m_initial.end()) judgeComplete(txn, later->first, later->second, histories);
@@ -72,22 +73,21 @@ void ExploreGhost::onRemoved(NodeId node, TxnName txn, const std::vector<const D
     const auto ordered = m_ordered.find(node);
     const bool before = ordered != m_ordered.end() && !histories.isPrefix(txn, ordered->second);
     if (before && membership.isQuorum(holders(txn, disks))) return;
-    broke("Z-15", "node " + toString(node) + " removes " + toString(histories.zxid(txn)) +
-                      " from its disk, and it is committed");
+    broke("Z-15", fmt::format("node {} removes {} from its disk, and it is committed", node, histories.zxid(txn)));
 }
 
 void ExploreGhost::onServing(NodeId node, const BeganServing& e, const Histories& histories) {
     const auto initial = m_initial.find(e.epoch);
     if (initial == m_initial.end() || histories.isPrefix(initial->second, e.history)) return;
-    broke("Z-09", "node " + toString(node) + " serves in epoch " + toString(e.epoch) +
-                      " without the history that the epoch began with");
+    broke("Z-09",
+          fmt::format("node {} serves in epoch {} without the history that the epoch began with", node, e.epoch));
 }
 
 void ExploreGhost::onDelivered(NodeId node, const std::vector<TxnName>& txns) {
     const auto [mine, other] = std::mismatch(txns.begin(), txns.end(), m_order.begin(), m_order.end());
     if (mine != txns.end() && other != m_order.end()) {
-        broke("Z-03", "node " + toString(node) + " delivers as number " + std::to_string(mine - txns.begin() + 1) +
-                          " what another node did not");
+        broke("Z-03",
+              fmt::format("node {} delivers as number {} what another node did not", node, mine - txns.begin() + 1));
     } else if (txns.size() > m_order.size()) {
         m_order = txns;
     }
@@ -98,14 +98,13 @@ void ExploreGhost::judgeDurable(NodeId node, TxnName txn, const std::vector<cons
     if (txn == 0) return;  // an empty history is durable everywhere
     const NodeSet durable = holders(txn, disks);
     if (!membership.isQuorum(durable))
-        broke("Z-11", "node " + toString(node) + " commits " + toString(histories.zxid(txn)) + ", and " +
-                          std::to_string(durable.size()) + " of " + std::to_string(disks.size()) + " disks hold it");
+        broke("Z-11", fmt::format("node {} commits {}, and {} of {} disks hold it", node, histories.zxid(txn),
+                                  durable.size(), disks.size()));
 }
 
 void ExploreGhost::judgeComplete(TxnName must, Epoch epoch, TxnName initial, const Histories& histories) {
     if (histories.isPrefix(must, initial)) return;
-    broke("Z-08", "epoch " + toString(epoch) + " began without " + toString(histories.zxid(must)) +
-                      ", which was committed before it");
+    broke("Z-08", fmt::format("epoch {} began without {}, which was committed before it", epoch, histories.zxid(must)));
 }
 
 /// Extends the committed history to `end`. Ignores an `end` that does not continue that history: Z-08 reports it.

@@ -32,7 +32,7 @@ public:
 
 private:
     void onBegan(NodeId node, const EpochBegan& e, const Histories& histories);
-    void onCommitted(NodeId node, TxnName txn, const Histories& histories);
+    void onCommitted(TxnName txn, const Histories& histories);
     void onRemoved(NodeId node, TxnName txn, const std::vector<const DurableLog*>& disks, const Membership& membership,
                    const Histories& histories);
     void onServing(NodeId node, const BeganServing& e, const Histories& histories);

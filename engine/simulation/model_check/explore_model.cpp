@@ -2,11 +2,23 @@
 
 #include <algorithm>
 
-#include "engine/base/overload.h"
-
 namespace qs::explorer {
 
 using Kind = ExploreEvent::Kind;
+
+namespace {
+
+template <class T>
+Fingerprint computeFingerprint(const T& value) {
+    StateWords words;
+    if constexpr (std::is_same_v<T, zab::PeerMessage>)
+        zab::appendState(value, words);
+    else
+        value.appendState(words);
+    return fingerprintOf(words);
+}
+
+}  // namespace
 
 ZabModel::ZabModel(const zab::Config& config, int voters, Caching caching)
     : m_membership(Membership::ofSize(voters, 0)), m_ids(m_membership.voters.nodes()), m_caching(caching) {
@@ -14,9 +26,7 @@ ZabModel::ZabModel(const zab::Config& config, int voters, Caching caching)
     for (std::uint64_t i = 0; i <= EndOfConnection; ++i)
         m_messages.number(zab::PeerMessage{}, fingerprintOf({{i}}));
     numberOf(Queue{});
-    StateWords nothingPromised;
-    ExploreGhost().appendState(nothingPromised);
-    m_ghosts.number({}, fingerprintOf(nothingPromised));
+    m_ghosts.number({}, computeFingerprint(ExploreGhost()));
     m_broken.emplace_back();
     for (const NodeId id : m_ids) {
         zab::Config own = config;
@@ -67,23 +77,12 @@ void ZabModel::possible(const State& state, std::vector<Event>& out) const {
 
 bool ZabModel::allows(const State& state, const Event& event) const {
     const ExploreBounds& used = state.used;
-    switch (event.kind) {
-        case Kind::DeliverVote:
-        case Kind::DeliverPacket:
-        case Kind::Sync:
-        case Kind::Restart:
-            return true;
-        case Kind::Fire:
-            if (event.timer == TimerKind::Notification) return used.resends < m_bounds.resends;
-            return !isTimeout(event.timer) || used.timeouts < m_bounds.timeouts;
-        case Kind::Propose:
-            return used.transactions < m_bounds.transactions;
-        case Kind::Reset:
-            return used.resets < m_bounds.resets;
-        case Kind::Kill:
-            return used.crashes < m_bounds.crashes;
-    }
-    return false;
+    if (event.kind == Kind::Propose) return used.transactions < m_bounds.transactions;
+    if (event.kind == Kind::Reset) return used.resets < m_bounds.resets;
+    if (event.kind == Kind::Kill) return used.crashes < m_bounds.crashes;
+    if (event.kind != Kind::Fire) return true;
+    if (event.timer == TimerKind::Notification) return used.resends < m_bounds.resends;
+    return !isTimeout(event.timer) || used.timeouts < m_bounds.timeouts;
 }
 
 void ZabModel::enabled(const State& state, std::vector<Event>& out) const {
@@ -256,9 +255,8 @@ void ZabModel::tellGhost(State& state, NodeId id, const NodeOutput& what) {
     ExploreGhost ghost = m_ghosts[state.ghost].value;
     ghost.observe(id, what, disks, m_membership, m_histories);
     if (ghost.broken() && state.broken == 0) state.broken = numberOf(*ghost.broken());
-    StateWords words;
-    ghost.appendState(words);
-    state.ghost = m_ghosts.number(std::move(ghost), fingerprintOf(words));
+    const Fingerprint hash = computeFingerprint(ghost);
+    state.ghost = m_ghosts.number(std::move(ghost), hash);
 }
 
 std::optional<Broken> ZabModel::violated(const State& state) const {
@@ -268,8 +266,7 @@ std::optional<Broken> ZabModel::violated(const State& state) const {
 // --- Numbers -------------------------------------------------------------------------------------------------------
 
 std::uint32_t ZabModel::numberOf(ExploreNode node) {
-    StateWords words;
-    node.appendState(words);
+    const Fingerprint hash = computeFingerprint(node);
     SharedNode shared{std::move(node)};
     const ExploreNode& n = shared.node;
     shared.openEnds = n.openEnds().bits();
@@ -278,22 +275,16 @@ std::uint32_t ZabModel::numberOf(ExploreNode node) {
     shared.syncing = n.syncing();
     shared.canPropose = n.canPropose();
     shared.acceptsLearners = n.acceptsLearners();
-    return m_nodes.number(std::move(shared), fingerprintOf(words));
+    return m_nodes.number(std::move(shared), hash);
 }
 
 std::uint32_t ZabModel::numberOf(const zab::PeerMessage& message) {
-    StateWords words;
-    zab::appendState(message, words);
-    return m_messages.number(message, fingerprintOf(words));
+    return m_messages.number(message, computeFingerprint(message));
 }
 
 std::uint32_t ZabModel::numberOf(Queue queue) {
-    StateWords words;
-    for (const std::uint32_t message : queue) {
-        words.add(m_messages[message].fingerprint.high);
-        words.add(m_messages[message].fingerprint.low);
-    }
-    return m_queues.number(std::move(queue), fingerprintOf(words));
+    const Fingerprint hash = fingerprintOfMessages(queue);
+    return m_queues.number(std::move(queue), hash);
 }
 
 std::uint32_t ZabModel::numberOf(const Broken& broken) {
@@ -323,35 +314,27 @@ std::uint32_t ZabModel::withoutFirst(std::uint32_t queue) {
 // --- Fingerprints --------------------------------------------------------------------------------------------------
 
 Fingerprint ZabModel::fingerprintOfNode(std::uint32_t node) const {
-    if (m_caching == Caching::On) return m_nodes[node].fingerprint;
-    StateWords words;
-    m_nodes[node].value.node.appendState(words);
-    return fingerprintOf(words);
+    return m_caching == Caching::On ? m_nodes[node].fingerprint : computeFingerprint(m_nodes[node].value.node);
 }
 
 Fingerprint ZabModel::fingerprintOfMessage(std::uint32_t message) const {
     if (m_caching == Caching::On || message <= EndOfConnection) return m_messages[message].fingerprint;
-    StateWords words;
-    zab::appendState(m_messages[message].value, words);
-    return fingerprintOf(words);
+    return computeFingerprint(m_messages[message].value);
 }
 
 Fingerprint ZabModel::fingerprintOfQueue(std::uint32_t queue) const {
-    if (m_caching == Caching::On) return m_queues[queue].fingerprint;
+    return m_caching == Caching::On ? m_queues[queue].fingerprint : fingerprintOfMessages(m_queues[queue].value);
+}
+
+Fingerprint ZabModel::fingerprintOfMessages(const Queue& queue) const {
     StateWords words;
-    for (const std::uint32_t message : m_queues[queue].value) {
-        const Fingerprint f = fingerprintOfMessage(message);
-        words.add(f.high);
-        words.add(f.low);
-    }
+    for (const std::uint32_t message : queue)
+        append(fingerprintOfMessage(message), words);
     return fingerprintOf(words);
 }
 
 Fingerprint ZabModel::fingerprintOfGhost(std::uint32_t ghost) const {
-    if (m_caching == Caching::On) return m_ghosts[ghost].fingerprint;
-    StateWords words;
-    m_ghosts[ghost].value.appendState(words);
-    return fingerprintOf(words);
+    return m_caching == Caching::On ? m_ghosts[ghost].fingerprint : computeFingerprint(m_ghosts[ghost].value);
 }
 
 Fingerprint ZabModel::fingerprint(const State& state) const {
@@ -391,17 +374,10 @@ std::string ZabModel::status(const State& state) const {
     std::string out;
     for (const NodeId id : m_ids) {
         if (!out.empty()) out += "; ";
-        out += toString(id) + " ";
         const zab::Peer* peer = node(state, id).peer();
-        if (!peer) {
-            out += "down";
-            continue;
-        }
-        std::string role(trace::toString(peer->role()));
-        std::transform(role.begin(), role.end(), role.begin(), [](char c) { return static_cast<char>(c | 0x20); });
-        out += role + " epoch " + toString(peer->epoch());
-        out += " zxid " + toString(peer->core().history().lastZxid());
-        if (peer->serving()) out += " serving";
+        out += peer ? trace::standingWords(id, peer->role(), peer->epoch(), peer->core().history().lastZxid(),
+                                           peer->serving(), false)
+                    : toString(id) + " down";
     }
     return out;
 }

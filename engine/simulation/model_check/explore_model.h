@@ -98,7 +98,6 @@ private:
     using Queue = std::vector<std::uint32_t>;  ///< indices in m_messages
 
     static std::size_t indexOf(NodeId id) { return id.value - std::size_t{1}; }
-    static NodeId nodeAt(std::size_t index) { return NodeId{static_cast<std::uint8_t>(index + 1)}; }
     static std::size_t linkOf(NodeId from, NodeId to) { return indexOf(from) * MostVoters + indexOf(to); }
 
     const SharedNode& at(const State& state, NodeId id) const { return m_nodes[state.nodes[indexOf(id)]].value; }
@@ -127,6 +126,7 @@ private:
     Fingerprint fingerprintOfNode(std::uint32_t node) const;
     Fingerprint fingerprintOfMessage(std::uint32_t message) const;
     Fingerprint fingerprintOfQueue(std::uint32_t queue) const;
+    Fingerprint fingerprintOfMessages(const Queue& queue) const;
     Fingerprint fingerprintOfGhost(std::uint32_t ghost) const;
 
     Membership m_membership;

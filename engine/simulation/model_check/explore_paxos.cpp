@@ -7,21 +7,7 @@
 
 namespace qs::explorer {
 
-namespace {
-
 using PaxosKind = PaxosModel::Event::Kind;
-
-/// The smallest number of acceptors that is a quorum.
-int quorumOf(const PaxosRules& rules) {
-    NodeSet some;
-    for (const NodeId node : rules.acceptors.nodes()) {
-        some.insert(node);
-        if (rules.isQuorum(some)) break;
-    }
-    return some.size();
-}
-
-}  // namespace
 
 bool PaxosModel::Messages::containsAll(const Messages& other) const {
     for (std::size_t i = 0; i < words.size(); ++i)

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
-#include "engine/base/overload.h"
+#include "engine/base/format.h"
+#include "engine/simulation/scenario/line_reader.h"
 
 namespace qs::explorer {
 
@@ -57,47 +57,21 @@ private:
 
     void bound(const scenario::Parameter& p) {
         const auto known = std::ranges::find(Bounds, p.name, [](const auto& b) { return b.first; });
-        unsigned value = 0;
-        const char* end = p.value.data() + p.value.size();
-        const auto read = std::from_chars(p.value.data(), end, value);
+        const auto value = scenario::parseNumber(p.value, 0, MostOfABound);
         if (known == Bounds.end()) {
             fail("the explorer knows no bound " + p.name + ", but crashes, resets, transactions, timeouts and resends");
-        } else if (read.ec != std::errc{} || read.ptr != end || value > MostOfABound) {
+        } else if (!value) {
             fail("param " + p.name + ": expected a number up to 100, found " + p.value);
         } else {
-            m_plan.bounds.*(known->second) = static_cast<std::uint8_t>(value);
+            m_plan.bounds.*(known->second) = static_cast<std::uint8_t>(*value);
         }
     }
 
     void take(const scenario::Action& action) {
-        std::visit(overload{
-                       [](const scenario::Delay&) {},
-                       [](const scenario::Say&) {},
-                       [&](const scenario::Ask&) { refuse(); },
-                       [&](const scenario::Task&) { refuse(); },
-                       [&](const scenario::Explain&) { refuse(); },
-                       [](const scenario::By&) {},
-                       [&](const scenario::HandleEvents&) { refuse(); },
-                       [](const scenario::Verify&) {},
-                       [&](const scenario::Do& s) { take(s); },
-                       [&](const scenario::ExpectLeader& s) { calmUntilLeader(s); },
-                       [&](const scenario::ExpectConverged&) { calm([] { return false; }); },
-                       [&](const scenario::On&) { refuse(); },
-                       [&](const scenario::ExpectCommitted&) { refuse(); },
-                       [&](const scenario::ExpectAnswer&) { refuse(); },
-                       [&](const scenario::ExpectAnswers&) { refuse(); },
-                       [&](const scenario::ExpectRole&) { refuse(); },
-                       [&](const scenario::ExpectZnode&) { refuse(); },
-                       [&](const scenario::ExpectSync&) { refuse(); },
-                       [&](const scenario::ExpectFired&) { refuse(); },
-                       [&](const scenario::ExpectEpoch&) { refuse(); },
-                       [&](const scenario::ExpectChosen&) { refuse(); },
-                       [&](const scenario::ExpectLearned&) { refuse(); },
-                       [&](const scenario::ExpectBallots&) { refuse(); },
-                       [&](const scenario::ExpectViolation&) { refuse(); },
-                       [&](const scenario::WaitClient&) { refuse(); },
-                   },
-                   action);
+        if (const auto* step = std::get_if<scenario::Do>(&action)) return take(*step);
+        if (const auto* step = std::get_if<scenario::ExpectLeader>(&action)) return calmUntilLeader(*step);
+        if (scenario::isOneOf<scenario::ExpectConverged>(action)) return calm([] { return false; });
+        if (!scenario::isOneOf<scenario::Delay, scenario::Say, scenario::By, scenario::Verify>(action)) refuse();
     }
     void refuse() {
         fail(
@@ -117,15 +91,14 @@ private:
         if (const auto* deliver = std::get_if<command::Deliver>(&c)) {
             perform(deliver->messages);
         } else if (const auto* fire = std::get_if<command::FireTimer>(&c)) {
-            each(fire->nodes, [&](NodeId n) { return ExploreEvent{Kind::Fire, n, {}, fire->timer}; });
+            each(fire->nodes, Kind::Fire, fire->timer);
         } else if (const auto* disk = std::get_if<command::DiskFault>(&c)) {
-            if (disk->what == What::Sync)
-                return each(disk->nodes, [](NodeId n) { return ExploreEvent{Kind::Sync, n, {}}; });
+            if (disk->what == What::Sync) return each(disk->nodes, Kind::Sync);
             if (disk->what != What::Hold) refuse();
         } else if (const auto* kill = std::get_if<command::Kill>(&c)) {
-            each(kill->nodes, [](NodeId n) { return ExploreEvent{Kind::Kill, n, {}}; });
+            each(kill->nodes, Kind::Kill);
         } else if (const auto* restart = std::get_if<command::Restart>(&c)) {
-            each(restart->nodes, [](NodeId n) { return ExploreEvent{Kind::Restart, n, {}}; });
+            each(restart->nodes, Kind::Restart);
         } else if (const auto* reset = std::get_if<command::Reset>(&c)) {
             const NodeId a = one(reset->from);
             const NodeId b = one(reset->to);
@@ -146,15 +119,14 @@ private:
         const bool vote = *m.kind == trace::MessageKind::Notification;
         const ExploreEvent event{vote ? Kind::DeliverVote : Kind::DeliverPacket, from, to};
         if (!vote && isPossible(event) && m_model.firstKind(m_state, from, to) != *m.kind)
-            return fail("the first message from " + toString(from) + " to " + toString(to) + " is a " +
-                        std::string(toString(m_model.firstKind(m_state, from, to))));
+            return fail(
+                fmt::format("the first message from {} to {} is a {}", from, to, m_model.firstKind(m_state, from, to)));
         perform(event);
     }
 
-    template <class F>
-    void each(const command::Selection& nodes, F&& event) {
+    void each(const command::Selection& nodes, Kind kind, TimerKind timer = ExploreEvent().timer) {
         for (const command::NodeSelector& s : nodes.set)
-            perform(event(node(s)));
+            perform(ExploreEvent{kind, node(s), {}, timer});
         if (nodes.any || !nodes.except.empty()) refuse();
     }
     NodeId one(const command::Selection& nodes) {
@@ -274,16 +246,15 @@ scenario::Scenario scheduleOf(ZabModel& model, const std::vector<ExploreEvent>& 
     out.config.latency = NextToNothing;
     out.config.fsync = NextToNothing;
     out.config.tick = FarAway;
-    const auto add = [&](scenario::Action action) { out.steps.push_back({0, 0, std::move(action)}); };
     for (const char* text : {"hold all->all", "hold END all->all", "disk all hold"})
-        add(scenario::Do{text, 1});
+        out.steps.add(scenario::Do{text, 1});
     ZabModel::State state = model.initial();
     for (const ExploreEvent& event : events) {
-        add(scenario::Do{commandOf(model, state, event), 1});
-        add(scenario::Delay{false, event.kind == Kind::Propose ? ClientIsThere : Settled});
+        out.steps.add(scenario::Do{commandOf(model, state, event), 1});
+        out.steps.add(scenario::Delay{false, event.kind == Kind::Propose ? ClientIsThere : Settled});
         state = model.apply(state, event);
     }
-    add(scenario::Verify{});
+    out.steps.add(scenario::Verify{});
     return out;
 }
 

@@ -15,6 +15,11 @@ struct FingerprintHash {
     std::size_t operator()(const Fingerprint& f) const { return f.high; }
 };
 
+inline void append(const Fingerprint& fingerprint, StateWords& out) {
+    out.add(fingerprint.high);
+    out.add(fingerprint.low);
+}
+
 template <class T>
 class SharedValues {
 public:

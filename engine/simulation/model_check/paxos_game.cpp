@@ -12,7 +12,6 @@ namespace qs::explorer {
 
 namespace {
 
-using GameEvent = PaxosGame::Event;
 using PaxosPhase = paxos::Proposer::Phase;
 
 Ballot ballotOf(const paxos::Message& message) {
@@ -35,10 +34,7 @@ auto orderOf(const std::shared_ptr<const PaxosGame::Letter>& letter) {
 
 PaxosGame::PaxosGame(const PaxosRules& rules) : m_rules(rules), m_begin(start()) {
     QS_CHECK(rules.proposers.intersect(rules.acceptors).empty());
-    NodeSet some;
-    for (const NodeId acceptor : rules.acceptors.nodes())
-        if (!rules.isQuorum(some)) some.insert(acceptor);
-    m_quorum = static_cast<std::uint32_t>(some.size());
+    m_quorum = static_cast<std::uint32_t>(quorumOf(rules));
 }
 
 std::shared_ptr<const PaxosGame::Member> PaxosGame::sealed(Member member) {
@@ -88,10 +84,8 @@ PaxosGame::Outcome PaxosGame::outcomeOf(const Member& member, const paxos::Input
 const PaxosGame::Outcome& PaxosGame::delivered(const Member& member, const Letter& letter) {
     StateWords key;
     key.add(letter.from);
-    for (const Fingerprint& each : {member.identity, letter.fingerprint}) {
-        key.add(each.high);
-        key.add(each.low);
-    }
+    append(member.identity, key);
+    append(letter.fingerprint, key);
     const auto [known, isNew] = m_outcomes.try_emplace(fingerprintOf(key));
     if (isNew) known->second = outcomeOf(member, paxos::Received{letter.from, 0, letter.message});
     return known->second;
@@ -243,14 +237,12 @@ Fingerprint PaxosGame::fingerprint(const State& state) const {
     std::vector<Fingerprint> acceptors;
     for (const auto& member : state.members) {
         if (member->node.proposer()) {
-            whole.add(member->fingerprint.high);
-            whole.add(member->fingerprint.low);
+            append(member->fingerprint, whole);
             continue;
         }
         const NodeId acceptor = member->node.config().self;
         StateWords words;
-        words.add(member->fingerprint.high);
-        words.add(member->fingerprint.low);
+        append(member->fingerprint, words);
         for (const auto& other : state.members)
             if (const auto& proposer = other->node.proposer()) words.add(proposer->answered().contains(acceptor));
         for (const Vote& vote : state.votes)
@@ -260,10 +252,8 @@ Fingerprint PaxosGame::fingerprint(const State& state) const {
         acceptors.push_back(fingerprintOf(words));
     }
     std::ranges::sort(acceptors);
-    for (const Fingerprint& each : acceptors) {
-        whole.add(each.high);
-        whole.add(each.low);
-    }
+    for (const Fingerprint& each : acceptors)
+        append(each, whole);
     for (const Vote& vote : state.votes)
         whole.add(vote.proposal.ballot);
     whole.add(state.offered.size());

@@ -21,4 +21,13 @@ std::vector<paxos::Send> steppedOnDisk(paxos::Node& node, paxos::Durable& disk, 
     return out;
 }
 
+int quorumOf(const PaxosRules& rules) {
+    NodeSet some;
+    for (const NodeId node : rules.acceptors.nodes()) {
+        some.insert(node);
+        if (rules.isQuorum(some)) break;
+    }
+    return some.size();
+}
+
 }  // namespace qs::explorer

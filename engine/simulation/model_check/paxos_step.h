@@ -12,4 +12,7 @@ namespace qs::explorer {
 /// Requires: the node plays a single role.
 std::vector<paxos::Send> steppedOnDisk(paxos::Node& node, paxos::Durable& disk, const paxos::Input& input);
 
+/// Returns the size of the smallest quorum of acceptors.
+int quorumOf(const PaxosRules& rules);
+
 }  // namespace qs::explorer

@@ -1,9 +1,9 @@
 #include "engine/simulation/operator_fuzz/file_server.h"
 
 #include <fstream>
-#include <sstream>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/protocols/common/outbox.h"
 #include "engine/server/files/before_alone.h"
@@ -26,10 +26,6 @@ constexpr std::int64_t WallMs = 1'700'000'000'000;  ///< the wall clock at virtu
 constexpr VirtualTime VoteInterval = VirtualTime::ofMs(1000);
 constexpr std::int32_t SessionMs = 600'000;  ///< long enough that no session expires during a run
 constexpr std::int64_t MaxWriteMs = 15;
-
-Result<std::string> readText(const std::string& path) {
-    return host::textOf(path);
-}
 
 /// Records which directories are synced.
 struct RecordingFileSystem : host::FileSystem {
@@ -129,17 +125,17 @@ config::ServerLine FileServer::lineOf(NodeId id, bool observer) {
 }
 
 std::string FileServer::configText(Mode mode) const {
-    std::ostringstream out;
-    out << "tickTime=100\ninitLimit=20\nsyncLimit=4\nmaxSessionTimeout=" << SessionMs << "\nclientPort=2181\n"
-        << "forceSync=no\npreAllocSize=0\nsnapCount=" << m_settings.snapCount << "\nskipACL=yes\n"
-        << "jute.maxbuffer=" << PeerNetwork::MaxTxnBytes / 2 << "\ndataDir=" << (m_folder / "data").string() << "\n";
-    if (mode == Mode::Standalone) return out.str();
-    out << "reconfigEnabled=true\nstandaloneEnabled=false\n";
+    std::string out = fmt::format(
+        "tickTime=100\ninitLimit=20\nsyncLimit=4\nmaxSessionTimeout={}\nclientPort=2181\n"
+        "forceSync=no\npreAllocSize=0\nsnapCount={}\nskipACL=yes\njute.maxbuffer={}\ndataDir={}\n",
+        SessionMs, m_settings.snapCount, PeerNetwork::MaxTxnBytes / 2, (m_folder / "data").string());
+    if (mode == Mode::Standalone) return out;
+    out += "reconfigEnabled=true\nstandaloneEnabled=false\n";
     NodeSet known = m_settings.members;
     known.insert(m_id);
     for (const NodeId n : known.nodes())
-        out << "server." << toString(n) << "=h:" << 100 * n.value << ":" << 100 * n.value + 1 << "\n";
-    return out.str();
+        out += fmt::format("server.{}=h:{}:{}\n", n, 100 * n.value, 100 * n.value + 1);
+    return out;
 }
 
 /// A directory with the name of the temporary file makes host::replaceFile() fail, even for root.
@@ -172,6 +168,7 @@ void FileServer::start(Mode mode) {
     ++m_starts;
     const bool standalone = mode == Mode::Standalone;
     const std::string file = (m_folder / (standalone ? "alone.cfg" : "zoo.cfg")).string();
+    const auto readText = [](const std::string& path) -> Result<std::string> { return host::textOf(path); };
     const auto config = config::parseZooConfig(host::textOf(file), file, readText);
     if (!config) return m_observer.onStartFailed(*this, config.error().message());
     if (!fs::exists(disk())) m_diskEntryIsSynced = false;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/format.h"
 #include "engine/server/files/start_state.h"
 #include "engine/server/files/whole_file.h"
 #include "engine/server/storage/names.h"
@@ -15,29 +16,17 @@ namespace fs = std::filesystem;
 
 void OperatorActions::startRandomAction() {
     if (std::exchange(m_busy, true)) return;
-    switch (m_rng.below(12)) {
-        case 0:
-        case 1:
-            return runStandalone();
-        case 2:
-            // A disk without an ensemble id, such as Apache ZooKeeper's, is recognized only by its later epochs. It is
-            // safe only while a quorum of the other servers keeps serving.
-            return m_rng.chance(2, 3) ? insertForeignDisk(true) : whenIdle([this] { insertForeignDisk(false); });
-        case 3:
-            return exchangeDisks();
-        case 4:
-        case 5:
-            return restoreBackup();
-        case 6:
-            return removeLog();
-        case 7:
-            return sendOversizedTxn();
-        case 8:
-        case 9:
-            return reconfigureAndRevert();
-        default:
-            return reconfigure();
-    }
+    const std::uint64_t roll = m_rng.below(12);
+    if (roll < 2) return runStandalone();
+    // A disk without an ensemble id, such as Apache ZooKeeper's, is recognized only by its later epochs. It is safe
+    // only while a quorum of the other servers keeps serving.
+    if (roll < 3) return m_rng.chance(2, 3) ? insertForeignDisk(true) : whenIdle([this] { insertForeignDisk(false); });
+    if (roll < 4) return exchangeDisks();
+    if (roll < 6) return restoreBackup();
+    if (roll < 7) return removeLog();
+    if (roll < 8) return sendOversizedTxn();
+    if (roll < 10) return reconfigureAndRevert();
+    reconfigure();
 }
 
 void OperatorActions::finish() {
@@ -111,10 +100,9 @@ void OperatorActions::runStandalone() {
     }
     m_cluster.reserved().insert(id);
     m_cluster.at(id).crash();
-    m_cluster.log("server " + toString(id) + " runs alone");
+    m_cluster.log(fmt::format("server {} runs alone", id));
     startStandalone(id, static_cast<int>(m_rng.between(1, 3)), [this, id, dark] {
-        m_cluster.record(dark ? Act::RanAloneInTheDark : Act::RanAlone,
-                         "server " + toString(id) + " is a member again");
+        m_cluster.record(dark ? Act::RanAloneInTheDark : Act::RanAlone, fmt::format("server {} is a member again", id));
         finish();
         if (dark) return m_cluster.startAll(m_rng.chance(1, 2) ? 10 : 2000);
         m_cluster.startSoon(id, 500);
@@ -158,14 +146,14 @@ void OperatorActions::insertForeignDisk(bool hasEnsembleId) {
     m_cluster.at(id).crash();
     fs::rename(disk, own);
     makeDisk(disk, other);
-    m_cluster.record(Act::Stranger, "server " + toString(id) + " gets a disk of another ensemble, from epoch " +
-                                        toString(other.first) + " on");
+    m_cluster.record(Act::Stranger,
+                     fmt::format("server {} gets a disk of another ensemble, from epoch {} on", id, other.first));
     m_cluster.at(id).start();
     m_cluster.after(100, 4000, [this, id, disk, own] {
         m_cluster.at(id).crash();
         fs::remove_all(disk);
         fs::rename(own, disk);
-        m_cluster.record(Act::OwnDiskBack, "server " + toString(id) + " gets its own disk back");
+        m_cluster.record(Act::OwnDiskBack, fmt::format("server {} gets its own disk back", id));
         finish();
         m_cluster.startSoon(id, 500);
     });
@@ -217,7 +205,7 @@ void OperatorActions::restoreBackup() {
         if (fs::exists(disk)) {
             fs::copy(disk, copy, fs::copy_options::recursive);
             m_backups.insert(id);
-            m_cluster.log("server " + toString(id) + ": its disk is copied");
+            m_cluster.log(fmt::format("server {}: its disk is copied", id));
         }
         finish();
         return m_cluster.startSoon(id, 500);
@@ -228,7 +216,7 @@ void OperatorActions::restoreBackup() {
         fs::remove_all(disk);
         fs::rename(copy, disk);
         m_backups.erase(id);
-        m_cluster.record(Act::Backup, "server " + toString(id) + " gets an earlier copy of its disk");
+        m_cluster.record(Act::Backup, fmt::format("server {} gets an earlier copy of its disk", id));
         finish();
         m_cluster.startSoon(id, 500);
     });
@@ -290,13 +278,12 @@ void OperatorActions::removeLog() {
     if (logs.size() > 1) {
         const std::string& gone = logs[m_rng.below(logs.size() - 1)].second;
         const auto rest = endOf(s.disk(), gone, copy);
-        m_cluster.record(Act::LogRemoved, "server " + toString(s.id()) + " lacks " + gone + ": " +
-                                              (rest ? "it reads up to " + toString(rest->last)
-                                                    : m_cluster.withRelativePaths(rest.error().message())));
+        const std::string outcome =
+            rest ? "it reads up to " + toString(rest->last) : m_cluster.withRelativePaths(rest.error().message());
+        m_cluster.record(Act::LogRemoved, fmt::format("server {} lacks {}: {}", s.id(), gone, outcome));
         m_history.exercised(Promise::Noticed);
         if (rest && !(endOf(s.disk(), {}, copy).value() == *rest))
-            m_history.broken(Promise::Noticed,
-                             "without " + gone + " server " + toString(s.id()) + " reads another history");
+            m_history.broken(Promise::Noticed, fmt::format("without {} server {} reads another history", gone, s.id()));
     }
     finish();
     m_cluster.startSoon(s.id(), 500);
@@ -431,7 +418,7 @@ void OperatorActions::isolateNextLeader() {
         m_cluster.isolate(id);
         for (int i = 0; i < 150; ++i)
             m_cluster.write(id, "vain");
-        m_cluster.log("server " + toString(id) + " gets writes that nobody else has");
+        m_cluster.log(fmt::format("server {} gets writes that nobody else has", id));
         m_cluster.after(50, 100, [this, id] {
             for (auto& [other, s] : m_cluster.servers())
                 s.crash();
@@ -448,7 +435,7 @@ void OperatorActions::onSynchronizing(NodeId leader) {
     cancelIsolation();
     m_cluster.scheduler().later({}, [this, leader] {
         m_cluster.record(Act::LedInVain,
-                         "server " + toString(leader) + " is cut off while it synchronises its learners");
+                         fmt::format("server {} is cut off while it synchronises its learners", leader));
         m_cluster.isolate(leader);
     });
 }

@@ -89,8 +89,4 @@ struct OperatorsResult {
 /// Runs the seeds in order. Every hundredth, beginning with the first, runs twice, and both runs must be equal.
 OperatorsResult runOperators(const OperatorsOptions& options);
 
-/// `replay`: command line that runs a single seed once "--seeds S..S" is appended.
-std::string describe(const OperatorsResult& result, const std::string& replay);
-std::string toJson(const OperatorsResult& result, const std::string& replay, double cpuSeconds);
-
 }  // namespace qs::campaign

@@ -2,6 +2,7 @@
 // phase that follows, all members must serve again.
 #include <algorithm>
 
+#include "engine/base/format.h"
 #include "engine/simulation/operator_fuzz/made_disk.h"
 #include "engine/simulation/operator_fuzz/operator_actions.h"
 
@@ -32,15 +33,15 @@ private:
     }
     void onStartFailed(const FileServer& s, const std::string& error) override {
         m_history.broken(Promise::Starts,
-                         "server " + toString(s.id()) + " refuses to start: " + m_cluster.withRelativePaths(error));
+                         fmt::format("server {} refuses to start: {}", s.id(), m_cluster.withRelativePaths(error)));
     }
     void onConfiguration(const zab::Ensemble& ensemble) override { m_actions.onConfiguration(ensemble.membership); }
     void onConfigSavedInDataDir(const FileServer& s) override {
         m_cluster.record(Act::ListKeptInside,
-                         "server " + toString(s.id()) + " keeps its configuration in the data directory");
+                         fmt::format("server {} keeps its configuration in the data directory", s.id()));
     }
     void onUnsyncedDataLost(const FileServer& s) override {
-        m_cluster.record(Act::Forgot, "server " + toString(s.id()) + " lacks some of what it had not synced");
+        m_cluster.record(Act::Forgot, fmt::format("server {} lacks some of what it had not synced", s.id()));
     }
 
     void setUp();
@@ -69,9 +70,9 @@ void OperatorsRun::onEvent(const FileServer& s, const trace::Emitted& emitted) {
         m_cluster.log("server " + toString(s.id()) + ": " + emitted.text->english);
     if (const auto* role = std::get_if<trace::RoleChanged>(&emitted.event)) {
         if (role->role == trace::Role::Leading && role->phase == trace::Phase::Broadcast)
-            m_cluster.log("server " + toString(s.id()) +
-                          (s.isStandalone() ? " serves alone" : " leads epoch " + toString(role->epoch)) + " from " +
-                          toString(role->lastZxid) + " on");
+            m_cluster.log(fmt::format("server {} {} from {} on", s.id(),
+                                      s.isStandalone() ? "serves alone" : "leads epoch " + toString(role->epoch),
+                                      role->lastZxid));
         if (role->role == trace::Role::Leading && role->phase == trace::Phase::Synchronization)
             m_actions.onSynchronizing(s.id());
     }
@@ -115,7 +116,7 @@ void OperatorsRun::setUp() {
             m_cluster.reserved().insert(id);
             m_actions.startStandalone(id, static_cast<int>(m_rng.between(1, 3)), [this, id = id] {
                 m_cluster.reserved().erase(id);
-                m_cluster.record(Act::Newcomer, "server " + toString(id) + " was a server of its own");
+                m_cluster.record(Act::Newcomer, fmt::format("server {} was a server of its own", id));
                 m_cluster.startSoon(id, 2000);
             });
         } else {
@@ -159,7 +160,7 @@ void OperatorsRun::injectFault() {
     } else if (m_cluster.reserved().contains(id)) {
         return;
     } else if (what < 9) {
-        m_cluster.log("server " + toString(id) + " crashes");
+        m_cluster.log(fmt::format("server {} crashes", id));
         m_cluster.at(id).crash();
     } else {
         m_cluster.network().cut(id, other);
@@ -212,24 +213,18 @@ void OperatorsRun::recover() {
 
 /// Logs the state of each server, to help find the cause of a failure.
 void OperatorsRun::logStates() {
-    const auto textOf = [](const Membership& members) {
-        std::string out = "voters";
-        for (const NodeId id : members.voters.nodes())
-            out += " " + toString(id);
-        for (const NodeId id : members.observers.nodes())
-            out += (id == members.observers.nodes().front() ? ", observers " : " ") + toString(id);
-        return out;
+    const auto describe = [](const zab::Ensemble& ensemble) {
+        const Membership& members = ensemble.membership;
+        return fmt::format("{} (voters {}{}{})", Zxid{ensemble.version()}, fmt::join(members.voters.nodes(), " "),
+                           members.observers.empty() ? "" : ", observers ", fmt::join(members.observers.nodes(), " "));
     };
     for (const auto& [id, s] : m_cluster.servers()) {
         if (!s.isRunning() || s.isStandalone()) continue;
         const zab::Core& core = s.peer().core();
-        const zab::EnsemblePtr& proposed = core.proposedEnsemble();
-        m_cluster.log(
-            "server " + toString(id) + ": epoch " + toString(core.currentEpoch()) + ", promised " +
-            toString(core.acceptedEpoch()) + ", last " + toString(core.history().lastZxid()) + ", in force " +
-            toString(Zxid{core.ensemble()->version()}) + " (" + textOf(core.membership()) + ")" +
-            (proposed ? ", proposed " + toString(Zxid{proposed->version()}) + " (" + textOf(proposed->membership) + ")"
-                      : ""));
+        const std::string proposed = core.proposedEnsemble() ? ", proposed " + describe(*core.proposedEnsemble()) : "";
+        m_cluster.log(fmt::format("server {}: epoch {}, promised {}, last {}, in force {}{}", id, core.currentEpoch(),
+                                  core.acceptedEpoch(), core.history().lastZxid(), describe(*core.ensemble()),
+                                  proposed));
     }
 }
 
@@ -240,10 +235,9 @@ void OperatorsRun::checkFinalState() {
         for (const auto& [id, s] : m_cluster.servers())
             who += " " + toString(id) + (s.isServing() ? " serves" : s.isRunning() ? " does not serve" : " is down");
         const FileServer* leader = m_cluster.leader();
-        return m_history.broken(
-            Promise::Serves,
-            (leader ? "a member does not serve under server " + toString(leader->id()) : std::string("nobody leads")) +
-                " in the end:" + who);
+        const std::string what =
+            leader ? "a member does not serve under server " + toString(leader->id()) : "nobody leads";
+        return m_history.broken(Promise::Serves, what + " in the end:" + who);
     }
     for (const NodeId id : m_cluster.leader()->peer().core().membership().all().nodes())
         if (!m_history.holdsAll(m_cluster.at(id), Promise::Whole)) return;

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "engine/base/format.h"
+
 namespace qs::campaign {
 
 void ServedHistory::broken(Promise promise, const std::string& how) {
@@ -16,8 +18,9 @@ void ServedHistory::serve(Zxid zxid, const Served& served) {
     if (it->second.by != served.by) exercised(Promise::Agreed);
     if (it->second == served) return;
     const bool sameTxn = it->second.content == served.content;
-    broken(Promise::Agreed, std::string(sameTxn ? "two trees after " : "two transactions are ") + toString(zxid) +
-                                ", on servers " + toString(it->second.by) + " and " + toString(served.by));
+    broken(Promise::Agreed,
+           fmt::format("{} {}, on servers {} and {}", sameTxn ? "two trees after" : "two transactions are", zxid,
+                       it->second.by, served.by));
 }
 
 void ServedHistory::owe(const tree::Txn& txn) {
@@ -50,8 +53,8 @@ bool ServedHistory::holdsAll(const FileServer& s, Promise promise) {
         if (++lost == 1) first = path + " of " + toString(zxid);
     }
     if (lost == 0) return true;
-    broken(promise, "server " + toString(s.id()) + " lacks " + std::to_string(lost) + " of " +
-                        std::to_string(m_owed.size()) + " committed writes, first " + first);
+    broken(promise,
+           fmt::format("server {} lacks {} of {} committed writes, first {}", s.id(), lost, m_owed.size(), first));
     return false;
 }
 
