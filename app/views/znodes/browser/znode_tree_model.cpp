@@ -58,7 +58,8 @@ ZnodeTreeModel::ZnodeTreeModel(ZnodeSource& source, QObject* parent)
     connect(&m_nextPage, &QTimer::timeout, this, &ZnodeTreeModel::continuePasses);
     connect(&source, &ZnodeSource::entriesChanged, this, &ZnodeTreeModel::applyChanges);
     connect(&source, &ZnodeSource::childrenFetched, this, [this](const std::string& path) {
-        if (Item* folder = findItem(path); folder && folder->state != LoadState::Unloaded) merge(*folder, path);
+        // A bulk update can replace a loaded row with an unloaded one, whose children the source still watches.
+        if (Item* folder = findItem(path)) merge(*folder, path);
     });
     connect(&source, &ZnodeSource::fetchFailed, this, [this](const std::string& path) {
         if (Item* folder = findItem(path)) finishFetch(*folder, path);

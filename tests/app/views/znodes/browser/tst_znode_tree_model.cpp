@@ -5,6 +5,7 @@
 #include <QSignalSpy>
 #include <QTest>
 #include <QThreadPool>
+#include <map>
 
 #include "app/views/znodes/browser/trace_znode_source.h"
 #include "app/views/znodes/browser/znode_tree_model.h"
@@ -40,6 +41,38 @@ private:
     tree::Tree m_tree;
     std::uint32_t m_counter = 0;
     std::int32_t m_children = 0;
+};
+
+/// An asynchronous source. Like ClientZnodeSource, it updates a child count only when the model reads the listing.
+class AsyncSource : public ZnodeSource {
+public:
+    /// Reports new children of `path`. `children` must be sorted.
+    void deliver(const std::string& path, const std::vector<std::string>& children) {
+        Page& page = m_unread[path] = {};
+        for (const std::string& name : children)
+            page.entries.push_back({name});
+        emit childrenFetched(path);
+    }
+
+    bool isRemote() const override { return true; }
+    std::optional<Entry> entry(const std::string& path) const override {
+        return path == "/" ? std::optional(Entry{path}) : std::nullopt;
+    }
+    std::optional<Page> children(const std::string& path, const std::string&) override {
+        const auto unread = m_unread.extract(path);
+        if (!unread) return std::nullopt;
+        m_counts[path] = static_cast<int>(unread.mapped().entries.size());
+        return unread.mapped();
+    }
+    ZnodeWalk* walk(const std::string&, bool, QObject*) override { return nullptr; }
+    QStringList columns() const override { return {u"Children"_s}; }
+    QVariant data(const std::string& path, int, int role) const override {
+        return role == Qt::DisplayRole && m_counts.contains(path) ? m_counts.at(path) : QVariant();
+    }
+
+private:
+    std::map<std::string, Page> m_unread;
+    std::map<std::string, int> m_counts;
 };
 
 /// Checks the rules for item models during a test. It fetches no rows itself, because that would expand the whole tree.
@@ -280,6 +313,31 @@ private slots:
         source.setTrees(odd.tree());
         QCOMPARE(model.rowCount(model.index(0, 0)), 1001);
         QVERIFY2(removed.size() < 300, qPrintable(QString::number(removed.size())));
+    }
+
+    void updatesChildCountOfRowReplacedInBulk() {
+        const auto siblings = [](int step) {
+            std::vector<std::string> out;
+            for (int i = 0; i < 1200; i += step)
+                out.push_back("n" + std::to_string(10'000 + i));
+            out.emplace_back("zz");
+            return out;
+        };
+        AsyncSource source;
+        ZnodeTreeModel model(source);
+        model.fetchMore(model.indexOf("/"));
+        source.deliver("/", siblings(2));
+        model.fetchMore(model.indexOf("/zz"));
+        source.deliver("/zz", {"a", "b"});
+        QCOMPARE(model.indexOf("/zz").data().toInt(), 2);
+
+        source.deliver("/", siblings(1));
+        QVERIFY2(model.canFetchMore(model.indexOf("/zz")), "the bulk update did not replace the row");
+        const QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
+        source.deliver("/zz", {"a", "b", "c", "d", "e"});
+        QCOMPARE(model.indexOf("/zz").data().toInt(), 5);
+        QCOMPARE(model.rowCount(model.indexOf("/zz")), 5);
+        QCOMPARE(changed.size(), 1);
     }
 
     void two_trees_side_by_side_mark_what_differs() {
