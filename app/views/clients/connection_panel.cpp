@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/code_text.h"
 #include "app/ui/widgets/label.h"
 #include "app/views/clients/client_lines.h"
@@ -29,34 +30,28 @@ QString sessionText(const std::map<ConnectionId, SessionId>& sessions, Connectio
 ConnectionPanel::ConnectionPanel(const QString& host, QWidget* parent)
     : QWidget(parent),
       m_host(host),
-      m_connect(new CodeText(this)),
-      m_library(new QComboBox(this)),
-      m_line(new CodeText(this)),
-      m_noClients(new Label(this)),
-      m_list(new QTreeWidget(this)) {
+      m_connect(named(new CodeText(this), u"connectString"_s)),
+      m_library(named(new QComboBox(this), u"clientLibrary"_s)),
+      m_line(named(new CodeText(this), u"clientLine"_s)),
+      m_noClients(named(wrappingLabel(this), u"noClients"_s)),
+      m_list(named(new QTreeWidget(this), u"clientList"_s)) {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(16, 8, 6, 16);  // a scroll bar stands at the right
     column->setSpacing(8);
     auto* name = new Label(tr("Connect string"), this);
     name->setForegroundRole(QPalette::PlaceholderText);
-    m_connect->setObjectName(u"connectString"_s);
     m_connect->setAccessibleName(name->text());
     addText(*column, name, m_connect, tr("Copy the connect string"));
-    m_library->setObjectName(u"clientLibrary"_s);
     m_library->setAccessibleName(tr("Client library"));
     for (const ClientLine& line : clientLines(QString()))
         m_library->addItem(line.library);
-    m_line->setObjectName(u"clientLine"_s);
     m_line->setAccessibleName(tr("Line for the client library"));
     addText(*column, m_library, m_line, tr("Copy the line"));
     connect(m_library, &QComboBox::currentIndexChanged, this, &ConnectionPanel::fillLines);
 
-    m_noClients->setObjectName(u"noClients"_s);
     m_noClients->setText(
         tr("No outside client is connected. Type the line for zkCli.sh or the C client into a terminal, and put the "
            "others into your program."));
-    m_noClients->setWordWrap(true);
-    m_list->setObjectName(u"clientList"_s);
     m_list->setAccessibleName(tr("Connected clients"));
     m_list->setHeaderLabels({tr("Client"), tr("Node"), tr("Session")});
     m_list->setRootIsDecorated(false);
@@ -72,10 +67,7 @@ ConnectionPanel::ConnectionPanel(const QString& host, QWidget* parent)
 
 /// Adds the text below its head, at whose right a button copies it.
 void ConnectionPanel::addText(QBoxLayout& column, QWidget* head, CodeText* text, const QString& tip) {
-    auto* row = new QHBoxLayout;
-    row->addWidget(head, 1);
-    row->addWidget(text->makeCopyButton(tip));
-    column.addLayout(row);
+    column.addLayout(hbox({{head, 1}, text->makeCopyButton(tip)}));
     text->setPlaceholderText(tr("not listening yet"));
     column.addWidget(text);
 }

@@ -9,12 +9,11 @@
 #include <QStyledItemDelegate>
 #include <QToolTip>
 #include <QTreeView>
-#include <QVBoxLayout>
 #include <QValidator>
 #include <algorithm>
 
 #include "app/common/plain_text.h"
-#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/builders.h"
 #include "app/views/common/client_deeds.h"
 
 namespace qs::app {
@@ -85,15 +84,12 @@ SessionView::SessionView(const TraceIndex& index, const ClientFacts& facts, View
       m_state(state),
       m_client(client),
       m_model(new SessionModel(index, facts, this)),
-      m_count(new Label(this)),
-      m_view(new QTreeView(this)),
-      m_rename(new QAction(tr("&Rename"), this)),
-      m_reset(new QAction(tr("&Break its connection"), this)),
-      m_close(new QAction(tr("&Close the session"), this)),
-      m_expire(new QAction(tr("Let the session &expire"), this)) {
-    m_count->setObjectName(u"sessionCount"_s);
-    m_count->setWordWrap(true);
-    m_view->setObjectName(u"sessionTree"_s);
+      m_count(named(wrappingLabel(this), u"sessionCount"_s)),
+      m_view(named(new QTreeView(this), u"sessionTree"_s)),
+      m_rename(named(new QAction(tr("&Rename"), this), u"sessionRename"_s)),
+      m_reset(named(new QAction(tr("&Break its connection"), this), u"sessionReset"_s)),
+      m_close(named(new QAction(tr("&Close the session"), this), u"sessionClose"_s)),
+      m_expire(named(new QAction(tr("Let the session &expire"), this), u"sessionExpire"_s)) {
     m_view->setAccessibleName(tr("Sessions"));
     m_view->setModel(m_model);
     for (const int column : {SessionModel::At, SessionModel::Owns, SessionModel::Watches})
@@ -109,10 +105,7 @@ SessionView::SessionView(const TraceIndex& index, const ClientFacts& facts, View
     m_view->header()->setSectionResizeMode(SessionModel::What, QHeaderView::Stretch);
     fitColumns();
     makeActions();
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 8, 16, 16);
-    column->addWidget(m_count);
-    column->addWidget(m_view, 1);
+    vbox(this, {16, 8, 16, 16}, {m_count, {m_view, 1}});
     connect(m_model, &SessionModel::rowsInserted, this, [this](const QModelIndex& above, int first, int last) {
         for (int row = first; m_whenEmpty.isEmpty() && !above.isValid() && row <= last; ++row)
             m_view->expand(m_model->index(row, 0));
@@ -162,14 +155,10 @@ bool SessionView::event(QEvent* event) {
 }
 
 void SessionView::makeActions() {
-    m_rename->setObjectName(u"sessionRename"_s);
     m_rename->setShortcut(Qt::Key_F2);
     m_rename->setShortcutContext(Qt::WidgetShortcut);
     connect(m_rename, &QAction::triggered, this,
             [this] { m_view->edit(m_model->indexOf(m_model->sessionAt(m_view->currentIndex()))); });
-    m_reset->setObjectName(u"sessionReset"_s);
-    m_close->setObjectName(u"sessionClose"_s);
-    m_expire->setObjectName(u"sessionExpire"_s);
     connect(m_reset, &QAction::triggered, this, [this] {
         if (const auto wanted = breaking()) m_client.submit(*wanted);
     });

@@ -10,11 +10,10 @@
 #include <QPushButton>
 #include <QSpinBox>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_words.h"
-#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/builders.h"
 #include "app/views/faults/network_shapes.h"
 
 namespace qs::app {
@@ -49,14 +48,14 @@ FaultPalette::FaultPalette(const TraceIndex& index, const ViewState& view, Comma
       m_nodes(makeNodes(u"faultNodes"_s, tr("Nodes"), u"leader"_s)),
       m_from(makeNodes(u"faultFrom"_s, tr("From"), u"leader"_s)),
       m_to(makeNodes(u"faultTo"_s, tr("To"), u"followers"_s)),
-      m_bothWays(new QCheckBox(tr("&Both ways"), this)),
+      m_bothWays(named(new QCheckBox(tr("&Both ways"), this), u"faultBothWays"_s)),
       m_end(makeChoice(u"faultEnd"_s, tr("How it ends"),
                        {{tr("crash of the process"), "kill"}, {tr("power off: nobody is told"), "poweroff"}})),
       m_slow(makeChoice(u"faultSlow"_s, tr("What takes longer"),
                         {{tr("each message of a link"), "delay"},
                          {tr("a link: nothing arrives for a time"), "clog"},
                          {tr("each event of a node"), "slow"}})),
-      m_time(new QLineEdit(u"200ms"_s, this)),
+      m_time(named(new QLineEdit(u"200ms"_s, this), u"faultTime"_s)),
       m_spread(makeChoice(u"faultSpread"_s, tr("Spread"),
                           {{tr("exactly so long"), ""},
                            {tr("on average, exponential"), " exp"},
@@ -70,30 +69,20 @@ FaultPalette::FaultPalette(const TraceIndex& index, const ViewState& view, Comma
                          {tr("takes half of each write first"), "short"},
                          {tr("has no file left"), "nofiles"},
                          {tr("is as it should be"), "ok"}})),
-      m_factor(new QSpinBox(this)),
+      m_factor(named(new QSpinBox(this), u"faultFactor"_s)),
       m_clock(makeChoice(u"faultClock"_s, tr("What the clock does"),
                          {{tr("shows another time"), "skew"}, {tr("runs at another speed"), "drift"}})),
-      m_ahead(new QLineEdit(u"-3s"_s, this)),
-      m_perMille(new QSpinBox(this)),
-      m_text(new Label(this)),
-      m_apply(new QPushButton(this)) {
+      m_ahead(named(new QLineEdit(u"-3s"_s, this), u"faultAhead"_s)),
+      m_perMille(named(new QSpinBox(this), u"faultPerMille"_s)),
+      m_text(named(wrappingLabel(this), u"faultText"_s)),
+      m_apply(named(new QPushButton(this), u"faultApply"_s)) {
     setObjectName(u"faultPalette"_s);
-    m_text->setObjectName(u"faultText"_s);
     m_text->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    m_text->setWordWrap(true);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_apply->setObjectName(u"faultApply"_s);
     m_apply->setFocusPolicy(Qt::TabFocus);
     makeForm(*m_form);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(8);
     m_form->setVerticalSpacing(8);
-    column->addWidget(makeTools());
-    column->addLayout(m_form);
-    column->addWidget(m_text);
-    column->addWidget(m_apply);
-    column->addLayout(makeShapes());
+    vbox(this, NoMargins, {makeTools(), m_form, m_text, m_apply, makeShapes()})->setSpacing(8);
     connect(m_apply, &QPushButton::clicked, this, &FaultPalette::apply);
     connect(&m_view, &ViewState::changed, this, &FaultPalette::followSelection);
     choose(FaultTool::Scissors);
@@ -122,16 +111,12 @@ QWidget* FaultPalette::makeTools() {
 }
 
 QToolButton* FaultPalette::addTool(FaultTool tool, Icon icon, const QString& name, const QString& words) {
-    auto* button = new QToolButton(this);
-    button->setObjectName(u"faultTool"_s);
-    button->setText(name);
-    button->setToolTip(words);
+    auto* button = toolButton(u"faultTool"_s, name, words, this);
     button->setIcon(lineIcon(icon));
     button->setIconSize({20, 20});
     button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     button->setCheckable(true);
     button->setAutoRaise(true);
-    button->setFocusPolicy(Qt::TabFocus);
     button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_tools->addButton(button, static_cast<int>(tool));
     return button;
@@ -147,8 +132,7 @@ void FaultPalette::choose(FaultTool tool) {
 // --- Arguments -----------------------------------------------------------------------------------------------------
 
 QComboBox* FaultPalette::makeNodes(const QString& name, const QString& accessible, const QString& first) {
-    auto* box = new QComboBox(this);
-    box->setObjectName(name);
+    auto* box = named(new QComboBox(this), name);
     box->setAccessibleName(accessible);
     box->setEditable(true);
     box->setInsertPolicy(QComboBox::NoInsert);
@@ -179,8 +163,7 @@ QComboBox* FaultPalette::makeNodes(const QString& name, const QString& accessibl
 
 QComboBox* FaultPalette::makeChoice(const QString& name, const QString& accessible,
                                     std::initializer_list<std::pair<QString, const char*>> choices) {
-    auto* box = new QComboBox(this);
-    box->setObjectName(name);
+    auto* box = named(new QComboBox(this), name);
     box->setAccessibleName(accessible);
     box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     for (const auto& [words, word] : choices)
@@ -193,16 +176,11 @@ QComboBox* FaultPalette::makeChoice(const QString& name, const QString& accessib
 }
 
 void FaultPalette::makeForm(QFormLayout& form) {
-    m_bothWays->setObjectName(u"faultBothWays"_s);
     m_bothWays->setChecked(true);
-    m_time->setObjectName(u"faultTime"_s);
     m_time->setToolTip(tr("40us, 200ms or 3s"));
-    m_ahead->setObjectName(u"faultAhead"_s);
     m_ahead->setToolTip(tr("3s: so much ahead; -3s: behind; 0ms: right again"));
-    m_factor->setObjectName(u"faultFactor"_s);
     m_factor->setRange(2, 1000);
     m_factor->setValue(10);
-    m_perMille->setObjectName(u"faultPerMille"_s);
     m_perMille->setRange(500, 2000);
     m_perMille->setValue(1100);
     const auto row = [&form](const QString& label, QWidget* field) {
@@ -319,10 +297,7 @@ QGridLayout* FaultPalette::makeShapes() {
     auto* grid = new QGridLayout;
     grid->setSpacing(8);
     for (const NetworkShape shape : NetworkShapes) {
-        auto* button = new QToolButton(this);
-        button->setText(shapeName(shape));
-        button->setObjectName(u"networkShape"_s);
-        button->setFocusPolicy(Qt::TabFocus);
+        auto* button = toolButton(u"networkShape"_s, shapeName(shape), {}, this);
         button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
         button->setAccessibleDescription(shapeWords(shape));
         // The first two have long names. The others stand three in a row.

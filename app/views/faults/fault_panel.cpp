@@ -5,7 +5,7 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
-#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/builders.h"
 #include "engine/base/overload.h"
 
 namespace qs::app {
@@ -63,44 +63,25 @@ FaultPanel::FaultPanel(CommandSink& sink, QWidget* parent)
     : QWidget(parent),
       m_sink(sink),
       m_rows(new QVBoxLayout),
-      m_trap(new QWidget(this)),
-      m_trapWords(new Label(m_trap)),
-      m_none(new Label(this)),
-      m_healAll(new QPushButton(tr("Heal all links"), this)),
-      m_restartAll(new QPushButton(tr("Restart all crashed"), this)) {
-    m_none->setObjectName(u"noFaults"_s);
+      m_trap(named(new QWidget(this), u"trap"_s)),
+      m_trapWords(wrappingLabel(m_trap)),
+      m_none(named(wrappingLabel(this), u"noFaults"_s)),
+      m_healAll(named(new QPushButton(tr("Heal all links"), this), u"healAll"_s)),
+      m_restartAll(named(new QPushButton(tr("Restart all crashed"), this), u"restartAll"_s)) {
     m_none->setText(tr("No fault is active. Choose one below, or right-click a node or a link in the picture."));
-    m_none->setWordWrap(true);
-    m_healAll->setObjectName(u"healAll"_s);
     m_healAll->setToolTip(commandText(command::HealAll{}));
     const command::Command restartAll = command::Restart{{command::NodeSelector::all()}};
-    m_restartAll->setObjectName(u"restartAll"_s);
     m_restartAll->setToolTip(commandText(restartAll));
     m_rows->setSpacing(8);
     setMinimumHeight(LinesOfOne * fontMetrics().lineSpacing());
 
-    m_trap->setObjectName(u"trap"_s);
-    m_trapWords->setWordWrap(true);
     auto* disarm = new QPushButton(tr("Disarm"), m_trap);
     disarm->setFocusPolicy(Qt::TabFocus);
-    auto* armed = new QHBoxLayout(m_trap);
-    armed->setContentsMargins(0, 0, 0, 0);
-    armed->addWidget(m_trapWords, 1);
-    armed->addWidget(disarm);
+    hbox(m_trap, NoMargins, {{m_trapWords, 1}, disarm});
     m_trap->hide();
     connect(disarm, &QPushButton::clicked, this, &FaultPanel::disarmAsked);
 
-    auto* all = new QHBoxLayout;
-    all->addWidget(m_healAll);
-    all->addWidget(m_restartAll);
-    all->addStretch();
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(8);
-    column->addWidget(m_none);
-    column->addWidget(m_trap);
-    column->addLayout(m_rows);
-    column->addLayout(all);
+    vbox(this, NoMargins, {m_none, m_trap, m_rows, hbox({m_healAll, m_restartAll, Spacer{}})})->setSpacing(8);
     connect(m_healAll, &QPushButton::clicked, this, [this] { m_sink.submit(command::HealAll{}); });
     connect(m_restartAll, &QPushButton::clicked, this, [this, restartAll] { m_sink.submit(restartAll); });
     for (QPushButton* button : {m_healAll, m_restartAll}) {
@@ -120,18 +101,13 @@ void FaultPanel::showWhetherNone() {
 }
 
 QWidget* FaultPanel::makeRow(const ActiveFault& fault) {
-    auto* row = new QWidget(this);
-    row->setObjectName(u"fault"_s);
-    auto* line = new QHBoxLayout(row);
-    line->setContentsMargins(0, 0, 0, 0);
-    auto* words = new Label(fault.words, row);
-    words->setWordWrap(true);
+    auto* row = named(new QWidget(this), u"fault"_s);
+    auto* words = wrappingLabel(fault.words, row);
     auto* end = new QPushButton(fault.verb, row);
     end->setFocusPolicy(Qt::TabFocus);
     end->setToolTip(commandText(fault.remedy));
     end->setAccessibleName(tr("%1: %2").arg(fault.verb, fault.words));
-    line->addWidget(words, 1);
-    line->addWidget(end);
+    hbox(row, NoMargins, {{words, 1}, end});
     m_words.append(words);
     connect(end, &QPushButton::clicked, this, [this, remedy = fault.remedy] { m_sink.submit(remedy); });
     return row;

@@ -1,7 +1,6 @@
 #include "app/views/faults/faults_panel.h"
 
-#include <QVBoxLayout>
-
+#include "app/ui/widgets/builders.h"
 #include "app/views/faults/fault_palette.h"
 #include "app/views/faults/fault_panel.h"
 
@@ -13,12 +12,7 @@ FaultsPanel::FaultsPanel(const Context& context, QWidget* parent)
       m_palette(new FaultPalette(context.run.index, context.run.state, context.sink)),
       m_active(new FaultPanel(context.sink)) {
     auto* both = new QWidget;
-    auto* column = new QVBoxLayout(both);
-    column->setContentsMargins(panelMargins());
-    column->setSpacing(16);
-    column->addWidget(m_active);
-    column->addWidget(m_palette);
-    column->addStretch();
+    vbox(both, panelMargins(), {m_active, m_palette, Spacer{}})->setSpacing(16);
     setWidget(both);
     const auto refresh = [this] {
         if (isVisible()) refreshNow();

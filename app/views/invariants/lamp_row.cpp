@@ -1,13 +1,12 @@
 #include "app/views/invariants/lamp_row.h"
 
 #include <QCoreApplication>
-#include <QHBoxLayout>
 #include <QLocale>
 #include <QPainter>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include "app/model/store/text.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/wrapped_label.h"
 
@@ -95,29 +94,17 @@ LampRow::LampRow(QWidget* parent)
     : QWidget(parent),
       m_glyph(new LampGlyph(this)),
       m_name(new WrappedLabel(this)),
-      m_word(new Label(this)),
-      m_sentence(new WrappedLabel(this)),
-      m_jump(new QPushButton(tr("Show"), this)) {
-    m_word->setObjectName(u"lampWord"_s);
-    m_sentence->setObjectName(u"lampSentence"_s);
+      m_word(named(new Label(this), u"lampWord"_s)),
+      m_sentence(named(new WrappedLabel(this), u"lampSentence"_s)),
+      m_jump(named(new QPushButton(tr("Show"), this), u"lampJump"_s)) {
     m_sentence->setForegroundRole(QPalette::PlaceholderText);
-    m_jump->setObjectName(u"lampJump"_s);
     m_jump->setToolTip(tr("Select the record that broke it in the event list"));
 
-    auto* heading = new QHBoxLayout;
+    auto* heading = hbox({{m_name, 1}, {m_word, 0, Qt::AlignTop}});
     heading->setSpacing(6);
-    heading->addWidget(m_name, 1);
-    heading->addWidget(m_word, 0, Qt::AlignTop);
-    auto* words = new QVBoxLayout;
+    auto* words = vbox(nullptr, {heading, m_sentence, {m_jump, 0, Qt::AlignLeft}});
     words->setSpacing(2);
-    words->addLayout(heading);
-    words->addWidget(m_sentence);
-    words->addWidget(m_jump, 0, Qt::AlignLeft);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
-    row->addWidget(m_glyph, 0, Qt::AlignTop);
-    row->addLayout(words, 1);
+    hbox(this, NoMargins, {{m_glyph, 0, Qt::AlignTop}, {words, 1}})->setSpacing(8);
     connect(m_jump, &QPushButton::clicked, this, [this] {
         if (m_finding) emit jumpRequested(m_finding->record);
     });

@@ -4,6 +4,7 @@
 #include <QVBoxLayout>
 
 #include "app/ui/style/icons.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/steady_scroll_area.h"
 #include "app/views/invariants/lamp_row.h"
@@ -14,14 +15,12 @@ using namespace Qt::StringLiterals;
 
 LampsPanel::LampsPanel(QWidget* parent)
     : QWidget(parent),
-      m_summary(new Label(this)),
+      m_summary(named(wrappingLabel(this), u"lampSummary"_s)),
       m_scroll(new SteadyScrollArea(this)),
       m_column(new QVBoxLayout),
       m_empty(new Label),
       m_untested(new QToolButton) {
-    m_summary->setObjectName(u"lampSummary"_s);
     m_summary->setContentsMargins(16, 0, 16, 8);
-    m_summary->setWordWrap(true);
     m_summary->setTextFormat(Qt::RichText);
     m_summary->hide();
     m_empty->setText(tr("The checks report as soon as the ensemble runs."));
@@ -47,11 +46,7 @@ LampsPanel::LampsPanel(QWidget* parent)
     auto* lamps = new QWidget;
     lamps->setLayout(m_column);
     m_scroll->setWidget(lamps);
-    auto* whole = new QVBoxLayout(this);
-    whole->setContentsMargins(0, 0, 0, 0);
-    whole->setSpacing(0);
-    whole->addWidget(m_summary);
-    whole->addWidget(m_scroll);
+    vbox(this, NoMargins, {m_summary, m_scroll})->setSpacing(0);
 }
 
 void LampsPanel::follow(const TraceIndex& index) {

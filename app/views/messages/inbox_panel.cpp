@@ -1,7 +1,8 @@
 #include "app/views/messages/inbox_panel.h"
 
 #include <QCheckBox>
-#include <QVBoxLayout>
+
+#include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
@@ -9,12 +10,9 @@ InboxPanel::InboxPanel(const TraceIndex& index, const ViewState& view, LiveFacts
                        QWidget* parent)
     : QWidget(parent),
       m_model(index, view, grouping),
-      m_byHand(new QCheckBox(tr("&By hand: each message waits for you"), this)),
-      m_column(new QVBoxLayout(this)) {
+      m_byHand(named(new QCheckBox(tr("&By hand: each message waits for you"), this), QStringLiteral("inboxByHand"))),
+      m_column(vbox(this, {16, 0, 16, 16}, {m_byHand})) {
     constexpr int RefreshIntervalMs = 100;
-    m_byHand->setObjectName(QStringLiteral("inboxByHand"));
-    m_column->setContentsMargins(16, 0, 16, 16);
-    m_column->addWidget(m_byHand);
     m_refreshTimer.setSingleShot(true);
     connect(&m_refreshTimer, &QTimer::timeout, this, &InboxPanel::refreshNow);
     connect(&index, &TraceIndex::updated, this, [this] {

@@ -7,9 +7,8 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QTreeView>
-#include <QVBoxLayout>
 
-#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
@@ -21,15 +20,12 @@ NodeInbox::NodeInbox(const TraceIndex& index, ViewState& view, CommandSink& sink
       m_view(view),
       m_sink(sink),
       m_live(live),
-      m_outside(new QCheckBox(tr("Allow l&ost and repeated messages"), this)),
-      m_hint(new Label(this)),
-      m_tree(new QTreeView(this)) {
-    m_outside->setObjectName(u"inboxOutside"_s);
+      m_outside(named(new QCheckBox(tr("Allow l&ost and repeated messages"), this), u"inboxOutside"_s)),
+      m_hint(named(wrappingLabel(this), u"inboxHint"_s)),
+      m_tree(named(new QTreeView(this), u"inbox"_s)) {
     m_outside->setToolTip(
         tr("ZAB trusts its connections to be first in, first out. Losing or repeating a single message in one breaks "
            "what it builds on: what the lamps find after that says \"outside the model\"."));
-    m_hint->setObjectName(u"inboxHint"_s);
-    m_hint->setWordWrap(true);
     m_column->addWidget(m_outside);
     m_column->addWidget(m_hint);
     m_column->addWidget(m_tree, 1);
@@ -46,7 +42,6 @@ NodeInbox::NodeInbox(const TraceIndex& index, ViewState& view, CommandSink& sink
 }
 
 void NodeInbox::setUpTree() {
-    m_tree->setObjectName(u"inbox"_s);
     m_tree->setAccessibleName(tr("Messages and timers that wait, by node"));
     m_tree->setModel(&m_model);
     m_tree->setUniformRowHeights(true);

@@ -1,9 +1,9 @@
 #include "app/views/messages/paxos_inbox.h"
 
 #include <QCheckBox>
-#include <QVBoxLayout>
 
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
 namespace qs::app {
@@ -19,9 +19,8 @@ constexpr int LowInbox = 560;  ///< below this height, the messages and a part b
 PaxosInbox::PaxosInbox(const Context& context, QWidget* parent)
     : InboxPanel(context.run.index, context.run.state, context.live, InboxModel::Grouping::None, parent),
       m_live(context.live),
-      m_count(new Label(this)),
+      m_count(named(new Label(this), u"inboxCount"_s)),
       m_list(new MessageList(context, m_model, this)) {
-    m_count->setObjectName(u"inboxCount"_s);
     m_count->setForegroundRole(QPalette::PlaceholderText);
     m_column->addWidget(m_count);
     m_column->addWidget(m_list, 1);

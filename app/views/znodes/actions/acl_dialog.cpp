@@ -8,12 +8,12 @@
 #include <QMessageBox>
 #include <QPushButton>
 #include <QTableWidget>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <array>
 
 #include "app/common/plain_text.h"
 #include "app/model/clients/window_client.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/views/znodes/editor/discard_question.h"
 #include "engine/zookeeper/tree/acl.h"
@@ -72,47 +72,28 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
       m_before(tree::formatAcl(*znode.acl)),
       m_aversion(znode.aversion),
       m_czxid(znode.czxid),
-      m_table(new QTableWidget(0, FirstPerm + static_cast<int>(Perms.size()), this)),
-      m_user(new QLineEdit(this)),
-      m_password(new QLineEdit(this)),
+      m_table(named(new QTableWidget(0, FirstPerm + static_cast<int>(Perms.size()), this), u"aclTable"_s)),
+      m_user(named(new QLineEdit(this), u"aclUser"_s)),
+      m_password(named(new QLineEdit(this), u"aclPassword"_s)),
       m_identities(std::move(identities)),
-      m_who(new Label(this)),
-      m_signOut(new QPushButton(tr("Sign ou&t"), this)),
-      m_hint(new Label(this)),
-      m_refusal(new Label(this)),
-      m_below(new QCheckBox(this)),
-      m_save(nullptr) {
+      m_who(named(new Label(this), u"aclWho"_s)),
+      m_signOut(named(new QPushButton(tr("Sign ou&t"), this), u"aclSignOut"_s)),
+      m_hint(named(wrappingLabel(this), u"aclHint"_s)),
+      m_refusal(named(wrappingLabel(this), u"aclRefusal"_s)),
+      m_below(named(new QCheckBox(this), u"aclBelow"_s)) {
     setWindowTitle(tr("ACL of %1").arg(abbreviated(QString::fromStdString(path))));
-    m_hint->setObjectName(u"aclHint"_s);
-    m_refusal->setObjectName(u"aclRefusal"_s);
-    for (QLabel* label : {m_hint, m_refusal}) {
-        label->setWordWrap(true);
-    }
     m_refusal->hide();
-    m_below->setObjectName(u"aclBelow"_s);
     m_below->hide();
     connect(m_below, &QCheckBox::toggled, this, &AclDialog::validate);
     auto* note =
-        new Label(tr("An ACL counts for this znode alone, not for those below it. The permission to delete is the "
-                     "parent's: whoever may delete there may delete this one."),
-                  this);
-    note->setWordWrap(true);
+        wrappingLabel(tr("An ACL counts for this znode alone, not for those below it. The permission to delete is the "
+                         "parent's: whoever may delete there may delete this one."),
+                      this);
     note->setForegroundRole(QPalette::PlaceholderText);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    m_save = buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole);
-    m_save->setObjectName(u"aclSave"_s);
-    auto* column = new QVBoxLayout(this);
-    column->addWidget(m_refusal);
-    column->addWidget(makeTable(), 1);
-    column->addWidget(makePresets());
-    column->addWidget(m_hint);
-    column->addWidget(note);
-    column->addWidget(m_below);
-    column->addWidget(makeIdentity());
-    column->addWidget(makeUsers());
-    column->addWidget(buttons);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    auto* buttons = dialogButtons(this);
+    m_save = named(buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole), u"aclSave"_s);
+    vbox(this,
+         {m_refusal, {makeTable(), 1}, makePresets(), m_hint, note, m_below, makeIdentity(), makeUsers(), buttons});
     connect(m_table, &QTableWidget::itemChanged, this, [this](QTableWidgetItem* item) {
         hashPassword(item->row());
         validate();
@@ -122,7 +103,6 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
 }
 
 QWidget* AclDialog::makeTable() {
-    m_table->setObjectName(u"aclTable"_s);
     m_table->setAccessibleName(tr("Entries of the ACL"));
     m_table->setHorizontalHeaderLabels(
         {tr("Scheme"), tr("Identity"), tr("Create"), tr("Delete"), tr("Read"), tr("Write"), tr("Admin")});
@@ -135,11 +115,9 @@ QWidget* AclDialog::makeTable() {
 
 QWidget* AclDialog::makePresets() {
     auto* bar = new QWidget(this);
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(0, 0, 0, 0);
+    auto* row = hbox(bar, NoMargins, {});
     const auto button = [&](const QString& text, const QString& name, const QString& acl) {
-        auto* b = new QPushButton(text, bar);
-        b->setObjectName(name);
+        auto* b = named(new QPushButton(text, bar), name);
         b->setAutoDefault(false);
         row->addWidget(b);
         b->setToolTip(acl);
@@ -168,26 +146,19 @@ QWidget* AclDialog::makePresets() {
 
 QWidget* AclDialog::makeIdentity() {
     auto* bar = new QWidget(this);
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(0, 0, 0, 0);
     auto* label = new Label(tr("&User"), bar);
     label->setBuddy(m_user);
-    m_user->setObjectName(u"aclUser"_s);
     auto* second = new Label(tr("&Password"), bar);
     second->setBuddy(m_password);
-    m_password->setObjectName(u"aclPassword"_s);
     m_password->setEchoMode(QLineEdit::Password);
     m_user->installEventFilter(this);
     m_password->installEventFilter(this);
-    auto* add = new QPushButton(tr("Add to the A&CL"), bar);
-    add->setObjectName(u"aclAddUser"_s);
+    auto* add = named(new QPushButton(tr("Add to the A&CL"), bar), u"aclAddUser"_s);
     add->setToolTip(tr("The ACL gets the hash of the password"));
-    auto* signIn = new QPushButton(tr("S&ign in"), bar);
-    signIn->setObjectName(u"aclSignIn"_s);
+    auto* signIn = named(new QPushButton(tr("S&ign in"), bar), u"aclSignIn"_s);
     signIn->setToolTip(tr("What this window asks for, it asks as this user: %1")
                            .arg(WindowClient::text(authRequest("USER:PASSWORD"))));
-    for (QWidget* widget : std::initializer_list<QWidget*>{label, m_user, second, m_password, add, signIn})
-        row->addWidget(widget);
+    hbox(bar, NoMargins, {label, m_user, second, m_password, add, signIn});
     const auto refresh = [this, add, signIn] {
         add->setEnabled(canProve());
         signIn->setEnabled(canProve());
@@ -205,14 +176,9 @@ QWidget* AclDialog::makeIdentity() {
 
 QWidget* AclDialog::makeUsers() {
     auto* bar = new QWidget(this);
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(0, 0, 0, 0);
-    m_who->setObjectName(u"aclWho"_s);
-    m_signOut->setObjectName(u"aclSignOut"_s);
     m_signOut->setAutoDefault(false);
     m_signOut->setToolTip(tr("Ends the session of this window's client; its ephemeral znodes go with it"));
-    row->addWidget(m_who, 1);
-    row->addWidget(m_signOut);
+    hbox(bar, NoMargins, {{m_who, 1}, m_signOut});
     connect(m_signOut, &QPushButton::clicked, this, [this] {
         m_identities.clear();
         emit signOutAsked();

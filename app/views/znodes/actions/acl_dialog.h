@@ -87,7 +87,7 @@ private:
     QLabel* m_refusal;
     QCheckBox* m_below;
     int m_belowCount = 0;
-    QPushButton* m_save;
+    QPushButton* m_save = nullptr;
 };
 
 }  // namespace qs::app

@@ -11,7 +11,7 @@
 #include <limits>
 
 #include "app/common/plain_text.h"
-#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/long_line_edit.h"
 #include "app/views/znodes/editor/data_format.h"
 #include "app/views/znodes/editor/discard_question.h"
@@ -24,38 +24,28 @@ using namespace Qt::StringLiterals;
 CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* parent)
     : RequestDialog(parent),
       m_parentPath(parentPath),
-      m_name(new QLineEdit(this)),
-      m_mode(new QComboBox(this)),
-      m_ttl(new QSpinBox(this)),
-      m_data(new LongLineEdit(this)),
-      m_hex(new QCheckBox(tr("The data above is &hex"), this)),
-      m_acl(new QLineEdit(this)),
-      m_hint(new Label(this)),
-      m_create(nullptr),
-      m_later(new QPushButton(tr("Late&r"), this)) {
+      m_name(named(new QLineEdit(this), u"newZnodeName"_s)),
+      m_mode(named(new QComboBox(this), u"newZnodeMode"_s)),
+      m_ttl(named(new QSpinBox(this), u"newZnodeTtl"_s)),
+      m_data(named(new LongLineEdit(this), u"newZnodeData"_s)),
+      m_hex(named(new QCheckBox(tr("The data above is &hex"), this), u"newZnodeHex"_s)),
+      m_acl(named(new QLineEdit(this), u"newZnodeAcl"_s)),
+      m_hint(named(wrappingLabel(this), u"newZnodeHint"_s)),
+      m_later(named(new QPushButton(tr("Late&r"), this), u"newZnodeLater"_s)) {
     setWindowTitle(tr("New znode under %1").arg(abbreviated(QString::fromStdString(parentPath))));
-    m_name->setObjectName(u"newZnodeName"_s);
     m_name->setPlaceholderText(tr("name, or a/b"));
     m_name->setToolTip(tr("a/b stands for b below a, which exists"));
-    m_mode->setObjectName(u"newZnodeMode"_s);
     fillModes();
-    m_ttl->setObjectName(u"newZnodeTtl"_s);
     m_ttl->setRange(1, std::numeric_limits<int>::max());
     m_ttl->setValue(5000);
     m_ttl->setSuffix(tr(" ms"));
-    m_data->setObjectName(u"newZnodeData"_s);
     m_data->setPlaceholderText(tr("data (may stay empty)"));
     m_data->setTabChangesFocus(true);
     m_data->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    m_hex->setObjectName(u"newZnodeHex"_s);
-    m_acl->setObjectName(u"newZnodeAcl"_s);
     m_acl->setPlaceholderText(u"world:anyone:cdrwa"_s);
-    m_hint->setObjectName(u"newZnodeHint"_s);
-    m_hint->setWordWrap(true);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    auto* buttons = dialogButtons(this);
     m_create = buttons->addButton(tr("&Create"), QDialogButtonBox::AcceptRole);
     m_create->setDefault(true);
-    m_later->setObjectName(u"newZnodeLater"_s);
     m_later->setToolTip(tr("Closes this dialog; a click on the path behind \"Not saved\" brings it back"));
     buttons->addButton(m_later, QDialogButtonBox::ActionRole);
     m_later->hide();
@@ -70,8 +60,6 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
     form->addRow(tr("AC&L"), m_acl);
     form->addRow(QString(), m_hint);
     form->addRow(buttons);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_name, &QLineEdit::textChanged, this, &CreateZnodeDialog::validate);
     connect(m_mode, &QComboBox::currentIndexChanged, this, &CreateZnodeDialog::validate);
     connect(m_ttl, &QSpinBox::valueChanged, this, &CreateZnodeDialog::validate);

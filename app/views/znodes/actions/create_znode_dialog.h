@@ -48,7 +48,7 @@ private:
     QCheckBox* m_hex;
     QLineEdit* m_acl;
     QLabel* m_hint;
-    QPushButton* m_create;
+    QPushButton* m_create = nullptr;
     QPushButton* m_later;  ///< closes a dialog that has come back, and keeps it
 };
 

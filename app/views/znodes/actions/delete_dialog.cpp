@@ -3,9 +3,9 @@
 #include <QDialogButtonBox>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include "app/model/clients/window_client.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
 namespace qs::app {
@@ -28,39 +28,33 @@ QString howWords(const WritePlan& plan) {
 }  // namespace
 
 DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWidget* parent)
-    : QDialog(parent), m_count(plan.deletes), m_delete(nullptr) {
+    : QDialog(parent), m_count(plan.deletes) {
     setWindowTitle(tr("Delete"));
     constexpr int MostNames = 5;
     QString names = QStringList(paths.mid(0, MostNames)).join(u", "_s);
     const auto others = static_cast<int>(paths.size()) - MostNames;
     if (others > 0) names = tr("%1 and %n more znode(s)", nullptr, others).arg(names);
     const int below = m_count - static_cast<int>(paths.size());
-    auto* question = new Label(below <= 0 ? tr("Delete %1?").arg(names)
-                                          : tr("Delete %1 and the %n znode(s) below?", nullptr, below).arg(names),
-                               this);
-    question->setObjectName(u"deleteQuestion"_s);
+    auto* question =
+        named(wrappingLabel(below <= 0 ? tr("Delete %1?").arg(names)
+                                       : tr("Delete %1 and the %n znode(s) below?", nullptr, below).arg(names),
+                            this),
+              u"deleteQuestion"_s);
     QFont bold = question->font();
     bold.setBold(true);
     question->setFont(bold);
-    auto* how = new Label(tr("%1 A delete that is committed cannot be undone.").arg(howWords(plan)), this);
-    for (QLabel* label : {question, how}) {
-        label->setWordWrap(true);
-    }
-    auto* column = new QVBoxLayout(this);
-    column->addWidget(question);
-    column->addWidget(how);
+    auto* how = wrappingLabel(tr("%1 A delete that is committed cannot be undone.").arg(howWords(plan)), this);
+    auto* column = vbox(this, {question, how});
     if (m_count >= LargeCount) {
         auto* ask = new Label(tr("&Type %1, the number of znodes that go:").arg(m_count), this);
-        m_typed = new QLineEdit(this);
-        m_typed->setObjectName(u"deleteCount"_s);
+        m_typed = named(new QLineEdit(this), u"deleteCount"_s);
         ask->setBuddy(m_typed);
         column->addWidget(ask);
         column->addWidget(m_typed);
         connect(m_typed, &QLineEdit::textChanged, this, &DeleteDialog::validate);
     }
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    m_delete = buttons->addButton(tr("&Delete"), QDialogButtonBox::AcceptRole);
-    m_delete->setObjectName(u"deleteConfirm"_s);
+    auto* buttons = dialogButtons(this);
+    m_delete = named(buttons->addButton(tr("&Delete"), QDialogButtonBox::AcceptRole), u"deleteConfirm"_s);
     m_delete->setToolTip(WindowClient::text(plan.requests.front()));
     m_delete->setAutoDefault(false);
     // Enter below a typed number is meant for it, and does nothing as long as that is wrong.
@@ -68,8 +62,6 @@ DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWid
     (m_typed ? m_delete : buttons->button(QDialogButtonBox::Cancel))->setDefault(true);
     column->addStretch(1);
     column->addWidget(buttons);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     constexpr int Width = 440;
     resize(Width, column->totalHeightForWidth(Width));
     validate();

@@ -24,7 +24,7 @@ private:
 
     int m_count;
     QLineEdit* m_typed = nullptr;
-    QPushButton* m_delete;
+    QPushButton* m_delete = nullptr;
 };
 
 }  // namespace qs::app

@@ -7,7 +7,7 @@
 #include <QPushButton>
 #include <utility>
 
-#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
@@ -17,25 +17,18 @@ ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, const tr
     : QDialog(parent),
       m_file(std::make_shared<SubtreeFile>(std::move(file))),
       m_tree(tree),
-      m_target(new QLineEdit(QString::fromStdString(target), this)),
-      m_overwrite(new QCheckBox(tr("&Overwrite the data of znodes that exist"), this)),
-      m_ephemerals(new QCheckBox(tr("&Ephemerals become persistent, instead of being left out"), this)),
-      m_summary(new Label(this)),
-      m_import(nullptr) {
+      m_target(named(new QLineEdit(QString::fromStdString(target), this), u"importTarget"_s)),
+      m_overwrite(named(new QCheckBox(tr("&Overwrite the data of znodes that exist"), this), u"importOverwrite"_s)),
+      m_ephemerals(named(new QCheckBox(tr("&Ephemerals become persistent, instead of being left out"), this),
+                         u"importEphemerals"_s)),
+      m_summary(named(wrappingLabel(this), u"importSummary"_s)) {
     setWindowTitle(tr("Import znodes"));
-    m_target->setObjectName(u"importTarget"_s);
-    m_overwrite->setObjectName(u"importOverwrite"_s);
-    m_ephemerals->setObjectName(u"importEphemerals"_s);
-    m_summary->setObjectName(u"importSummary"_s);
-    m_summary->setWordWrap(true);
     auto* from =
-        new Label(tr("%n znode(s) of %1, as of zxid %2", nullptr, static_cast<int>(m_file->znodes.size()))
-                      .arg(QString::fromStdString(m_file->root), QString::fromStdString(toString(m_file->zxid))),
-                  this);
-    from->setWordWrap(true);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    m_import = buttons->addButton(tr("&Import"), QDialogButtonBox::AcceptRole);
-    m_import->setObjectName(u"importConfirm"_s);
+        wrappingLabel(tr("%n znode(s) of %1, as of zxid %2", nullptr, static_cast<int>(m_file->znodes.size()))
+                          .arg(QString::fromStdString(m_file->root), QString::fromStdString(toString(m_file->zxid))),
+                      this);
+    auto* buttons = dialogButtons(this);
+    m_import = named(buttons->addButton(tr("&Import"), QDialogButtonBox::AcceptRole), u"importConfirm"_s);
     auto* form = new QFormLayout(this);
     form->addRow(tr("From"), from);
     form->addRow(tr("Becomes the &znode"), m_target);
@@ -43,8 +36,6 @@ ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, const tr
     form->addRow(QString(), m_ephemerals);
     form->addRow(QString(), m_summary);
     form->addRow(buttons);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_target, &QLineEdit::textChanged, this, &ImportDialog::replan);
     connect(m_overwrite, &QCheckBox::toggled, this, &ImportDialog::replan);
     connect(m_ephemerals, &QCheckBox::toggled, this, &ImportDialog::replan);

@@ -38,7 +38,7 @@ private:
     QCheckBox* m_overwrite;
     QCheckBox* m_ephemerals;
     QLabel* m_summary;
-    QPushButton* m_import;
+    QPushButton* m_import = nullptr;
 };
 
 }  // namespace qs::app

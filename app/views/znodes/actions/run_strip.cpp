@@ -4,6 +4,7 @@
 #include <QProgressBar>
 #include <QPushButton>
 
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
 namespace qs::app {
@@ -19,14 +20,11 @@ constexpr int ToldMs = 10'000;  ///< time to read a sentence
 RunStrip::RunStrip(WriteRun& run, QWidget* parent)
     : QWidget(parent),
       m_run(run),
-      m_words(new Label(this)),
-      m_bar(new QProgressBar(this)),
-      m_stop(new QPushButton(tr("Stop"), this)) {
-    m_words->setObjectName(u"runWords"_s);
+      m_words(named(new Label(this), u"runWords"_s)),
+      m_bar(named(new QProgressBar(this), u"runBar"_s)),
+      m_stop(named(new QPushButton(tr("Stop"), this), u"runStop"_s)) {
     m_words->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_bar->setObjectName(u"runBar"_s);
     m_bar->setFormat(tr("%v of %m"));
-    m_stop->setObjectName(u"runStop"_s);
     m_stop->setToolTip(tr("Send no more; the request under way may still happen"));
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);

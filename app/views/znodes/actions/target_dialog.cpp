@@ -7,7 +7,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/clients/window_client.h"
-#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
@@ -18,25 +18,19 @@ TargetDialog::TargetDialog(Purpose purpose, const std::string& path, const tree:
       m_purpose(purpose),
       m_path(path),
       m_tree(tree),
-      m_target(new QLineEdit(this)),
-      m_hint(new Label(this)),
-      m_go(nullptr) {
+      m_target(named(new QLineEdit(this), u"targetPath"_s)),
+      m_hint(named(wrappingLabel(this), u"targetHint"_s)) {
     const QString from = QString::fromStdString(path);
     const bool moves = purpose == Purpose::Move;
     setWindowTitle(moves ? tr("Move %1").arg(abbreviated(from)) : tr("Duplicate %1").arg(abbreviated(from)));
-    m_target->setObjectName(u"targetPath"_s);
     m_target->setText(moves ? from : from + u"-copy"_s);
-    m_hint->setObjectName(u"targetHint"_s);
-    m_hint->setWordWrap(true);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    m_go = buttons->addButton(moves ? tr("&Move") : tr("&Duplicate"), QDialogButtonBox::AcceptRole);
-    m_go->setObjectName(u"targetConfirm"_s);
+    auto* buttons = dialogButtons(this);
+    m_go = named(buttons->addButton(moves ? tr("&Move") : tr("&Duplicate"), QDialogButtonBox::AcceptRole),
+                 u"targetConfirm"_s);
     auto* form = new QFormLayout(this);
     form->addRow(tr("New &path"), m_target);
     form->addRow(QString(), m_hint);
     form->addRow(buttons);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_target, &QLineEdit::textChanged, this, &TargetDialog::replan);
     resize(460, 160);
     replan();

@@ -35,7 +35,7 @@ private:
     LatestAside<WritePlan> m_plan{[this] { showPlan(); }};
     QLineEdit* m_target;
     QLabel* m_hint;
-    QPushButton* m_go;
+    QPushButton* m_go = nullptr;
 };
 
 }  // namespace qs::app

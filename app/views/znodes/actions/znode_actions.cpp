@@ -9,6 +9,7 @@
 
 #include "app/common/save_file.h"
 #include "app/model/store/znode_text.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/create_znode_dialog.h"
@@ -57,8 +58,7 @@ ZnodeActions::ZnodeActions(WindowClient& client, const RequestLedger& requests, 
 
 QAction* ZnodeActions::add(const QString& text, const QString& name, const QKeySequence& keys,
                            std::function<void()> f) {
-    auto* action = new QAction(text, this);
-    action->setObjectName(name);
+    auto* action = named(new QAction(text, this), name);
     action->setShortcut(keys);
     connect(action, &QAction::triggered, this, std::move(f));
     m_all.append(action);

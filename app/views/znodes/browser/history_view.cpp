@@ -1,15 +1,13 @@
 #include "app/views/znodes/browser/history_view.h"
 
 #include <QCheckBox>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QPushButton>
 #include <QTreeView>
-#include <QVBoxLayout>
 #include <utility>
 
 #include "app/model/clients/window_client.h"
-#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
@@ -32,19 +30,16 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
       m_facts(facts),
       m_state(state),
       m_model(new HistoryModel(index.tables(), this)),
-      m_words(new Label(this)),
-      m_view(new LowList(this)),
-      m_children(new QCheckBox(tr("&Children, too"), this)),
-      m_compare(new QPushButton(tr("Compare…"), this)),
-      m_take(new QPushButton(tr("To &editor"), this)),
-      m_go(new QPushButton(tr("Sh&ow write"), this)) {
+      m_words(named(wrappingLabel(this), u"historyWords"_s)),
+      m_view(named(new LowList(this), u"znodeHistory"_s)),
+      m_children(named(new QCheckBox(tr("&Children, too"), this), u"historyChildren"_s)),
+      m_compare(named(new QPushButton(tr("Compare…"), this), u"historyCompare"_s)),
+      m_take(named(new QPushButton(tr("To &editor"), this), u"historyTake"_s)),
+      m_go(named(new QPushButton(tr("Sh&ow write"), this), u"historyGo"_s)) {
     m_model->setNames([this](SessionId session) {
         return isWindowClient(m_facts.requests.clientOf(session)) ? tr("this window")
                                                                   : shortSessionName(session, m_facts.requests);
     });
-    m_words->setObjectName(u"historyWords"_s);
-    m_words->setWordWrap(true);
-    m_view->setObjectName(u"znodeHistory"_s);
     m_view->setAccessibleName(tr("History of the znode"));
     m_view->setModel(m_model);
     m_view->setRootIsDecorated(false);
@@ -52,27 +47,12 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
     m_view->header()->resizeSection(HistoryModel::ZxidColumn, 56);
     // The time goes last, as a narrow panel shows only the first columns.
     m_view->header()->moveSection(m_view->header()->visualIndex(HistoryModel::When), HistoryModel::By);
-    m_children->setObjectName(u"historyChildren"_s);
-    m_compare->setObjectName(u"historyCompare"_s);
     m_compare->setToolTip(tr("Show the data of this change beside the present data"));
-    m_take->setObjectName(u"historyTake"_s);
     m_take->setToolTip(tr("Put the data of this change into the editor, to look at them or to save them again"));
-    m_go->setObjectName(u"historyGo"_s);
     m_go->setToolTip(tr("Show the moment at which this write was proposed (Enter)"));
-    auto* head = new QHBoxLayout;
-    head->addWidget(m_words, 1);
-    head->addWidget(m_children);
-    auto* bar = new QHBoxLayout;
-    bar->addStretch(1);
-    bar->addWidget(m_compare);
-    bar->addWidget(m_take);
-    bar->addWidget(m_go);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 4, 0, 0);
-    column->setSpacing(2);
-    column->addLayout(head);
-    column->addWidget(m_view, 1);
-    column->addLayout(bar);
+    auto* head = hbox({{m_words, 1}, m_children});
+    auto* bar = hbox({Spacer{1}, m_compare, m_take, m_go});
+    vbox(this, {0, 4, 0, 0}, {head, {m_view, 1}, bar})->setSpacing(2);
     connect(m_children, &QCheckBox::toggled, m_model, &HistoryModel::setWithChildren);
     connect(m_model, &HistoryModel::progressed, this, &HistoryView::showState);
     connect(m_view, &QTreeView::activated, this, &HistoryView::goToProposal);

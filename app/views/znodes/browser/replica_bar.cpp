@@ -3,8 +3,8 @@
 #include <QAbstractItemView>
 #include <QComboBox>
 #include <QToolButton>
-#include <QVBoxLayout>
 
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
 namespace qs::app {
@@ -14,31 +14,23 @@ using namespace Qt::StringLiterals;
 ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
     : QWidget(parent),
       m_index(index),
-      m_replica(new QComboBox(this)),
-      m_other(new QComboBox(this)),
-      m_count(new Label(this)),
-      m_previous(new QToolButton(this)),
-      m_next(new QToolButton(this)),
-      m_first(new QHBoxLayout) {
-    m_replica->setObjectName(u"znodeReplica"_s);
+      m_replica(named(new QComboBox(this), u"znodeReplica"_s)),
+      m_other(named(new QComboBox(this), u"znodeOther"_s)),
+      m_count(named(new Label(this), u"znodeDifferences"_s)),
+      m_previous(toolButton(u"znodePreviousDifference"_s, u"\u25b2"_s, tr("Previous difference (Shift+F8)"), this)),
+      m_next(toolButton(u"znodeNextDifference"_s, u"\u25bc"_s, tr("Next difference (F8)"), this)),
+      m_first(hbox({m_replica})) {
     m_replica->setAccessibleName(tr("Node whose tree is shown"));
     m_replica->setToolTip(tr("Node whose tree is shown"));
-    m_other->setObjectName(u"znodeOther"_s);
     m_other->setAccessibleName(tr("Node to compare with"));
     m_other->setToolTip(tr("Node whose tree is compared with the one above"));
     for (QComboBox* box : {m_replica, m_other})
         box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_other->setMinimumWidth(fontMetrics().averageCharWidth() * 8);  // a long count must not widen the panel
-    m_count->setObjectName(u"znodeDifferences"_s);
-    m_previous->setObjectName(u"znodePreviousDifference"_s);
-    m_previous->setText(u"\u25b2"_s);
-    m_previous->setToolTip(tr("Previous difference (Shift+F8)"));
     m_previous->setAccessibleName(tr("Previous difference"));
-    m_next->setObjectName(u"znodeNextDifference"_s);
-    m_next->setText(u"\u25bc"_s);
-    m_next->setToolTip(tr("Next difference (F8)"));
     m_next->setAccessibleName(tr("Next difference"));
-    layOut();
+    m_first->setSpacing(8);
+    vbox(this, NoMargins, {m_first, hbox({{m_other, 1}, m_count, m_previous, m_next})})->setSpacing(8);
     connect(m_replica, &QComboBox::activated, this, &ReplicaBar::chosen);
     connect(m_other, &QComboBox::activated, this, &ReplicaBar::chosen);
     m_other->hide();
@@ -46,21 +38,6 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
     connect(m_previous, &QToolButton::clicked, this, &ReplicaBar::previousAsked);
     refresh();
     setDifferences(0, 0);
-}
-
-void ReplicaBar::layOut() {
-    m_first->setSpacing(8);
-    m_first->addWidget(m_replica);
-    auto* second = new QHBoxLayout;
-    second->addWidget(m_other, 1);
-    second->addWidget(m_count);
-    second->addWidget(m_previous);
-    second->addWidget(m_next);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(8);
-    column->addLayout(m_first);
-    column->addLayout(second);
 }
 
 QString ReplicaBar::nameOf(NodeId replica) const {

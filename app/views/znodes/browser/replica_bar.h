@@ -41,7 +41,6 @@ signals:
 
 private:
     QString words(const NodeView& node) const;
-    void layOut();
 
     const TraceIndex& m_index;
     QComboBox* m_replica;

@@ -2,9 +2,9 @@
 
 #include <QCheckBox>
 #include <QFormLayout>
-#include <QVBoxLayout>
 
 #include "app/model/store/znode_text.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/wrapped_label.h"
 
@@ -14,21 +14,14 @@ using namespace Qt::StringLiterals;
 
 StatView::StatView(QWidget* parent)
     : SteadyScrollArea(parent),
-      m_empty(new Label(tr("Choose a znode to see its stat."), this)),
+      m_empty(wrappingLabel(tr("Choose a znode to see its stat."), this)),
       m_form(new QFormLayout),
-      m_epoch(new QCheckBox(tr("Times in &ms since 1970"), this)) {
+      m_epoch(named(new QCheckBox(tr("Times in &ms since 1970"), this), u"statEpoch"_s)) {
     m_form->setHorizontalSpacing(10);
     m_form->setVerticalSpacing(4);
     m_form->setRowWrapPolicy(QFormLayout::DontWrapRows);
-    m_empty->setWordWrap(true);
-    m_epoch->setObjectName(u"statEpoch"_s);
     auto* whole = new QWidget;
-    auto* column = new QVBoxLayout(whole);
-    column->setContentsMargins(4, 6, 4, 4);
-    column->addWidget(m_empty);
-    column->addLayout(m_form);
-    column->addWidget(m_epoch);
-    column->addStretch(1);
+    vbox(whole, {4, 6, 4, 4}, {m_empty, m_form, m_epoch, Spacer{1}});
     setWidget(whole);
     connect(m_epoch, &QCheckBox::toggled, this, &StatView::show);
     show();

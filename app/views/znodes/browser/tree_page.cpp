@@ -11,7 +11,7 @@
 #include <functional>
 
 #include "app/ui/style/type.h"
-#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/builders.h"
 #include "app/views/znodes/editor/find_bar.h"
 
 namespace qs::app {
@@ -58,7 +58,7 @@ private:
 
 TreePage::TreePage(QWidget* parent)
     : ZnodeBrowser(new TraceZnodeSource, new LimitedView([this] { sayTooMany(); }), parent),
-      m_empty(new Label(m_stack)) {
+      m_empty(wrappingLabel(m_stack)) {
     m_view->setObjectName(u"znodeTree"_s);
     m_view->setTextElideMode(Qt::ElideMiddle);
     m_view->setMinimumHeight(fontMetrics().height() * LeastRows);
@@ -72,7 +72,6 @@ TreePage::TreePage(QWidget* parent)
         connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TreePage::pathChanged);
     }
     m_empty->setAlignment(Qt::AlignCenter);
-    m_empty->setWordWrap(true);
     m_empty->setForegroundRole(QPalette::PlaceholderText);
     m_stack->addWidget(m_empty);
     layout()->setSpacing(4);

@@ -2,14 +2,12 @@
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QPushButton>
 #include <QTreeView>
-#include <QVBoxLayout>
 
 #include "app/model/store/znode_text.h"
-#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
@@ -22,23 +20,14 @@ WatchView::WatchView(const TraceIndex& index, const ClientFacts& facts, ViewStat
       m_client(client),
       m_holders(new WatchHolders(index, facts, this)),
       m_fired(new FiredWatches(index, facts, this)),
-      m_nobody(new Label(this)),
+      m_nobody(named(wrappingLabel(this), u"watchNobody"_s)),
       m_holdersView(makeTable(u"watchHolders"_s, tr("Who holds a watch on this znode"), m_holders)),
-      m_kind(new QComboBox(this)),
-      m_arm(new QPushButton(tr("&Watch"), this)),
-      m_disarm(new QPushButton(tr("S&top"), this)),
-      m_onlyThis(new QCheckBox(tr("Fired on this znode &alone"), this)),
+      m_kind(named(new QComboBox(this), u"watchKind"_s)),
+      m_arm(named(new QPushButton(tr("&Watch"), this), u"watchArm"_s)),
+      m_disarm(named(new QPushButton(tr("S&top"), this), u"watchDisarm"_s)),
+      m_onlyThis(named(new QCheckBox(tr("Fired on this znode &alone"), this), u"watchOnlyThis"_s)),
       m_firedView(makeTable(u"watchFired"_s, tr("Watches that have fired, newest first"), m_fired)) {
-    m_nobody->setObjectName(u"watchNobody"_s);
-    m_nobody->setWordWrap(true);
-    m_onlyThis->setObjectName(u"watchOnlyThis"_s);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 4, 0, 0);
-    column->addWidget(makeArming());
-    column->addWidget(m_nobody);
-    column->addWidget(m_holdersView, 1);
-    column->addWidget(m_onlyThis);
-    column->addWidget(m_firedView, 1);
+    vbox(this, {0, 4, 0, 0}, {makeArming(), m_nobody, {m_holdersView, 1}, m_onlyThis, {m_firedView, 1}});
     connect(m_onlyThis, &QCheckBox::toggled, this, [this] { refresh(m_path); });
     connect(m_holdersView, &QTreeView::activated, this,
             [this](const QModelIndex& row) { m_state.selectRecord(m_holders->recordAt(row.row())); });
@@ -49,22 +38,14 @@ WatchView::WatchView(const TraceIndex& index, const ClientFacts& facts, ViewStat
 
 QWidget* WatchView::makeArming() {
     using enum tree::WatchKind;
-    m_kind->setObjectName(u"watchKind"_s);
     m_kind->setAccessibleName(tr("What this window's client waits for"));
     for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
         m_kind->addItem(watchInWords(kind), static_cast<int>(kind));
     }
     m_kind->setMinimumContentsLength(5);
     m_kind->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_arm->setObjectName(u"watchArm"_s);
-    m_disarm->setObjectName(u"watchDisarm"_s);
     auto* bar = new QWidget(this);
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
-    row->addWidget(m_kind, 1);
-    row->addWidget(m_arm);
-    row->addWidget(m_disarm);
+    hbox(bar, NoMargins, {{m_kind, 1}, m_arm, m_disarm})->setSpacing(4);
     connect(m_kind, &QComboBox::currentIndexChanged, this, &WatchView::refreshButtons);
     connect(m_arm, &QPushButton::clicked, this,
             [this] { arm(static_cast<tree::WatchKind>(m_kind->currentData().toInt())); });
@@ -73,8 +54,7 @@ QWidget* WatchView::makeArming() {
 }
 
 QTreeView* WatchView::makeTable(const QString& name, const QString& words, QAbstractItemModel* model) {
-    auto* view = new QTreeView(this);
-    view->setObjectName(name);
+    auto* view = named(new QTreeView(this), name);
     view->setAccessibleName(words);
     view->setToolTip(words);
     view->setModel(model);

@@ -2,8 +2,8 @@
 
 #include <QHeaderView>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 
+#include "app/ui/widgets/builders.h"
 #include "app/views/znodes/browser/steady_rows.h"
 #include "app/views/znodes/editor/find_bar.h"
 
@@ -18,7 +18,7 @@ ZnodeBrowser::ZnodeBrowser(ZnodeSource* source, QTreeView* view, QWidget* parent
       m_find(new FindBar(this)),
       m_stack(new QStackedWidget(this)),
       m_view(view),
-      m_results(new QTreeView(m_stack)) {
+      m_results(named(new QTreeView(m_stack), u"znodeResults"_s)) {
     source->setParent(m_model);
     // Connect before setting the model, so that this handler runs before the view's.
     connect(m_model, &QAbstractItemModel::rowsAboutToBeRemoved, this,
@@ -32,7 +32,6 @@ ZnodeBrowser::ZnodeBrowser(ZnodeSource* source, QTreeView* view, QWidget* parent
     m_view->setAccessibleName(tr("Znodes"));
     m_view->setUniformRowHeights(true);
 
-    m_results->setObjectName(u"znodeResults"_s);
     m_results->setAccessibleName(tr("Znodes that were found"));
     m_results->setModel(m_search);
     m_results->setRootIsDecorated(false);
@@ -45,10 +44,7 @@ ZnodeBrowser::ZnodeBrowser(ZnodeSource* source, QTreeView* view, QWidget* parent
 
     m_stack->addWidget(m_view);
     m_stack->addWidget(m_results);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(m_find);
-    column->addWidget(m_stack, 1);
+    vbox(this, NoMargins, {m_find, {m_stack, 1}});
 
     connect(m_find, &FindBar::asked, this, &ZnodeBrowser::onQueryChanged);
     connect(m_find, &FindBar::startAsked, this, &ZnodeBrowser::startSearch);

@@ -12,6 +12,7 @@
 
 #include "app/model/store/znode_text.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/steady_scroll_area.h"
 #include "app/views/znodes/actions/run_strip.h"
@@ -95,7 +96,7 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientFa
       m_client(sink, m_facts.requests),
       m_run(m_client),
       m_replicas(new ReplicaBar(index, this)),
-      m_position(new ElidedLabel(this)),
+      m_position(named(new ElidedLabel(this), u"znodePosition"_s)),
       m_tree(new TreePage(this)),
       m_path(new PathBar([this]() -> const tree::Tree& { return m_tree->source().tree(); }, this)),
       m_unsaved(new UnsavedLine(this)),
@@ -106,13 +107,8 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientFa
       m_actions(new ZnodeActions(
           m_client, m_facts.requests, m_run, [this]() -> const tree::Tree& { return m_tree->source().tree(); }, this)) {
     m_replicas->addBeside(m_position);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 0, 16 - BarRoom, 12);
+    auto* column = vbox(this, {16, 0, 16 - BarRoom, 12}, {m_replicas, makeTools(), {makeTree(), 1}, m_unsaved});
     column->setSpacing(8);
-    column->addWidget(m_replicas);
-    column->addLayout(makeTools());
-    column->addWidget(makeTree(), 1);
-    column->addWidget(m_unsaved);
     auto* strip = new RunStrip(m_run, this);
     column->addWidget(strip);
     // The main window shows what is said. A panel with a window of its own, which has a parent, may cover it.
@@ -134,10 +130,8 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientFa
 }
 
 QWidget* ZnodePanel::makeTree() {
-    m_position->setObjectName(u"znodePosition"_s);
     m_position->setForegroundRole(QPalette::PlaceholderText);
-    m_splitter = new QSplitter(Qt::Vertical, this);
-    m_splitter->setObjectName(u"znodeSplitter"_s);
+    m_splitter = named(new QSplitter(Qt::Vertical, this), u"znodeSplitter"_s);
     m_splitter->addWidget(m_tree);
     m_splitter->addWidget(makeDetails());
     m_splitter->setStretchFactor(0, 2);
@@ -149,8 +143,7 @@ QWidget* ZnodePanel::makeTree() {
 }
 
 QTabWidget* ZnodePanel::makeDetails() {
-    m_details = new QTabWidget(this);
-    m_details->setObjectName(u"znodeDetails"_s);
+    m_details = named(new QTabWidget(this), u"znodeDetails"_s);
     m_details->setDocumentMode(true);
     m_details->setUsesScrollButtons(false);  // the panel is never narrower than its tabs
     m_details->addTab(m_editor, tr("&Data"));
@@ -187,31 +180,21 @@ QHBoxLayout* ZnodePanel::makeTools() {
     auto* create = new QToolButton(this);
     create->setDefaultAction(m_actions->create());
     create->setFocusPolicy(Qt::TabFocus);
-    auto* search = new QToolButton(this);
-    search->setObjectName(u"znodeSearch"_s);
+    auto* search = toolButton(u"znodeSearch"_s, {},
+                              tr("Search all znodes (Ctrl+Shift+F); Ctrl+F filters the children of one"), this);
     search->setIcon(lineIcon(Icon::Search));
     search->setAccessibleName(tr("Search all znodes"));
-    search->setToolTip(tr("Search all znodes (Ctrl+Shift+F); Ctrl+F filters the children of one"));
-    search->setFocusPolicy(Qt::TabFocus);
     connect(search, &QToolButton::clicked, m_tree, &TreePage::openSearch);
-    auto* more = new QToolButton(this);
-    more->setObjectName(u"znodeMore"_s);
-    more->setText(u"\u22ee"_s);
-    more->setAccessibleName(tr("What can be done with the chosen znode"));
-    more->setToolTip(tr("What can be done with the chosen znode"));
-    more->setFocusPolicy(Qt::TabFocus);
+    auto* more = toolButton(u"znodeMore"_s, u"\u22ee"_s, tr("What can be done with the chosen znode"), this);
+    more->setAccessibleName(more->toolTip());
     more->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(more);
     menu->setToolTipsVisible(true);
     menu->addActions(m_actions->all());
     more->setMenu(menu);
-    auto* line = new QHBoxLayout;
+    auto* line = hbox({{m_path, 1}, search, create, more});
     line->setSpacing(8);
     line->setContentsMargins(0, 0, BarRoom, 0);
-    line->addWidget(m_path, 1);
-    line->addWidget(search);
-    line->addWidget(create);
-    line->addWidget(more);
     // A combo box uses typed keys to search its list, so the event filter handles the panel's own keys first.
     const auto boxes = findChildren<QWidget*>();
     for (QWidget* box : boxes) {

@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "app/common/plain_text.h"
-#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/builders.h"
 #include "app/views/znodes/editor/aside.h"
 #include "app/views/znodes/editor/find_bar.h"
 #include "app/views/znodes/editor/text_find.h"
@@ -36,51 +36,33 @@ std::size_t maxDataSize(const std::string& path) {
 
 DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
     : QWidget(parent),
-      m_formatBox(new QComboBox(this)),
-      m_pretty(new QToolButton(this)),
+      m_formatBox(named(new QComboBox(this), u"znodeFormat"_s)),
+      m_pretty(toolButton(u"znodePretty"_s, tr("Pretty"),
+                          tr("One value or element a line; what you do not touch is saved as it was"), this)),
       m_stack(new QStackedWidget(this)),
-      m_text(new DataEdit(m_stack)),
-      m_prettyText(new LongLineEdit(m_stack)),
-      m_problem(new Label(this)) {
-    m_formatBox->setObjectName(u"znodeFormat"_s);
+      m_text(named(new DataEdit(m_stack), u"znodeData"_s)),
+      m_prettyText(named(new LongLineEdit(m_stack), u"znodePrettyData"_s)),
+      m_problem(named(wrappingLabel(this), u"znodeProblem"_s)) {
     m_formatBox->setAccessibleName(tr("Show the data as"));
     m_formatBox->setToolTip(tr("Show the data in this form; remembered for this znode"));
     m_formatBox->addItems({tr("Text"), tr("JSON"), tr("XML"), tr("Hex")});
     m_formatBox->addItems({tr("Single bytes"), tr("Unpacked (gzip)"), tr("Decoded (base64)"), tr("Numbers")});
-    m_pretty->setObjectName(u"znodePretty"_s);
-    m_pretty->setText(tr("Pretty"));
     m_pretty->setCheckable(true);
-    m_pretty->setFocusPolicy(Qt::TabFocus);
-    m_pretty->setToolTip(tr("One value or element a line; what you do not touch is saved as it was"));
     for (LongLineEdit* edit : std::initializer_list<LongLineEdit*>{m_text, m_prettyText}) {
         edit->setTabChangesFocus(true);
         edit->installEventFilter(this);
         edit->setMinimumHeight(MinLines * fontMetrics().height());
         edit->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     }
-    m_text->setObjectName(u"znodeData"_s);
     m_text->setAccessibleName(tr("Data of the znode"));
-    m_prettyText->setObjectName(u"znodePrettyData"_s);
     m_prettyText->setAccessibleName(tr("Data of the znode, read-only"));
     m_prettyText->setReadOnly(true);
-    m_problem->setObjectName(u"znodeProblem"_s);
-    m_problem->setWordWrap(true);
     m_problem->setTextFormat(Qt::RichText);
     m_problem->setTextInteractionFlags(Qt::TextBrowserInteraction);
 
     m_stack->addWidget(m_text);
     m_stack->addWidget(m_prettyText);
-    auto* head = new QHBoxLayout;
-    head->addWidget(m_formatBox);
-    head->addWidget(m_pretty);
-    head->addStretch(1);
-    head->addWidget(button);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addLayout(head);
-    column->addWidget(notice);
-    column->addWidget(m_stack, 1);
-    column->addWidget(m_problem);
+    vbox(this, NoMargins, {hbox({m_formatBox, m_pretty, Spacer{1}, button}), notice, {m_stack, 1}, m_problem});
     setTabOrder(m_pretty, button);
     for (QWidget* previous = button; QPushButton * next : notice->findChildren<QPushButton*>())
         setTabOrder(std::exchange(previous, next), next);

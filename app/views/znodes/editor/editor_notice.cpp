@@ -1,24 +1,18 @@
 #include "app/views/znodes/editor/editor_notice.h"
 
-#include <QBoxLayout>
 #include <QPushButton>
 #include <utility>
 
-#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/builders.h"
 
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-EditorNotice::EditorNotice(QWidget* parent) : QWidget(parent), m_label(new Label(this)) {
-    m_label->setObjectName(u"znodeNotice"_s);
-    m_label->setWordWrap(true);
-    auto* buttons = new QHBoxLayout;
+EditorNotice::EditorNotice(QWidget* parent) : QWidget(parent), m_label(named(wrappingLabel(this), u"znodeNotice"_s)) {
     const auto addButton = [&](const QString& text, const QString& name, auto onClick) {
-        auto* button = new QPushButton(text, this);
-        button->setObjectName(name);
+        auto* button = named(new QPushButton(text, this), name);
         connect(button, &QPushButton::clicked, this, onClick);
-        buttons->addWidget(button);
         return button;
     };
     m_merge = addButton(tr("Merge…"), u"znodeMerge"_s, &EditorNotice::mergeRequested);
@@ -29,11 +23,7 @@ EditorNotice::EditorNotice(QWidget* parent) : QWidget(parent), m_label(new Label
     m_create->setToolTip(tr("Create it again with this text and the ACL that it had"));
     m_discard = addButton(tr("Discard…"), u"znodeDiscard"_s,
                           [this] { emit discardRequested(tr("The znode stays as it is.")); });
-    buttons->addStretch(1);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(m_label);
-    column->addLayout(buttons);
+    vbox(this, NoMargins, {m_label, hbox({m_merge, m_theirs, m_create, m_discard, Spacer{1}})});
 }
 
 void EditorNotice::showMessage(const QString& text, Offer offer, Kind kind) {

@@ -1,6 +1,4 @@
 #include "app/views/znodes/editor/find_bar.h"
-#include "app/ui/widgets/label.h"
-#include "app/ui/widgets/second_click.h"
 
 #include <QCheckBox>
 #include <QGridLayout>
@@ -8,28 +6,25 @@
 #include <QLineEdit>
 #include <QToolButton>
 
+#include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/second_click.h"
+
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
 FindBar::FindBar(QWidget* parent)
     : QWidget(parent),
-      m_where(new Label(this)),
-      m_edit(new QLineEdit(this)),
-      m_data(new QCheckBox(tr("Also &in data"), this)),
-      m_state(new Label(this)),
-      m_start(new QToolButton(this)),
-      m_stop(new QToolButton(this)) {
-    m_where->setWordWrap(true);
-    m_edit->setObjectName(u"znodeFind"_s);
+      m_where(wrappingLabel(this)),
+      m_edit(named(new QLineEdit(this), u"znodeFind"_s)),
+      m_data(named(new QCheckBox(tr("Also &in data"), this), u"znodeFindData"_s)),
+      m_state(named(new Label(this), u"znodeFindState"_s)),
+      m_start(toolButton(u"znodeFindStart"_s, tr("Search"), {}, this)),
+      m_stop(named(new QToolButton(this), u"znodeFindStop"_s)) {
     m_edit->setClearButtonEnabled(true);
     m_edit->installEventFilter(this);
-    m_data->setObjectName(u"znodeFindData"_s);
-    m_state->setObjectName(u"znodeFindState"_s);
     m_state->setForegroundRole(QPalette::PlaceholderText);
-    m_start->setObjectName(u"znodeFindStart"_s);
-    m_start->setText(tr("Search"));
-    m_stop->setObjectName(u"znodeFindStop"_s);
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setVerticalSpacing(2);

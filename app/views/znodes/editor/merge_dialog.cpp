@@ -3,11 +3,10 @@
 #include <QDialogButtonBox>
 #include <QKeyEvent>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include "app/common/plain_text.h"
 #include "app/model/store/znode_text.h"
-#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/long_line_edit.h"
 #include "app/views/znodes/editor/discard_question.h"
 #include "app/views/znodes/editor/side_by_side.h"
@@ -21,33 +20,19 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
     : QDialog(parent),
       m_sides(std::move(sides)),
       m_panes(new SideBySide({&m_sides.base, &m_sides.mine, &m_sides.theirs}, view, this)),
-      m_hint(new Label(this)),
-      m_newer(new Label(this)) {
+      m_hint(named(wrappingLabel(this), u"mergeHint"_s)),
+      m_newer(named(wrappingLabel(this), u"mergeNewer"_s)) {
     setWindowTitle(tr("Merge %1").arg(abbreviated(path)));
-    m_hint->setObjectName(u"mergeHint"_s);
-    m_hint->setWordWrap(true);
-    m_newer->setObjectName(u"mergeNewer"_s);
-    m_newer->setWordWrap(true);
     m_newer->hide();
     auto* buttons = new QDialogButtonBox(this);
-    m_save = buttons->addButton(tr("&Save this text"), QDialogButtonBox::ActionRole);
-    auto* theirs = buttons->addButton(tr("&Discard mine…"), QDialogButtonBox::ActionRole);
+    m_save = named(buttons->addButton(tr("&Save this text"), QDialogButtonBox::ActionRole), u"mergeSave"_s);
+    auto* theirs = named(buttons->addButton(tr("&Discard mine…"), QDialogButtonBox::ActionRole), u"mergeTheirs"_s);
     auto* cancel = buttons->addButton(QDialogButtonBox::Cancel);
-    auto* overwrite = new QPushButton(tr("&Overwrite theirs with mine"), this);
-    m_save->setObjectName(u"mergeSave"_s);
-    theirs->setObjectName(u"mergeTheirs"_s);
-    overwrite->setObjectName(u"mergeOverwrite"_s);
+    auto* overwrite = named(new QPushButton(tr("&Overwrite theirs with mine"), this), u"mergeOverwrite"_s);
     overwrite->setToolTip(tr("Saves your text as it was before the merge, without any of their changes"));
     for (QPushButton* button : {m_save, theirs, cancel, overwrite})
         button->setAutoDefault(false);
-    auto* row = new QHBoxLayout;
-    row->addWidget(buttons, 1);
-    row->addWidget(overwrite);
-    auto* column = new QVBoxLayout(this);
-    column->addWidget(m_hint);
-    column->addWidget(m_panes, 1);
-    column->addWidget(m_newer);
-    column->addLayout(row);
+    vbox(this, {m_hint, {m_panes, 1}, m_newer, hbox({{buttons, 1}, overwrite})});
     connect(m_save, &QPushButton::clicked, this, [this] { finish(Choice::SaveMerged); });
     connect(theirs, &QPushButton::clicked, this, [this] {
         askToDiscard(*this, tr("Discard your text?"), tr("Their version takes its place."),

@@ -12,6 +12,7 @@
 #include <optional>
 
 #include "app/common/plain_text.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/long_line_edit.h"
 
@@ -45,13 +46,15 @@ void showPlace(LongLineEdit& edit, int line, int column) {
 }  // namespace
 
 SideBySide::SideBySide(const std::vector<const std::string*>& values, DataView wanted, QWidget* parent)
-    : QWidget(parent), m_view(wanted), m_count(new Label(this)), m_splitter(new QSplitter(this)) {
+    : QWidget(parent),
+      m_view(wanted),
+      m_count(named(new Label(this), u"differenceCount"_s)),
+      m_splitter(new QSplitter(this)) {
     for (const std::string* value : values) {
         if (!isEditableText(*value)) m_view = {DataFormat::Hex};
         m_view.formatted = m_view.formatted && canBeFormatted(*value);
         m_isLong = m_isLong || value->size() > LongLineEdit::Long;
     }
-    m_count->setObjectName(u"differenceCount"_s);
     m_splitter->setChildrenCollapsible(false);
     addMove(tr("\u25b2 Previous"), u"previousDifference"_s, {Qt::SHIFT | Qt::Key_F8, Qt::ALT | Qt::Key_Up}, -1);
     addMove(tr("\u25bc Next"), u"nextDifference"_s, {Qt::Key_F8, Qt::ALT | Qt::Key_Down}, 1);
@@ -64,10 +67,7 @@ SideBySide::SideBySide(const std::vector<const std::string*>& values, DataView w
         if (action == actions().last()) button->setFocus();
     }
     row->addWidget(m_count, 1);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(m_splitter, 1);
-    column->addLayout(row);
+    vbox(this, NoMargins, {{m_splitter, 1}, row});
     connect(&m_next, &QTimer::timeout, this, &SideBySide::step);
 }
 
@@ -81,12 +81,8 @@ void SideBySide::addMove(const QString& text, const QString& name, const QList<Q
 
 LongLineEdit* SideBySide::addPane(const QString& title, const QString& name) {
     auto* box = new QWidget(m_splitter);
-    auto* column = new QVBoxLayout(box);
-    column->setContentsMargins(0, 0, 0, 0);
-    auto* label = new Label(title, box);
-    label->setWordWrap(true);
-    auto* edit = new LongLineEdit(box);
-    edit->setObjectName(name);
+    auto* label = wrappingLabel(title, box);
+    auto* edit = named(new LongLineEdit(box), name);
     edit->setAccessibleName(title);
     edit->setReadOnly(true);
     edit->setTabChangesFocus(true);
@@ -94,8 +90,7 @@ LongLineEdit* SideBySide::addPane(const QString& title, const QString& name) {
     // Without wrapping, each row of a long line would be a whole piece to lay out and paint.
     if (!m_isLong) edit->setLineWrapMode(LongLineEdit::NoWrap);
     label->setBuddy(edit);
-    column->addWidget(label);
-    column->addWidget(edit, 1);
+    vbox(box, NoMargins, {label, {edit, 1}});
     const auto followSight = [this, i = m_panes.size()] {
         if (inSightOf(*m_panes[i].edit) != m_panes[i].inSight) showMarks(m_panes[i]);
     };
@@ -265,9 +260,7 @@ void compareValues(const QString& path, const TitledValue& before, const TitledV
     panes->compareWith(left);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-    auto* column = new QVBoxLayout(dialog);
-    column->addWidget(panes, 1);
-    column->addWidget(buttons);
+    vbox(dialog, {{panes, 1}, buttons});
     dialog->resize(760, 480);
     dialog->open();
 }

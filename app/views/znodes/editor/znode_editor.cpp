@@ -3,11 +3,10 @@
 #include <QAbstractItemView>
 #include <QApplication>
 #include <QPushButton>
-#include <QVBoxLayout>
 #include <utility>
 
 #include "app/model/clients/window_client.h"
-#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/builders.h"
 #include "app/views/znodes/editor/aside.h"
 #include "app/views/znodes/editor/discard_question.h"
 #include "app/views/znodes/editor/merge_dialog.h"
@@ -19,19 +18,13 @@ using namespace Qt::StringLiterals;
 
 ZnodeEditor::ZnodeEditor(QWidget* parent)
     : QWidget(parent),
-      m_empty(new Label(tr("Choose a znode to see its data."), this)),
-      m_save(new QPushButton(tr("Save"), this)),
+      m_empty(named(wrappingLabel(tr("Choose a znode to see its data."), this), u"znodeTitle"_s)),
+      m_save(named(new QPushButton(tr("Save"), this), u"znodeSave"_s)),
       m_notice(new EditorNotice(this)),
       m_pane(new DataPane(m_save, m_notice, this)),
       m_text(m_pane->text()) {
-    m_empty->setObjectName(u"znodeTitle"_s);
-    m_empty->setWordWrap(true);
-    m_save->setObjectName(u"znodeSave"_s);
     m_save->setAutoDefault(false);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 4, 0, 0);
-    column->addWidget(m_empty);
-    column->addWidget(m_pane, 1);
+    vbox(this, {0, 4, 0, 0}, {m_empty, {m_pane, 1}});
 
     connect(m_save, &QPushButton::clicked, this, &ZnodeEditor::save);
     connect(&m_text, &DataEdit::changed, this, [this] {

@@ -1,0 +1,72 @@
+#include "app/ui/widgets/builders.h"
+
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QToolButton>
+
+namespace qs::app {
+
+namespace {
+
+template <class Box>
+Box* withItems(Box* box, std::initializer_list<BoxItem> items) {
+    for (const BoxItem& item : items) {
+        if (item.widget) {
+            box->addWidget(item.widget, item.stretch, item.alignment);
+        } else if (item.layout) {
+            box->addLayout(item.layout, item.stretch);
+        } else {
+            box->addStretch(item.stretch);
+        }
+    }
+    return box;
+}
+
+}  // namespace
+
+Label* wrappingLabel(const QString& text, QWidget* parent) {
+    auto* label = new Label(text, parent);
+    label->setWordWrap(true);
+    return label;
+}
+
+Label* wrappingLabel(QWidget* parent) {
+    return wrappingLabel({}, parent);
+}
+
+QToolButton* toolButton(const QString& name, const QString& text, const QString& toolTip, QWidget* parent) {
+    auto* button = named(new QToolButton(parent), name);
+    button->setText(text);
+    button->setToolTip(toolTip);
+    button->setFocusPolicy(Qt::TabFocus);
+    return button;
+}
+
+QDialogButtonBox* dialogButtons(QDialog* dialog) {
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, dialog);
+    QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
+    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    return buttons;
+}
+
+QHBoxLayout* hbox(std::initializer_list<BoxItem> items) {
+    return withItems(new QHBoxLayout, items);
+}
+
+QHBoxLayout* hbox(QWidget* owner, QMargins margins, std::initializer_list<BoxItem> items) {
+    auto* row = new QHBoxLayout(owner);
+    row->setContentsMargins(margins);
+    return withItems(row, items);
+}
+
+QVBoxLayout* vbox(QWidget* owner, QMargins margins, std::initializer_list<BoxItem> items) {
+    QVBoxLayout* column = vbox(owner, items);
+    column->setContentsMargins(margins);
+    return column;
+}
+
+QVBoxLayout* vbox(QWidget* owner, std::initializer_list<BoxItem> items) {
+    return withItems(new QVBoxLayout(owner), items);
+}
+
+}  // namespace qs::app

@@ -1,0 +1,57 @@
+// Functions that create common widgets and box layouts in one expression.
+#pragma once
+
+#include <QBoxLayout>
+#include <initializer_list>
+
+#include "app/ui/widgets/label.h"
+
+class QDialog;
+class QDialogButtonBox;
+class QToolButton;
+
+namespace qs::app {
+
+/// Sets the object name, by which tests find the object. Returns `object`.
+template <class T>
+T* named(T* object, const QString& name) {
+    object->setObjectName(name);
+    return object;
+}
+
+/// Creates a label with word wrap enabled.
+Label* wrappingLabel(const QString& text, QWidget* parent);
+Label* wrappingLabel(QWidget* parent);
+QToolButton* toolButton(const QString& name, const QString& text, const QString& toolTip, QWidget* parent);
+/// Creates a button box with a Cancel button. The box accepts and rejects `dialog`.
+QDialogButtonBox* dialogButtons(QDialog* dialog);
+
+/// Empty space in a box layout, as added by QBoxLayout::addStretch().
+struct Spacer {
+    int stretch = 0;
+};
+
+/// A widget, nested layout or spacer in a box layout, with its stretch factor.
+struct BoxItem {
+    BoxItem(QWidget* item, int factor = 0, Qt::Alignment align = {})
+        : widget(item), stretch(factor), alignment(align) {}
+    BoxItem(QLayout* item, int factor = 0) : layout(item), stretch(factor) {}
+    BoxItem(Spacer spacer) : stretch(spacer.stretch) {}
+
+    QWidget* widget = nullptr;
+    QLayout* layout = nullptr;
+    int stretch = 0;
+    Qt::Alignment alignment;
+};
+
+inline constexpr QMargins NoMargins;
+
+/// Creates a layout for nesting in another layout.
+QHBoxLayout* hbox(std::initializer_list<BoxItem> items);
+/// Creates the top-level layout of `owner`.
+QHBoxLayout* hbox(QWidget* owner, QMargins margins, std::initializer_list<BoxItem> items);
+QVBoxLayout* vbox(QWidget* owner, QMargins margins, std::initializer_list<BoxItem> items);
+/// Uses the default margins of the style. With a null `owner`, creates a layout for nesting.
+QVBoxLayout* vbox(QWidget* owner, std::initializer_list<BoxItem> items);
+
+}  // namespace qs::app
