@@ -68,9 +68,7 @@ void ClientsPanel::refreshNow() {
         const std::string& name = m_context.run.clients.requests.outsideName(client.session);
         if (!name.empty()) names.emplace(connection, QString::fromStdString(name));
     }
-    m_connect->setClients(clients);
-    m_connect->setSessions(sessions);
-    m_connect->setNames(names);
+    m_connect->setClients(clients, sessions, names);
 }
 
 void ClientsPanel::showSession(SessionId session) {

@@ -5,19 +5,35 @@
 #include <QPushButton>
 #include <QTreeWidget>
 #include <QVBoxLayout>
-#include <algorithm>
 #include <utility>
 
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/code_text.h"
 #include "app/ui/widgets/label.h"
-#include "app/views/clients/client_lines.h"
 
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
 namespace {
+
+struct ClientLine {
+    QString library;  ///< The name of the client library or tool, such as "zkCli.sh".
+    QString line;     ///< Code or a shell command that is ready to paste.
+};
+
+/// Returns one line per client library, with `connect` as the connect string.
+QList<ClientLine> clientLines(const QString& connect) {
+    return {
+        {u"zkCli.sh"_s, u"zkCli.sh -server %1"_s.arg(connect)},
+        {u"Python kazoo"_s,
+         u"from kazoo.client import KazooClient; zk = KazooClient(hosts='%1'); zk.start()"_s.arg(connect)},
+        {u"Java"_s, u"new ZooKeeper(\"%1\", 10000, event -> {});"_s.arg(connect)},
+        {u"Curator"_s,
+         u"CuratorFrameworkFactory.newClient(\"%1\", new ExponentialBackoffRetry(1000, 3)).start();"_s.arg(connect)},
+        {u"C client"_s, u"cli_mt %1"_s.arg(connect)},
+    };
+}
 
 QString sessionText(const std::map<ConnectionId, SessionId>& sessions, ConnectionId connection) {
     const auto found = sessions.find(connection);
@@ -77,18 +93,11 @@ void ConnectionPanel::setEndpoints(const QList<Endpoint>& endpoints) {
     if (std::exchange(m_endpoints, known) != known) fillLines();
 }
 
-void ConnectionPanel::setClients(const QList<OutsideClient>& clients) {
-    if (std::exchange(m_clients, clients) != clients) fillClients();
-}
-
-void ConnectionPanel::setSessions(const std::map<ConnectionId, SessionId>& sessions) {
-    if (m_sessions == sessions) return;
+void ConnectionPanel::setClients(const QList<OutsideClient>& clients, const std::map<ConnectionId, SessionId>& sessions,
+                                 const std::map<ConnectionId, QString>& names) {
+    if (clients == m_clients && sessions == m_sessions && names == m_names) return;
+    m_clients = clients;
     m_sessions = sessions;
-    fillClients();
-}
-
-void ConnectionPanel::setNames(const std::map<ConnectionId, QString>& names) {
-    if (m_names == names) return;
     m_names = names;
     fillClients();
 }

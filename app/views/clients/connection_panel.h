@@ -25,11 +25,9 @@ public:
     /// A node that does not listen at present keeps its last port in the lines, since a program needs all nodes to find
     /// the ensemble after a crash.
     void setEndpoints(const QList<Endpoint>& endpoints);
-    void setClients(const QList<OutsideClient>& clients);
-    /// `sessions`: the session of each connection that has one.
-    void setSessions(const std::map<ConnectionId, SessionId>& sessions);
-    /// `names`: the name of each client that has one.
-    void setNames(const std::map<ConnectionId, QString>& names);
+    /// `sessions` and `names` have an entry for each connection that has a session or a name.
+    void setClients(const QList<OutsideClient>& clients, const std::map<ConnectionId, SessionId>& sessions = {},
+                    const std::map<ConnectionId, QString>& names = {});
 
 private:
     void addText(QBoxLayout& column, QWidget* head, CodeText* text, const QString& tip);

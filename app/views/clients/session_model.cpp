@@ -209,10 +209,6 @@ int SessionModel::rowCount(const QModelIndex& parent) const {
     return static_cast<int>(m_sessions.at(static_cast<std::size_t>(parent.row())).facts.size());
 }
 
-int SessionModel::columnCount(const QModelIndex&) const {
-    return ColumnCount;
-}
-
 QString SessionModel::factWords(const SessionFact& fact, int column) const {
     const QString path = QString::fromStdString(fact.path);
     switch (fact.kind) {
@@ -304,20 +300,7 @@ bool SessionModel::setData(const QModelIndex& index, const QVariant& value, int 
 
 QVariant SessionModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    switch (section) {
-        case What:
-            return tr("Client");
-        case Life:
-            return tr("State");
-        case At:
-            return tr("At", "a node");
-        case Owns:
-            return tr("Owns");
-        case Watches:
-            return tr("Watches");
-        default:
-            return {};
-    }
+    return QStringList{tr("Client"), tr("State"), tr("At", "a node"), tr("Owns"), tr("Watches")}.value(section);
 }
 
 }  // namespace qs::app

@@ -157,8 +157,7 @@ bool SessionView::event(QEvent* event) {
 void SessionView::makeActions() {
     m_rename->setShortcut(Qt::Key_F2);
     m_rename->setShortcutContext(Qt::WidgetShortcut);
-    connect(m_rename, &QAction::triggered, this,
-            [this] { m_view->edit(m_model->indexOf(m_model->sessionAt(m_view->currentIndex()))); });
+    connect(m_rename, &QAction::triggered, this, [this] { m_view->edit(m_model->indexOf(currentSession())); });
     connect(m_reset, &QAction::triggered, this, [this] {
         if (const auto wanted = breaking()) m_client.submit(*wanted);
     });
@@ -244,8 +243,7 @@ void SessionView::openMenu(QPoint where) {
     QMenu menu(this);
     menu.setToolTipsVisible(true);
     menu.addActions(m_view->actions());
-    const SessionId session = m_model->sessionAt(m_view->currentIndex());
-    const auto deeds = clientDeeds(nameChosen(), m_model->outsideConnectionOf(session), m_index.live());
+    const auto deeds = clientDeeds(nameChosen(), m_model->outsideConnectionOf(currentSession()), m_index.live());
     menu.addSeparator();
     for (const ClientDeed& deed : deeds) {
         // The menu has these two already, and for a session without a client, too.
@@ -273,39 +271,35 @@ void SessionView::addPaths(QMenu& menu) {
 
 /// The command that breaks the connection of the chosen session; none: it has no connection that could be broken.
 std::optional<command::Command> SessionView::breaking() const {
-    const ConnectionId outside = m_model->outsideConnectionOf(m_model->sessionAt(m_view->currentIndex()));
+    const ConnectionId outside = m_model->outsideConnectionOf(currentSession());
     const std::string client = outside ? nameChosen() : clientChosen();
     return client.empty() && !outside ? std::nullopt : std::optional(breakingOf(client, outside));
 }
 
-QString SessionView::whyNotBreak() const {
-    if (!m_readOnly.isEmpty()) return m_readOnly;
-    return breaking() ? QString() : tr("No client of this session is connected.");
-}
-
-command::ExpireSession SessionView::expiry() const {
-    return {{}, m_model->sessionAt(m_view->currentIndex())};
+SessionId SessionView::currentSession() const {
+    return m_model->sessionAt(m_view->currentIndex());
 }
 
 std::string SessionView::clientChosen() const {
-    return m_facts.requests.clientOf(m_model->sessionAt(m_view->currentIndex()));
+    return m_facts.requests.clientOf(currentSession());
 }
 
 /// The name of the chosen session's client, be it one of this program or not.
 std::string SessionView::nameChosen() const {
-    return m_facts.requests.nameOf(m_model->sessionAt(m_view->currentIndex()));
+    return m_facts.requests.nameOf(currentSession());
 }
 
 void SessionView::refreshActions() {
-    const QModelIndex row = m_model->indexOf(m_model->sessionAt(m_view->currentIndex()));
+    const QModelIndex row = m_model->indexOf(currentSession());
     m_rename->setEnabled(m_model->flags(row).testFlag(Qt::ItemIsEditable));
     m_rename->setToolTip(m_rename->isEnabled() ? tr("The program keeps the name when it is started anew.")
                                                : tr("Only a program of yours that is connected can be renamed."));
-    const QString whyNot = whyNotBreak();
+    const QString whyNot =
+        m_readOnly.isEmpty() && !breaking() ? tr("No client of this session is connected.") : m_readOnly;
     m_reset->setEnabled(whyNot.isEmpty());
     m_reset->setToolTip(whyNot.isEmpty() ? commandText(*breaking()) : whyNot);
     const std::string client = clientChosen();
-    const bool outside = client.empty() || m_model->outsideConnectionOf(m_model->sessionAt(m_view->currentIndex()));
+    const bool outside = client.empty() || m_model->outsideConnectionOf(currentSession());
     m_close->setEnabled(m_readOnly.isEmpty() && !outside);
     m_close->setToolTip(m_close->isEnabled()    ? commandText(closeRequest(client))
                         : !m_readOnly.isEmpty() ? m_readOnly

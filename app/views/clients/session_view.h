@@ -43,13 +43,13 @@ private:
     void addPaths(QMenu& menu);
     void followState();
     void refreshActions();
+    SessionId currentSession() const;
     std::string clientChosen() const;
     std::string nameChosen() const;
     /// The command that lets the chosen session expire; without a session, if none is chosen.
-    command::ExpireSession expiry() const;
+    command::ExpireSession expiry() const { return {{}, currentSession()}; }
     void openMenu(QPoint where);
     std::optional<command::Command> breaking() const;
-    QString whyNotBreak() const;
 
     const TraceIndex& m_index;
     const ClientFacts& m_facts;

@@ -12,7 +12,6 @@
 #include <QTextBlock>
 #include <QTreeWidget>
 
-#include "app/views/clients/client_lines.h"
 #include "app/views/clients/connection_panel.h"
 
 namespace tst_connection_panel {
@@ -108,13 +107,14 @@ private slots:
     void clients_are_listed_with_node_and_session() {
         Bench b;
         QVERIFY(b.none->isVisible());
-        b.panel.setClients({{ConnectionId{7}, NodeId{2}, u"127.0.0.1:51034"_s}});
+        const QList<OutsideClient> clients{{ConnectionId{7}, NodeId{2}, u"127.0.0.1:51034"_s}};
+        b.panel.setClients(clients);
         QVERIFY(!b.none->isVisible());
         QTreeWidgetItem* row = b.clients->topLevelItem(0);
         QCOMPARE(row->text(0), u"127.0.0.1:51034"_s);
         QCOMPARE(row->text(1), u"2"_s);
         QCOMPARE(row->text(2), u"no session yet"_s);
-        b.panel.setSessions({{ConnectionId{7}, SessionId{0x1234}}});
+        b.panel.setClients(clients, {{ConnectionId{7}, SessionId{0x1234}}});
         QCOMPARE(b.clients->topLevelItem(0)->text(2), u"0x1234"_s);
         b.panel.setClients({});
         QVERIFY(b.none->isVisible());
