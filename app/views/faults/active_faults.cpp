@@ -14,13 +14,6 @@ namespace {
 
 constexpr int MostMore = 2;  ///< greatest number of further cuts that a ring or a chain counts among its own
 
-command::Selection selectionOf(NodeSet nodes) {
-    command::Selection out;
-    for (const NodeId node : nodes.nodes())
-        out.set.push_back(command::NodeSelector::of(node));
-    return out;
-}
-
 /// Nodes that are cut off from the nodes of another set, each from each.
 struct CutSets {
     NodeSet from;
@@ -55,7 +48,8 @@ ActiveFault cutFault(const CutSets& sets, bool bothWays, const TraceIndex& index
                          : sets.from.size() == 1 ? FaultPanel::tr("Node %1 is cut off from %2")
                                                  : FaultPanel::tr("Nodes %1 are cut off from %2");
     return {text.arg(plainNames(sets.from, index.tables()), plainNames(sets.to, index.tables())),
-            FaultPanel::tr("Heal"), command::Heal{selectionOf(sets.from), selectionOf(sets.to), bothWays}};
+            FaultPanel::tr("Heal"),
+            command::Heal{selectionOf(sets.from.nodes()), selectionOf(sets.to.nodes()), bothWays}};
 }
 
 ActiveFault shapeFault(const FoundShape& found) {
@@ -94,7 +88,7 @@ QString diskFault(const trace::DiskChanged& fault) {
 
 QString holdWords(const trace::HoldChanged& h, const TraceIndex& index) {
     QString what = h.anyKind ? FaultPanel::tr("Everything") : latin(toString(h.kind));
-    if (h.zxid != Zxid{}) what += QLatin1Char(' ') + QString::fromStdString(toString(h.zxid));
+    if (h.zxid != Zxid{}) what += QLatin1Char(' ') + spelt(h.zxid);
     const std::string& path = index.tables().text(h.path);
     if (!path.empty()) what += QLatin1Char(' ') + QString::fromStdString(path);
     return FaultPanel::tr("%1 from %2 to %3 is held")
@@ -171,7 +165,7 @@ void addLinkFaults(const TraceIndex& index, bool manual, QList<ActiveFault>& fau
         if (until <= index.now()) continue;
         faults.append({FaultPanel::tr("From %1 to %2 nothing arrives: %3 left")
                            .arg(nameOf(link.first, index.tables()), nameOf(link.second, index.tables()),
-                                QString::fromStdString(toString(until - index.now()))),
+                                spelt(until - index.now())),
                        FaultPanel::tr("End"),
                        command::Clog{command::only(link.first), command::only(link.second), false, {}}});
     }

@@ -15,6 +15,7 @@
 #include "app/model/text/paxos_words.h"
 #include "app/ui/widgets/builders.h"
 #include "app/views/faults/network_shapes.h"
+#include "engine/base/result.h"
 
 namespace qs::app {
 
@@ -80,7 +81,7 @@ FaultPalette::FaultPalette(const TraceIndex& index, const ViewState& view, Comma
     m_text->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_apply->setFocusPolicy(Qt::TabFocus);
-    makeForm(*m_form);
+    makeForm();
     m_form->setVerticalSpacing(8);
     vbox(this, NoMargins, {makeTools(), m_form, m_text, m_apply, makeShapes()})->setSpacing(8);
     connect(m_apply, &QPushButton::clicked, this, &FaultPalette::apply);
@@ -175,7 +176,7 @@ QComboBox* FaultPalette::makeChoice(const QString& name, const QString& accessib
     return box;
 }
 
-void FaultPalette::makeForm(QFormLayout& form) {
+void FaultPalette::makeForm() {
     m_bothWays->setChecked(true);
     m_time->setToolTip(tr("40us, 200ms or 3s"));
     m_ahead->setToolTip(tr("3s: so much ahead; -3s: behind; 0ms: right again"));
@@ -183,15 +184,15 @@ void FaultPalette::makeForm(QFormLayout& form) {
     m_factor->setValue(10);
     m_perMille->setRange(500, 2000);
     m_perMille->setValue(1100);
-    const auto row = [&form](const QString& label, QWidget* field) {
+    const auto row = [this](const QString& label, QWidget* field) {
         if (field->accessibleName().isEmpty()) field->setAccessibleName(QString(label).remove(u'&'));
-        form.addRow(label, field);
+        m_form->addRow(label, field);
     };
     row(tr("What"), m_slow);
     row(tr("&Nodes"), m_nodes);
     row(tr("Fro&m"), m_from);
     row(tr("To"), m_to);
-    form.addRow(QString(), m_bothWays);
+    m_form->addRow(QString(), m_bothWays);
     row(tr("How"), m_end);
     row(tr("&Longer by"), m_time);
     row(tr("Spread"), m_spread);
@@ -218,9 +219,9 @@ void FaultPalette::showRows() {
     const auto set = [this](QWidget* field, bool shown) { m_form->setRowVisible(field, shown); };
     set(m_slow, snail);
     set(m_nodes, !link);
-    for (QWidget* field :
-         {static_cast<QWidget*>(m_from), static_cast<QWidget*>(m_to), static_cast<QWidget*>(m_bothWays)})
-        set(field, link);
+    set(m_from, link);
+    set(m_to, link);
+    set(m_bothWays, link);
     set(m_end, m_tool == FaultTool::Hammer);
     set(m_time, snail);
     set(m_spread, snail && slow == u"delay");
@@ -272,13 +273,9 @@ std::string FaultPalette::words() const {
     return {};
 }
 
-Result<command::Command> FaultPalette::command() const {
-    return command::parse(words());
-}
-
 void FaultPalette::refresh() {
     if (!m_tools->button(0)) return;
-    const auto wanted = command();
+    const auto wanted = command::parse(words());
     m_text->setText(QString::fromStdString(wanted ? command::format(*wanted) : words()));
     m_apply->setText(m_tools->button(static_cast<int>(m_tool))->text());
     const QString whyNot = wanted ? m_sink.whyNot(*wanted) : inWindowLanguage(wanted.error());
@@ -287,7 +284,7 @@ void FaultPalette::refresh() {
 }
 
 void FaultPalette::apply() {
-    const auto wanted = command();
+    const auto wanted = command::parse(words());
     if (wanted && m_sink.whyNot(*wanted).isEmpty()) m_sink.submit(*wanted);
 }
 

@@ -3,13 +3,11 @@
 #pragma once
 
 #include <QWidget>
-#include <optional>
 
 #include "app/model/history/trace_index.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/style/icons.h"
-#include "engine/base/result.h"
 
 class QButtonGroup;
 class QCheckBox;
@@ -41,14 +39,13 @@ private:
     QComboBox* makeNodes(const QString& name, const QString& accessible, const QString& first);
     QComboBox* makeChoice(const QString& name, const QString& accessible,
                           std::initializer_list<std::pair<QString, const char*>> choices);
-    void makeForm(QFormLayout& form);
+    void makeForm();
     QGridLayout* makeShapes();
     void showRows();
     void refresh();
     void refreshShapes();
     void followSelection();
     void apply();
-    Result<command::Command> command() const;
     std::string words() const;
 
     const TraceIndex& m_index;

@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "app/ui/widgets/builders.h"
-#include "engine/base/overload.h"
 
 namespace qs::app {
 
@@ -17,24 +16,16 @@ namespace {
 /// Height of one fault in lines. The panel is never lower, so that the first fault moves nothing below it.
 constexpr int LinesOfOne = 3;
 
-template <class Remedy>
-bool any(const QList<ActiveFault>& faults) {
-    return std::any_of(faults.begin(), faults.end(),
-                       [](const ActiveFault& f) { return std::holds_alternative<Remedy>(f.remedy); });
+/// Returns true if the command that ends the fault has one of these types.
+template <class... Remedies>
+bool isEndedBy(const ActiveFault& fault) {
+    return (std::holds_alternative<Remedies>(fault.remedy) || ...);
 }
 
 /// Whether `heal all` ends the fault.
 bool isHealedByAll(const ActiveFault& fault) {
-    return std::visit(overload{
-                          [](const command::Heal&) { return true; },
-                          [](const command::Release&) { return true; },
-                          [](const command::Delay&) { return true; },
-                          [](const command::Clog&) { return true; },
-                          [](const command::ReleaseTimers&) { return true; },
-                          [](const command::ReleaseAll&) { return true; },
-                          [](const auto&) { return false; },
-                      },
-                      fault.remedy);
+    return isEndedBy<command::Heal, command::Release, command::Delay, command::Clog, command::ReleaseTimers,
+                     command::ReleaseAll>(fault);
 }
 
 }  // namespace
@@ -42,13 +33,11 @@ bool isHealedByAll(const ActiveFault& fault) {
 std::vector<command::Command> remediesOf(const QList<ActiveFault>& faults) {
     const command::Selection all{command::NodeSelector::all()};
     std::vector<command::Command> out;
-    if (any<command::Restart>(faults)) out.emplace_back(command::Restart{all});
-    if (any<command::Thaw>(faults)) out.emplace_back(command::Thaw{all});
-    if (std::any_of(faults.begin(), faults.end(), isHealedByAll)) out.emplace_back(command::HealAll{});
+    if (std::ranges::any_of(faults, isEndedBy<command::Restart>)) out.emplace_back(command::Restart{all});
+    if (std::ranges::any_of(faults, isEndedBy<command::Thaw>)) out.emplace_back(command::Thaw{all});
+    if (std::ranges::any_of(faults, isHealedByAll)) out.emplace_back(command::HealAll{});
     for (const ActiveFault& fault : faults) {
-        const bool isDone = std::holds_alternative<command::Restart>(fault.remedy) ||
-                            std::holds_alternative<command::Thaw>(fault.remedy) || isHealedByAll(fault);
-        if (!isDone) out.push_back(fault.remedy);
+        if (!isEndedBy<command::Restart, command::Thaw>(fault) && !isHealedByAll(fault)) out.push_back(fault.remedy);
     }
     return out;
 }
@@ -136,8 +125,8 @@ void FaultPanel::setFaults(const QList<ActiveFault>& faults) {
     showWhetherNone();
     // A single fault has its own button.
     const bool several = faults.size() > 1;
-    m_healAll->setVisible(several && std::any_of(faults.begin(), faults.end(), isHealedByAll));
-    m_restartAll->setVisible(several && any<command::Restart>(faults));
+    m_healAll->setVisible(several && std::ranges::any_of(faults, isHealedByAll));
+    m_restartAll->setVisible(several && std::ranges::any_of(faults, isEndedBy<command::Restart>));
 }
 
 }  // namespace qs::app

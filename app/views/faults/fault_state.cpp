@@ -3,45 +3,22 @@
 #include <algorithm>
 #include <set>
 
+#include "app/views/messages/inbox.h"
+
 namespace qs::app {
 
 using What = FaultPlace::What;
-
-command::MessageSelector selectorOf(const trace::HoldChanged& hold, const trace::Tables& tables) {
-    command::MessageSelector out;
-    out.from = command::only(hold.from);
-    out.to = command::only(hold.to);
-    if (!hold.anyKind) out.kind = hold.kind;
-    if (hold.zxid != Zxid{}) out.zxid = hold.zxid;
-    out.path = tables.text(hold.path);
-    return out;
-}
 
 namespace {
 
 command::DiskFault diskCommand(NodeId node, const trace::DiskChanged& disk) {
     using Disk = command::DiskFault::What;
-    const auto what = [&] {
-        switch (disk.state) {
-            case trace::DiskState::Ok:
-                return Disk::Ok;
-            case trace::DiskState::Full:
-                return Disk::Full;
-            case trace::DiskState::Failing:
-                return Disk::Failing;
-            case trace::DiskState::Lying:
-                return Disk::Lying;
-            case trace::DiskState::Slow:
-                return Disk::Slow;
-            case trace::DiskState::Held:
-                return Disk::Hold;
-            case trace::DiskState::NoFiles:
-                return Disk::NoFiles;
-            case trace::DiskState::Short:
-                return Disk::Short;
-        }
-        return Disk::Ok;
-    }();
+    using State = trace::DiskState;
+    static const std::map<State, Disk> Faults{{State::Ok, Disk::Ok},           {State::Full, Disk::Full},
+                                              {State::Failing, Disk::Failing}, {State::Lying, Disk::Lying},
+                                              {State::Slow, Disk::Slow},       {State::Held, Disk::Hold},
+                                              {State::NoFiles, Disk::NoFiles}, {State::Short, Disk::Short}};
+    const Disk what = Faults.contains(disk.state) ? Faults.at(disk.state) : Disk::Ok;
     return {command::only(node), what, what == Disk::Slow ? disk.factor : 0, {}};
 }
 
@@ -110,7 +87,7 @@ void turn(const command::Command& now, const command::Command& wanted, NodeId no
 
 }  // namespace
 
-void FaultState::onNode(const trace::Record& r, std::vector<std::pair<FaultPlace, Fault>>& out) const {
+void FaultState::onNode(const trace::Record& r, Changes& out) const {
     const command::Selection node = command::only(r.node);
     const command::DiskFault diskOk{node, command::DiskFault::What::Ok, 0, {}};
     const auto process = [&](command::Command fault) {
@@ -148,8 +125,7 @@ void FaultState::onNode(const trace::Record& r, std::vector<std::pair<FaultPlace
     }
 }
 
-void FaultState::onLink(const trace::Record& r, const trace::Tables& tables,
-                        std::vector<std::pair<FaultPlace, Fault>>& out) const {
+void FaultState::onLink(const trace::Record& r, const trace::Tables& tables, Changes& out) const {
     using command::only;
     if (const auto* link = trace::as<trace::LinkChanged>(r)) {
         const command::Heal up{only(link->from), only(link->to), false};
@@ -176,8 +152,7 @@ void FaultState::onLink(const trace::Record& r, const trace::Tables& tables,
     }
 }
 
-void FaultState::onClient(const trace::ClientChanged& changed, const trace::Tables& tables,
-                          std::vector<std::pair<FaultPlace, Fault>>& out) {
+void FaultState::onClient(const trace::ClientChanged& changed, const trace::Tables& tables, Changes& out) {
     using enum command::ClientAct::What;
     const std::string& name = tables.text(changed.client);
     const auto what = changed.state == trace::ClientState::Running  ? Thaw
@@ -187,7 +162,7 @@ void FaultState::onClient(const trace::ClientChanged& changed, const trace::Tabl
 }
 
 void FaultState::onClientLink(const trace::ClientLinkChanged& changed, const trace::Tables& tables,
-                              std::vector<std::pair<FaultPlace, Fault>>& out) const {
+                              Changes& out) const {
     const std::string& name = tables.text(changed.client);
     const NodeSet cut{changed.cutFrom};
     for (const auto& [place, fault] : m_faults) {
@@ -217,11 +192,9 @@ void renameClient(FaultBefore& fault, const std::string& from, const std::string
     const bool isOfClient = fault.place.what == What::ClientCut || fault.place.what == What::ClientDelay;
     if (!isOfClient || fault.place.which != from) return;
     fault.place.which = to;
-    std::visit(
-        [&](auto& command) {
-            if constexpr (requires { command.client = to; }) command.client = to;
-        },
-        fault.fault);
+    if (auto* cut = std::get_if<command::CutClient>(&fault.fault)) cut->client = to;
+    if (auto* heal = std::get_if<command::HealClient>(&fault.fault)) heal->client = to;
+    if (auto* delay = std::get_if<command::DelayClient>(&fault.fault)) delay->client = to;
 }
 
 void FaultState::renameClient(const std::string& from, const std::string& to) {
@@ -246,7 +219,7 @@ std::vector<FaultBefore> FaultState::apply(const trace::Record& r, const trace::
         if (const auto command = command::parse(text)) m_deadly = std::get<command::DiskFault>(*command);
         return {};
     }
-    std::vector<std::pair<FaultPlace, Fault>> changes;
+    Changes changes;
     if (r.node) {
         onNode(r, changes);
     } else if (const auto* client = trace::as<trace::ClientChanged>(r)) {

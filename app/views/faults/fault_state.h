@@ -52,9 +52,6 @@ struct FaultBefore {
 /// Changes the client that the fault refers to from `from` to `to`. Other faults are left unchanged.
 void renameClient(FaultBefore& fault, const std::string& from, const std::string& to);
 
-/// Returns the selector of the messages that a hold applies to.
-command::MessageSelector selectorOf(const trace::HoldChanged& hold, const trace::Tables& tables);
-
 class FaultState {
 public:
     /// Applies a record. Returns the places that it changed, with what they had before. The death of a client is left
@@ -77,14 +74,12 @@ private:
         command::Command fault;
         command::Command none;
     };
+    using Changes = std::vector<std::pair<FaultPlace, Fault>>;
 
-    void onNode(const trace::Record& record, std::vector<std::pair<FaultPlace, Fault>>& out) const;
-    void onLink(const trace::Record& record, const trace::Tables& tables,
-                std::vector<std::pair<FaultPlace, Fault>>& out) const;
-    static void onClient(const trace::ClientChanged& changed, const trace::Tables& tables,
-                         std::vector<std::pair<FaultPlace, Fault>>& out);
-    void onClientLink(const trace::ClientLinkChanged& changed, const trace::Tables& tables,
-                      std::vector<std::pair<FaultPlace, Fault>>& out) const;
+    void onNode(const trace::Record& record, Changes& out) const;
+    void onLink(const trace::Record& record, const trace::Tables& tables, Changes& out) const;
+    static void onClient(const trace::ClientChanged& changed, const trace::Tables& tables, Changes& out);
+    void onClientLink(const trace::ClientLinkChanged& changed, const trace::Tables& tables, Changes& out) const;
     void restoreDisk(NodeId node, const std::vector<FaultBefore>& wanted, Commands& out, Commands& deaths) const;
     /// The fault at the place now; `none` if the trace has told nothing about it.
     command::Command at(const FaultPlace& place, const command::Command& none) const;

@@ -13,22 +13,8 @@ class Shapes {
 
 using command::NodeSelector;
 
-command::Selection setOf(const std::vector<NodeId>& nodes) {
-    command::Selection out;
-    for (const NodeId node : nodes)
-        out.set.push_back(NodeSelector::of(node));
-    return out;
-}
-
 command::Cut apart(const command::Selection& a, const command::Selection& b) {
     return {a, b, true};
-}
-
-/// One command that heals every cut; none if no link is cut.
-std::vector<command::Command> heals(const TraceIndex& index) {
-    if (index.cuts().empty()) return {};
-    const command::Selection all{NodeSelector::all()};
-    return {command::Heal{all, all, true}};
 }
 
 std::vector<NodeId> nodesOf(const TraceIndex& index) {
@@ -50,18 +36,25 @@ std::vector<command::Command> ringOrChain(NetworkShape shape, const std::vector<
         std::vector<NodeId> far;
         for (std::size_t j = i + 1; j < nodes.size(); ++j)
             if (!linked(shape, i, j, nodes.size())) far.push_back(nodes[j]);
-        if (!far.empty()) out.emplace_back(apart(setOf({nodes[i]}), setOf(far)));
+        if (!far.empty()) out.emplace_back(apart(selectionOf({nodes[i]}), selectionOf(far)));
     }
     return out;
 }
 
 std::vector<command::Command> bridge(const std::vector<NodeId>& nodes) {
     const auto middle = nodes.begin() + static_cast<std::ptrdiff_t>(nodes.size() / 2);
-    return {
-        apart(setOf(std::vector<NodeId>(nodes.begin(), middle)), setOf(std::vector<NodeId>(middle + 1, nodes.end())))};
+    return {apart(selectionOf(std::vector<NodeId>(nodes.begin(), middle)),
+                  selectionOf(std::vector<NodeId>(middle + 1, nodes.end())))};
 }
 
 }  // namespace
+
+command::Selection selectionOf(const std::vector<NodeId>& nodes) {
+    command::Selection out;
+    for (const NodeId node : nodes)
+        out.set.push_back(NodeSelector::of(node));
+    return out;
+}
 
 QString shapeName(NetworkShape shape) {
     switch (shape) {
@@ -104,7 +97,9 @@ ShapePlan planOf(NetworkShape shape, const TraceIndex& index, const CommandSink&
                                                                                               : 2;
     if (n < least) return {{}, Shapes::tr("It takes %n node(s).", nullptr, static_cast<int>(least))};
     if (shape == NetworkShape::LeaderAlone && !index.leader()) return {{}, Shapes::tr("Nobody leads now.")};
-    ShapePlan out{heals(index), {}};
+    ShapePlan out;
+    const command::Selection all{NodeSelector::all()};
+    if (!index.cuts().empty()) out.commands.emplace_back(command::Heal{all, all, true});
     const auto add = [&](std::vector<command::Command> cuts) {
         out.commands.insert(out.commands.end(), cuts.begin(), cuts.end());
     };

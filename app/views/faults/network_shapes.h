@@ -16,6 +16,8 @@ enum class NetworkShape { LeaderAlone, Split, Bridge, Ring, Chain };
 inline constexpr std::array NetworkShapes{NetworkShape::LeaderAlone, NetworkShape::Split, NetworkShape::Bridge,
                                           NetworkShape::Ring, NetworkShape::Chain};
 
+command::Selection selectionOf(const std::vector<NodeId>& nodes);
+
 QString shapeName(NetworkShape shape);
 QString shapeWords(NetworkShape shape);  ///< the shape described in a sentence
 

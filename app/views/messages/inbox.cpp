@@ -97,10 +97,6 @@ QString noTimer() {
     return Inbox::tr("Only a message can be lost or come twice.");
 }
 
-QString span(VirtualTime t) {
-    return QString::fromStdString(toString(t));
-}
-
 /// Sender, channel and connection. A datagram overtakes others, so it has a lane of its own, by its seq.
 using Lane = std::tuple<NodeId, trace::Channel, std::uint64_t>;
 
@@ -198,11 +194,7 @@ Offer releaseOffer(const InboxItem& item, const TraceIndex& index) {
     const trace::HoldChanged* hold = item.isTimer() ? nullptr : holdOf(item, index);
     if (!hold && item.state == Behind) return {{}, Inbox::tr("No hold is on this one: it waits behind another.")};
     if (!hold) return {{}, Inbox::tr("Nothing holds it.")};
-    command::MessageSelector held = selectorOf(item);
-    if (hold->anyKind) held.kind.reset();
-    if (hold->zxid != Zxid{}) held.zxid = hold->zxid;
-    held.path = index.tables().text(hold->path);
-    return {command::Release{held}};
+    return {command::Release{selectorOf(*hold, index.tables())}};
 }
 
 bool isOutsideModel(const InboxItem& item) {
@@ -255,14 +247,12 @@ QString inboxWords(const InboxItem& item, const TraceIndex& index) {
                                                : Inbox::tr("timer %1").arg(latin(toString(item.timer)));
     const trace::MessageSent& m = item.message;
     if (const auto* vote = m.vote()) {
-        return vote->voteFor ? Inbox::tr("vote for %1, round %2")
-                                   .arg(QString::fromStdString(toString(vote->voteFor)))
-                                   .arg(vote->round)
+        return vote->voteFor ? Inbox::tr("vote for %1, round %2").arg(spelt(vote->voteFor)).arg(vote->round)
                              : Inbox::tr("question who leads");
     }
     if (const auto* ballot = m.ballot()) return ballotWords(m.kind, *ballot, index.tables());
     QString out = latin(toString(m.kind));
-    if (m.zxid() != Zxid{}) out += u' ' + QString::fromStdString(toString(m.zxid()));
+    if (m.zxid() != Zxid{}) out += u' ' + spelt(m.zxid());
     if (m.txn()) out += u' ' + TxnWords::describe(index.tables().txn(m.txn())->body);
     return out;
 }
@@ -278,7 +268,7 @@ QString inboxState(const InboxItem& item, VirtualTime now) {
     switch (item.state) {
         case OnItsWay:
         case After:
-            return Inbox::tr("%1 left").arg(span(left));
+            return Inbox::tr("%1 left").arg(spelt(left));
         case AtFrozen:
             return Inbox::tr("not read: frozen");
         case Held:
@@ -288,14 +278,24 @@ QString inboxState(const InboxItem& item, VirtualTime now) {
         case Cut:
             return Inbox::tr("link is cut");
         case Running:
-            return left.us > 0 ? Inbox::tr("%1 left").arg(span(left)) : Inbox::tr("set anew");
+            return left.us > 0 ? Inbox::tr("%1 left").arg(spelt(left)) : Inbox::tr("set anew");
         case WaitsToBe:
-            return left.us > 0 ? Inbox::tr("held, %1 left").arg(span(left)) : Inbox::tr("held");
+            return left.us > 0 ? Inbox::tr("held, %1 left").arg(spelt(left)) : Inbox::tr("held");
     }
     return {};
 }
 
 // --- Manual mode ---------------------------------------------------------------------------------------------------
+
+command::MessageSelector selectorOf(const trace::HoldChanged& hold, const trace::Tables& tables) {
+    command::MessageSelector out;
+    out.from = command::only(hold.from);
+    out.to = command::only(hold.to);
+    if (!hold.anyKind) out.kind = hold.kind;
+    if (hold.zxid != Zxid{}) out.zxid = hold.zxid;
+    out.path = tables.text(hold.path);
+    return out;
+}
 
 bool holdsAll(const trace::HoldChanged& hold) {
     return hold.anyKind && hold.zxid == Zxid{} && hold.path.index == 0;

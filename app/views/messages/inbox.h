@@ -62,6 +62,8 @@ QString inboxRoute(const InboxItem& item, const TraceIndex& index);
 /// The state of the item in words, like "on its way, 0.006 s left".
 QString inboxState(const InboxItem& item, VirtualTime now);
 
+/// Returns the selector of the messages that a hold applies to.
+command::MessageSelector selectorOf(const trace::HoldChanged& hold, const trace::Tables& tables);
 /// Whether the hold keeps all messages of its link, not only those of one kind, zxid or path.
 bool holdsAll(const trace::HoldChanged& hold);
 /// Whether all messages and all timers are held.
