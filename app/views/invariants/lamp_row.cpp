@@ -1,7 +1,6 @@
 #include "app/views/invariants/lamp_row.h"
 
 #include <QCoreApplication>
-#include <QLocale>
 #include <QPainter>
 #include <QPushButton>
 
@@ -28,10 +27,21 @@ QColor lampColour(LampState state, const Theme& theme) {
     return {};
 }
 
+QString lampWord(LampState state) {
+    switch (state) {
+        case LampState::NotExercised:
+            return LampRow::tr("not tested yet");
+        case LampState::Holds:
+            return LampRow::tr("holds");
+        case LampState::Violated:
+            return LampRow::tr("broken");
+    }
+    return {};
+}
+
 QString judged(const trace::CheckStatus& status) {
-    const QLocale locale = QLocale::c();
     if (status.premiseTrue == 0) return LampRow::tr("Nothing to judge yet.");
-    return LampRow::tr("Times judged: %1.").arg(locale.toString(qulonglong{status.premiseTrue}));
+    return LampRow::tr("Times judged: %1.").arg(status.premiseTrue);
 }
 
 /// The translation of a name or promise of a check (trace::CheckStatus), which is a literal.
@@ -46,31 +56,23 @@ LampState lampState(const trace::CheckStatus& status) {
     return status.premiseTrue > 0 ? LampState::Holds : LampState::NotExercised;
 }
 
-QString lampWord(LampState state) {
-    switch (state) {
-        case LampState::NotExercised:
-            return LampRow::tr("not tested yet");
-        case LampState::Holds:
-            return LampRow::tr("holds");
-        case LampState::Violated:
-            return LampRow::tr("broken");
+/// A disc with a check mark if the invariant holds, with a cross if it is violated, and otherwise empty.
+class LampGlyph : public QWidget {
+public:
+    explicit LampGlyph(QWidget* parent) : QWidget(parent) { setFixedSize(18, 18); }
+
+    void setState(LampState state, const Theme& theme) {
+        m_state = state;
+        m_theme = theme;
+        update();
     }
-    return {};
-}
 
-LampGlyph::LampGlyph(QWidget* parent) : QWidget(parent) {
-    setFixedSize(sizeHint());
-}
+private:
+    void paintEvent(QPaintEvent* event) override;
 
-void LampGlyph::setState(LampState state) {
-    m_state = state;
-    update();
-}
-
-void LampGlyph::setTheme(const Theme& theme) {
-    m_theme = theme;
-    update();
-}
+    LampState m_state = LampState::NotExercised;
+    Theme m_theme = lightTheme();
+};
 
 void LampGlyph::paintEvent(QPaintEvent*) {
     QPainter painter(this);
@@ -124,12 +126,11 @@ void LampRow::setFinding(const trace::Finding& finding) {
 
 void LampRow::setTheme(const Theme& theme) {
     m_theme = theme;
-    m_glyph->setTheme(theme);
     refresh();
 }
 
 void LampRow::refresh() {
-    m_glyph->setState(state());
+    m_glyph->setState(state(), m_theme);
     QFont font = m_name->font();
     font.setBold(state() == LampState::Violated);
     m_name->setFont(font);

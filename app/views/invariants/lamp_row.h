@@ -13,28 +13,11 @@ class QPushButton;
 
 namespace qs::app {
 
+class LampGlyph;
 class WrappedLabel;
 
 enum class LampState { NotExercised, Holds, Violated };
 LampState lampState(const trace::CheckStatus& status);
-QString lampWord(LampState state);
-
-/// The lamp itself: a disc with a tick (holds), a cross (violated) or nothing in it (not exercised).
-class LampGlyph : public QWidget {
-    Q_OBJECT
-public:
-    explicit LampGlyph(QWidget* parent = nullptr);
-    void setState(LampState state);
-    void setTheme(const Theme& theme);
-    QSize sizeHint() const override { return {18, 18}; }
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
-
-private:
-    LampState m_state = LampState::NotExercised;
-    Theme m_theme = lightTheme();
-};
 
 class LampRow : public QWidget {
     Q_OBJECT

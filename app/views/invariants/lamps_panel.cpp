@@ -5,7 +5,6 @@
 
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
-#include "app/ui/widgets/label.h"
 #include "app/ui/widgets/steady_scroll_area.h"
 #include "app/views/invariants/lamp_row.h"
 
@@ -17,21 +16,15 @@ LampsPanel::LampsPanel(QWidget* parent)
     : QWidget(parent),
       m_summary(named(wrappingLabel(this), u"lampSummary"_s)),
       m_scroll(new SteadyScrollArea(this)),
-      m_column(new QVBoxLayout),
-      m_empty(new Label),
-      m_untested(new QToolButton) {
+      m_empty(wrappingLabel(tr("The checks report as soon as the ensemble runs."), nullptr)),
+      m_untested(toolButton(u"lampsUntested"_s, {}, {}, nullptr)),
+      m_column(vbox(new QWidget, m_scroll->panelMargins(), {m_empty, m_untested, Spacer{}})) {
     m_summary->setContentsMargins(16, 0, 16, 8);
     m_summary->setTextFormat(Qt::RichText);
     m_summary->hide();
-    m_empty->setText(tr("The checks report as soon as the ensemble runs."));
-    m_empty->setWordWrap(true);
-    m_column->setContentsMargins(m_scroll->panelMargins());
     m_column->setSpacing(8);
     m_column->setSizeConstraint(QLayout::SetMinimumSize);
-    m_column->addWidget(m_empty);
-    m_untested->setObjectName(u"lampsUntested"_s);
     m_untested->setCheckable(true);
-    m_untested->setFocusPolicy(Qt::TabFocus);
     m_untested->setAutoRaise(true);
     m_untested->setIcon(lineIcon(Icon::Forward));
     m_untested->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
@@ -41,11 +34,7 @@ LampsPanel::LampsPanel(QWidget* parent)
         for (const auto& [id, row] : m_rows)
             place(*row);
     });
-    m_column->addWidget(m_untested);
-    m_column->addStretch();
-    auto* lamps = new QWidget;
-    lamps->setLayout(m_column);
-    m_scroll->setWidget(lamps);
+    m_scroll->setWidget(m_column->parentWidget());
     vbox(this, NoMargins, {m_summary, m_scroll})->setSpacing(0);
 }
 

@@ -49,9 +49,9 @@ private:
 
     QLabel* m_summary;
     SteadyScrollArea* m_scroll;
-    QVBoxLayout* m_column;
     QLabel* m_empty;
-    QToolButton* m_untested;              ///< shows and hides the rows below it
+    QToolButton* m_untested;  ///< shows and hides the rows below it
+    QVBoxLayout* m_column;
     const TraceIndex* m_index = nullptr;  ///< set by follow()
     std::map<std::string, LampRow*> m_rows;
     Theme m_theme = lightTheme();
