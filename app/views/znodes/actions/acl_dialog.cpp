@@ -293,7 +293,7 @@ void AclDialog::addEntry(const tree::Acl& entry) {
     for (std::size_t i = 0; i < Perms.size(); ++i) {
         auto* box = new QTableWidgetItem;
         box->setFlags(Qt::ItemIsUserCheckable | Qt::ItemIsEnabled | Qt::ItemIsSelectable);
-        box->setCheckState((entry.perms & static_cast<std::int32_t>(Perms[i])) != 0 ? Qt::Checked : Qt::Unchecked);
+        box->setCheckState(grants(entry, Perms[i]) ? Qt::Checked : Qt::Unchecked);
         m_table->setItem(row, FirstPerm + static_cast<int>(i), box);
     }
     m_table->setCurrentCell(row, SchemeColumn);

@@ -13,6 +13,7 @@
 #include "app/common/plain_text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/long_line_edit.h"
+#include "app/views/znodes/actions/subtree.h"
 #include "app/views/znodes/editor/data_format.h"
 #include "app/views/znodes/editor/discard_question.h"
 #include "engine/zookeeper/tree/acl_text.h"
@@ -91,8 +92,7 @@ bool CreateZnodeDialog::sequential() const {
 }
 
 std::string CreateZnodeDialog::path() const {
-    const std::string name = m_name->text().toStdString();
-    return m_parentPath == "/" ? m_parentPath + name : m_parentPath + "/" + name;
+    return childPath(m_parentPath, m_name->text().toStdString());
 }
 
 std::optional<std::string> CreateZnodeDialog::data() const {

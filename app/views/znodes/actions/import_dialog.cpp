@@ -54,7 +54,7 @@ std::string ImportDialog::target() const {
 QString ImportDialog::problem() const {
     const std::string path = target();
     if (const char* bad = tree::pathProblem(path)) return tr("Not a znode path: %1.").arg(QString::fromUtf8(bad));
-    if (path == "/zookeeper" || path.starts_with("/zookeeper/")) return tr("/zookeeper is the server's own.");
+    if (ownedByServer(path)) return tr("/zookeeper is the server's own.");
     if (path != "/" && !m_tree.find(tree::parentPath(path))) {
         return tr("There is no znode %1 to stand under.")
             .arg(QString::fromStdString(std::string(tree::parentPath(path))));

@@ -88,14 +88,8 @@ std::string under(const std::string& target, const std::string& below) {
 }
 
 CreateMode modeOf(tree::ZnodeKind kind) {
-    switch (kind) {
-        case tree::ZnodeKind::Container:
-            return CreateMode::Container;
-        case tree::ZnodeKind::Ttl:
-            return CreateMode::Ttl;
-        default:
-            return CreateMode::Persistent;
-    }
+    if (kind == tree::ZnodeKind::Container) return CreateMode::Container;
+    return kind == tree::ZnodeKind::Ttl ? CreateMode::Ttl : CreateMode::Persistent;
 }
 
 }  // namespace
@@ -105,6 +99,10 @@ std::string childPath(const std::string& parent, std::string_view name) {
     if (parent != "/") path += '/';
     path += name;
     return path;
+}
+
+bool ownedByServer(const std::string& path) {
+    return path == "/zookeeper" || path.starts_with("/zookeeper/");
 }
 
 bool hasManyBelow(const tree::Tree& tree, const std::string& path) {

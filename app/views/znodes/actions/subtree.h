@@ -14,6 +14,9 @@ namespace qs::app {
 /// Returns the path of the child `name` of `parent`. With an empty name, returns the prefix of all descendants.
 std::string childPath(const std::string& parent, std::string_view name);
 
+/// Returns true for /zookeeper and its descendants.
+bool ownedByServer(const std::string& path);
+
 struct SubtreeZnode {
     std::string path;  ///< path relative to the root of the subtree: "" for the root itself, "/a/b" for a descendant
     tree::Data data;

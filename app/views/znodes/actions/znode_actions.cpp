@@ -82,12 +82,12 @@ void ZnodeActions::makeActions() {
     m_copyPath = add(tr("Copy &path"), u"znodeCopyPath"_s, QKeySequence::Copy,
                      [this] { QGuiApplication::clipboard()->setText(highlighted().join(u'\n')); });
     m_copyPath->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-    m_copyData = add(tr("&Copy data"), u"znodeCopyData"_s, {}, [this] { copyData(); });
-    m_copyTree = add(tr("Copy with all &below"), u"znodeCopyTree"_s, {}, [this] { copySubtree(); });
+    m_readActions << add(tr("&Copy data"), u"znodeCopyData"_s, {}, [this] { copyData(); });
+    m_readActions << add(tr("Copy with all &below"), u"znodeCopyTree"_s, {}, [this] { copySubtree(); });
     m_pasteTree = add(tr("Pas&te below…"), u"znodePasteTree"_s, {}, [this] { pasteSubtree(); });
-    m_toFile = add(tr("Data to a &file…"), u"znodeToFile"_s, {}, [this] { writeDataFile(); });
+    m_readActions << add(tr("Data to a &file…"), u"znodeToFile"_s, {}, [this] { writeDataFile(); });
     m_fromFile = add(tr("Data from a fi&le…"), u"znodeFromFile"_s, {}, [this] { readDataFile(); });
-    m_export = add(tr("&Export…"), u"znodeExport"_s, {}, [this] { askExport(); });
+    m_readActions << add(tr("&Export…"), u"znodeExport"_s, {}, [this] { askExport(); });
     m_import = add(tr("&Import…"), u"znodeImport"_s, {}, [this] { askImport(); });
     addSeparator();
     makeWatchMenu();
@@ -123,10 +123,6 @@ void ZnodeActions::makeWatchMenu() {
 
 const tree::Znode* ZnodeActions::znode() const {
     return m_path.empty() ? nullptr : m_tree().find(m_path);
-}
-
-bool ZnodeActions::ownedByServer(const std::string& path) {
-    return path == "/zookeeper" || path.starts_with("/zookeeper/");
 }
 
 bool ZnodeActions::canDelete() const {
@@ -178,11 +174,9 @@ void ZnodeActions::refresh() {
     setPossible(m_watchMenu.menuAction(), here, tr("The window's own client waits for a change"));
     setPossible(m_delete, canDelete(), tr("Delete (Del): %1").arg(WindowClient::text(deleteRequest(path, version))));
     m_copyPath->setEnabled(chosen());
-    m_copyData->setEnabled(here);
-    m_copyTree->setEnabled(here);
-    m_toFile->setEnabled(here);
-    m_export->setEnabled(here);
     m_history->setEnabled(chosen());
+    for (QAction* action : m_readActions)
+        action->setEnabled(here);
 }
 
 void ZnodeActions::createChild() {

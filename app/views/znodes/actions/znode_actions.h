@@ -72,7 +72,6 @@ private:
     void makeWatchMenu();
     const tree::Znode* znode() const;
     bool chosen() const { return !m_path.empty(); }
-    static bool ownedByServer(const std::string& path);
     bool canDelete() const;
     QStringList highlighted() const;
     void refresh();
@@ -113,18 +112,15 @@ private:
     bool m_savable = false;
     QString m_readOnly;
     QList<QAction*> m_all;
+    QList<QAction*> m_readActions;  ///< The actions that only require the znode to exist.
     QMenu m_watchMenu;
     QAction* m_create = nullptr;
     QAction* m_save = nullptr;
     QAction* m_copyPath = nullptr;
-    QAction* m_copyData = nullptr;
     QAction* m_duplicate = nullptr;
     QAction* m_move = nullptr;
-    QAction* m_copyTree = nullptr;
     QAction* m_pasteTree = nullptr;
-    QAction* m_toFile = nullptr;
     QAction* m_fromFile = nullptr;
-    QAction* m_export = nullptr;
     QAction* m_import = nullptr;
     QAction* m_acl = nullptr;
     QAction* m_history = nullptr;

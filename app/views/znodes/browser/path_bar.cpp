@@ -4,6 +4,8 @@
 #include <QKeyEvent>
 #include <QToolTip>
 
+#include "app/views/znodes/actions/subtree.h"
+
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
@@ -51,8 +53,7 @@ void PathBar::complete(const QString& typed) {
     const std::string begin = typed.mid(slash + 1).toStdString();
     QStringList names;
     m_tree().forEachChild(folder, [&](std::string_view name, const tree::Znode&) {
-        if (name.starts_with(begin))
-            names.append(QString::fromStdString((folder == "/" ? "/" : folder + "/") + std::string(name)));
+        if (name.starts_with(begin)) names.append(QString::fromStdString(childPath(folder, name)));
         return names.size() < MostNames;
     });
     m_names.setStringList(names);

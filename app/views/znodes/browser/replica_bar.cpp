@@ -4,6 +4,7 @@
 #include <QComboBox>
 #include <QToolButton>
 
+#include "app/model/store/text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
@@ -40,24 +41,20 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
     setDifferences(0, 0);
 }
 
-QString ReplicaBar::nameOf(NodeId replica) const {
-    return QString::fromStdString(toString(replica));
-}
-
 QString ReplicaBar::words(const NodeView& node) const {
     switch (node.alive ? node.zab.role : trace::Role::Down) {
         case trace::Role::Down:
             break;
         case trace::Role::Looking:
-            return tr("Node %1 (electing)").arg(nameOf(node.id));
+            return tr("Node %1 (electing)").arg(spelt(node.id));
         case trace::Role::Leading:
-            return tr("Node %1 (leading)").arg(nameOf(node.id));
+            return tr("Node %1 (leading)").arg(spelt(node.id));
         case trace::Role::Following:
-            return tr("Node %1 (following)").arg(nameOf(node.id));
+            return tr("Node %1 (following)").arg(spelt(node.id));
         case trace::Role::Observing:
-            return tr("Node %1 (observing)").arg(nameOf(node.id));
+            return tr("Node %1 (observing)").arg(spelt(node.id));
     }
-    return tr("Node %1 (crashed)").arg(nameOf(node.id));
+    return tr("Node %1 (crashed)").arg(spelt(node.id));
 }
 
 void ReplicaBar::refresh() {
@@ -70,7 +67,7 @@ void ReplicaBar::refresh() {
         }
     }
     const NodeId leader = m_index.leader();
-    m_replica->setItemText(0, leader ? tr("Leader (node %1)").arg(nameOf(leader)) : tr("Leader (none now)"));
+    m_replica->setItemText(0, leader ? tr("Leader (node %1)").arg(spelt(leader)) : tr("Leader (none now)"));
     for (int i = 1; i < m_replica->count(); ++i) {
         const NodeView& node = m_index.node(NodeId{static_cast<std::uint8_t>(m_replica->itemData(i).toInt())});
         m_replica->setItemText(i, words(node));
@@ -97,10 +94,9 @@ void ReplicaBar::setDifferences(std::optional<int> found, int current) {
     const int count = found.value_or(0);
     const bool comparing = other() != NodeId{};
     if (comparing || !m_other->view()->isVisible()) m_other->setVisible(comparing);
-    for (QWidget* widget :
-         {static_cast<QWidget*>(m_count), static_cast<QWidget*>(m_previous), static_cast<QWidget*>(m_next)}) {
-        widget->setVisible(comparing);
-    }
+    m_count->setVisible(comparing);
+    m_previous->setVisible(comparing);
+    m_next->setVisible(comparing);
     m_previous->setEnabled(count > 0);
     m_next->setEnabled(count > 0);
     if (!found) {

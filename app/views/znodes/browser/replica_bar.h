@@ -28,7 +28,6 @@ public:
     /// `found`: number of differences; none: not known yet. `current`: number of the selected difference, from 1; 0:
     /// none is selected.
     void setDifferences(std::optional<int> found, int current);
-    QString nameOf(NodeId replica) const;
     /// Offers the replicas to compare with. The choice is hidden while nothing is compared.
     void openComparison();
     /// Places the widget in the room beside the choice of the replica.

@@ -1,5 +1,6 @@
 #include "app/views/znodes/browser/watch_models.h"
 
+#include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 
 namespace qs::app {
@@ -90,10 +91,8 @@ QVariant FiredWatches::data(const QModelIndex& index, int role) const {
     switch (static_cast<Column>(index.column())) {
         case When:
             return tr("%1 s").arg(static_cast<double>(event.at.us) / 1e6, 0, 'f', 3);
-        case Event: {
-            const std::string_view name = tree::toString(event.type);
-            return QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()));
-        }
+        case Event:
+            return spelt(tree::toString(event.type));
         case Path:
             return QString::fromStdString(m_index.tables().text(event.path));
         case Who:

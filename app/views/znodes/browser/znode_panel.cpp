@@ -1,6 +1,7 @@
 #include "app/views/znodes/browser/znode_panel.h"
 
 #include <QAction>
+#include <QComboBox>
 #include <QElapsedTimer>
 #include <QKeyEvent>
 #include <QSplitter>
@@ -10,6 +11,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
@@ -45,10 +47,6 @@ constexpr int HiddenRefreshMs = 1000;  ///< a hidden panel still has actions in 
 constexpr int RestFactor = 8;
 /// Above this width, in average characters, the details are beside the tree instead of below it.
 constexpr int WideInCharacters = 90;
-
-QString words(NodeId id) {
-    return QString::fromStdString(toString(id));
-}
 
 /// The ACL, and those parts of the stat in which two replicas can differ, by ZooKeeper's names, one a line.
 std::string linesAbout(const tree::Znode& znode) {
@@ -196,10 +194,8 @@ QHBoxLayout* ZnodePanel::makeTools() {
     line->setSpacing(8);
     line->setContentsMargins(0, 0, BarRoom, 0);
     // A combo box uses typed keys to search its list, so the event filter handles the panel's own keys first.
-    const auto boxes = findChildren<QWidget*>();
-    for (QWidget* box : boxes) {
-        if (box->inherits("QComboBox")) box->installEventFilter(this);
-    }
+    for (QComboBox* box : findChildren<QComboBox*>())
+        box->installEventFilter(this);
     return line;
 }
 
@@ -388,7 +384,7 @@ void ZnodePanel::refreshTrees() {
     if (!wanted || !m_index.node(wanted).alive) {
         if (m_shown) return;
         m_tree->clear(
-            wanted ? tr("Node %1 has crashed, so it shows no tree. Restart it or choose another.").arg(words(wanted))
+            wanted ? tr("Node %1 has crashed, so it shows no tree. Restart it or choose another.").arg(spelt(wanted))
                    : tr("No leader yet. As soon as one serves, its znodes stand here."));
         return;
     }
@@ -401,7 +397,7 @@ void ZnodePanel::refreshTrees() {
     const std::string edited = m_editor->isInUse() ? m_editor->path() : std::string();
     // The tree would choose the parent of a deleted znode, and so take the text from under the user's hands.
     if (!edited.empty() && !here.find(edited) && !(there && there->find(edited))) m_tree->chooseNone();
-    m_tree->source().setReplicas(words(wanted), words(other));
+    m_tree->source().setReplicas(spelt(wanted), spelt(other));
     const bool isFirst = m_tree->model().rowCount() == 0;
     m_tree->setTrees(here, there);
     if (isFirst) m_tree->follow(edited.empty() ? "/" : edited);
@@ -412,9 +408,9 @@ void ZnodePanel::showPosition() {
     const NodeId wanted = m_replicas->replica();
     QString position;
     if (!wanted) {
-        position = tr("No leader now: this is what node %1 held.").arg(words(m_shown));
+        position = tr("No leader now: this is what node %1 held.").arg(spelt(m_shown));
     } else if (!m_index.node(wanted).alive) {
-        position = tr("Node %1 has crashed: this is what it held.").arg(words(m_shown));
+        position = tr("Node %1 has crashed: this is what it held.").arg(spelt(m_shown));
     } else {
         const Zxid at = m_index.node(wanted).applied;
         position = at == Zxid{} ? tr("Nothing written yet.") : tr("As of zxid %1.").arg(toText(at));
@@ -466,9 +462,9 @@ void ZnodePanel::compareData() {
     const DifferenceKind kind = m_tree->source().comparison().diff().kindOf(path);
     if (!other || kind == DifferenceKind::None) return;
     const auto side = [&](NodeId node, const tree::Znode* znode) -> TitledValue {
-        if (!znode) return {tr("Node %1 does not have it").arg(words(node)), {}};
+        if (!znode) return {tr("Node %1 does not have it").arg(spelt(node)), {}};
         const bool isOfData = kind != DifferenceKind::Acl && kind != DifferenceKind::Stat;
-        return {tr("Node %1: version %2").arg(words(node)).arg(znode->version),
+        return {tr("Node %1: version %2").arg(spelt(node)).arg(znode->version),
                 isOfData ? std::string(*znode->data) : linesAbout(*znode)};
     };
     compareValues(QString::fromStdString(path), side(other, m_index.node(other).tree.find(path)),
@@ -564,10 +560,8 @@ void ZnodePanel::sayFired(std::size_t before) {
     const std::vector<WatchEvent>& fired = m_facts.sessions.fired();
     for (std::size_t i = before; i < fired.size(); ++i) {
         if (!isWindowClient(m_facts.requests.clientOf(fired[i].session))) continue;
-        const std::string_view event = tree::toString(fired[i].type);
         emit said(tr("Watch fired: %1 on %2.")
-                      .arg(QString::fromUtf8(event.data(), static_cast<qsizetype>(event.size())),
-                           QString::fromStdString(m_index.tables().text(fired[i].path))));
+                      .arg(spelt(tree::toString(fired[i].type)), spelt(m_index.tables().text(fired[i].path))));
     }
 }
 
