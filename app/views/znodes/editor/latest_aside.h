@@ -45,11 +45,13 @@ public:
 private:
     void begin() {
         m_isWorking = m_isWanted = true;
-        m_work.setFuture(runAside([work = std::exchange(m_due, nullptr)] { return std::make_shared<Value>(work()); }));
+        m_work.setFuture(runAside([work = std::exchange(m_due, nullptr)]() -> std::shared_ptr<void> {
+            return std::make_shared<Value>(work());
+        }));
     }
     void finish() {
         m_isWorking = false;
-        Value made = std::move(*m_work.result());
+        Value made = std::move(*std::static_pointer_cast<Value>(m_work.result()));
         const bool isWanted = std::exchange(m_isWanted, false);
         if (m_due) begin();
         isWanted ? replace(std::move(made)) : freeAside(std::move(made));
@@ -64,8 +66,8 @@ private:
     std::optional<Value> m_result;
     std::function<Value()> m_due;  ///< waits for the end of m_work; null: nothing does
     /// The result is moved out through the pointer. QFuture::takeResult() would reset the future, which its promise
-    /// then finishes a second time.
-    QFutureWatcher<std::shared_ptr<Value>> m_work;
+    /// then finishes a second time. The pointer is untyped so that all values share one instantiation of QFuture.
+    QFutureWatcher<std::shared_ptr<void>> m_work;
     bool m_isWorking = false;
     bool m_isWanted = false;  ///< m_work is under way, and no clear() came after its beginning
 };
