@@ -1,5 +1,3 @@
-#include <algorithm>
-
 #include "app/model/store/text.h"
 #include "app/model/text/islands.h"
 #include "app/model/text/paxos_words.h"

@@ -1,6 +1,5 @@
 #include "app/views/faults/fault_panel.h"
 
-#include <QHBoxLayout>
 #include <QPushButton>
 #include <QVBoxLayout>
 #include <algorithm>

@@ -1,7 +1,6 @@
 #include "app/views/faults/network_shapes.h"
 
 #include <QCoreApplication>
-#include <algorithm>
 
 namespace qs::app {
 

@@ -1,7 +1,6 @@
 #include "app/views/invariants/lamps_panel.h"
 
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"

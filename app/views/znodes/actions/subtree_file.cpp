@@ -3,8 +3,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <algorithm>
-#include <optional>
 #include <set>
 
 #include "engine/zookeeper/tree/acl_text.h"

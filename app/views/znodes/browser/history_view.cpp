@@ -4,7 +4,6 @@
 #include <QHeaderView>
 #include <QPushButton>
 #include <QTreeView>
-#include <utility>
 
 #include "app/model/clients/window_client.h"
 #include "app/ui/widgets/builders.h"

@@ -7,7 +7,6 @@
 #include <QScrollBar>
 #include <QSplitter>
 #include <QToolButton>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <optional>
 
