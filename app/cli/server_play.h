@@ -53,7 +53,7 @@ private:
     trace::Tables m_tables;
     TreeHistories m_histories;
     Picture m_picture;
-    ClientIndex m_clients{m_tables};
+    ClientIndex m_clients{m_tables, ClientIndex::History::Discard};
     RequestLedger m_requests{m_clients, m_tables};
     std::vector<trace::CheckStatus> m_checks;
     std::deque<trace::Record> m_coming;   ///< records that are not in m_picture yet

@@ -36,9 +36,10 @@ void ClientIndex::apply(const trace::Record& record) {
     if (const auto* serving = trace::as<trace::ServingStarted>(record)) m_applied[record.node] = serving->txn;
     onSession(record);  // Counts the pending writes of a closing connection before onRequest() aborts them.
     onRequest(record);
-    onWatch(record);
+    if (m_keepsHistory) onWatch(record);
 }
 
+/// Invalidates `span` unless the index keeps history.
 void ClientIndex::close(ConnectionSpan& span, VirtualTime at) {
     if (m_open.erase(span.id) == 0) return;
     span.to = at;
@@ -48,6 +49,12 @@ void ClientIndex::close(ConnectionSpan& span, VirtualTime at) {
     }
     const auto state = m_sessions.find(span.session);
     if (state != m_sessions.end() && state->second.own) state->second.unanswered = pendingWritesOf(span.id);
+    m_activeWatches.erase(span.id);
+    if (m_keepsHistory) return;
+    std::vector<ConnectionId>& ofSession = m_bySession[span.session];
+    std::erase(ofSession, span.id);
+    if (ofSession.empty()) m_bySession.erase(span.session);
+    m_connections.erase(m_connections.find(span.id));
 }
 
 void ClientIndex::onSession(const trace::Record& record) {
@@ -55,6 +62,7 @@ void ClientIndex::onSession(const trace::Record& record) {
         m_connections[connected->connection] = {record.node, connected->outside,   {}, record.at, VirtualTime::never(),
                                                 {},          connected->connection};
         m_open.insert(connected->connection);
+        m_activeWatches.erase(connected->connection);
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         const auto span = m_connections.find(opened->connection);
         m_sessions[opened->session] = {record.node, span != m_connections.end() && !span->second.outside};
@@ -71,9 +79,11 @@ void ClientIndex::onSession(const trace::Record& record) {
         for (const ConnectionId id : std::set(m_open))
             if (ConnectionSpan& span = m_connections.at(id); span.node == record.node) close(span, record.at);
     } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
-        m_expired.emplace(expired->session, record.at);
-        for (const ConnectionId id : m_bySession[expired->session])
-            m_connections.at(id).hasExpired = true;
+        if (m_keepsHistory) m_expired.emplace(expired->session, record.at);
+        if (const auto ofSession = m_bySession.find(expired->session); ofSession != m_bySession.end()) {
+            for (const ConnectionId id : ofSession->second)
+                m_connections.at(id).hasExpired = true;
+        }
         const auto state = m_sessions.find(expired->session);
         if (state == m_sessions.end()) return;
         state->second.expired = true;
@@ -102,14 +112,16 @@ void ClientIndex::onRequest(const trace::Record& record) {
 }
 
 void ClientIndex::onWatch(const trace::Record& record) {
-    // Takes the watches on `path` out of the data table if `data`, and out of the child table if `child`. `onceOnly`:
-    // persistent watches stay. A long trace may name one path with several references.
+    // Removes the watches on `path` from the data table if `data`, and from the child table if `child`. If `onceOnly`,
+    // persistent watches remain.
     const auto end = [&](ConnectionSpan& span, bool data, bool child, bool onceOnly, trace::TextRef path) {
-        for (WatchSpan& watch : span.watches) {
-            const bool isThere = watch.path == path || m_tables.text(watch.path) == m_tables.text(path);
-            if (!isThere || (onceOnly && stays(watch.kind))) continue;
-            if (data) watch.dataTo = std::min(watch.dataTo, record.at);
-            if (child) watch.childTo = std::min(watch.childTo, record.at);
+        auto& active = m_activeWatches[span.id];
+        for (auto [it, last] = active.equal_range(m_tables.text(path)); it != last;) {
+            WatchSpan& watch = span.watches[it->second];
+            const bool ends = !onceOnly || !stays(watch.kind);
+            if (ends && data) watch.dataTo = std::min(watch.dataTo, record.at);
+            if (ends && child) watch.childTo = std::min(watch.childTo, record.at);
+            it = watch.at(record.at) ? std::next(it) : active.erase(it);
         }
     };
     if (const auto* set = trace::as<trace::WatchSet>(record)) {
@@ -118,6 +130,7 @@ void ClientIndex::onWatch(const trace::Record& record) {
         const bool data = inDataTable(set->kind);
         const bool child = inChildTable(set->kind);
         end(span->second, data, child, false, set->path);
+        m_activeWatches[set->connection].emplace(m_tables.text(set->path), span->second.watches.size());
         const VirtualTime open = VirtualTime::never();
         span->second.watches.push_back({set->kind, set->path, record.seq, applied(record.node), record.at,
                                         data ? open : record.at, child ? open : record.at});

@@ -72,7 +72,11 @@ struct PendingRequest {
 
 class ClientIndex final : public Projection {
 public:
-    explicit ClientIndex(const trace::Tables& tables) : m_tables(tables) {}
+    /// With Discard, the index ignores watches and forgets closed connections and expiry times.
+    enum class History { Keep, Discard };
+
+    explicit ClientIndex(const trace::Tables& tables, History history = History::Keep)
+        : m_tables(tables), m_keepsHistory(history == History::Keep) {}
 
     void apply(const trace::Record& record) override;
 
@@ -117,6 +121,7 @@ private:
     void onWatch(const trace::Record& record);
 
     const trace::Tables& m_tables;
+    const bool m_keepsHistory;
     std::map<ConnectionId, ConnectionSpan> m_connections;
     std::map<SessionId, std::vector<ConnectionId>> m_bySession;
     std::map<SessionId, VirtualTime> m_expired;
@@ -126,6 +131,9 @@ private:
     std::vector<RequestKey> m_aborted;
     std::map<NodeId, trace::TxnRef> m_applied;
     std::vector<WatchEvent> m_fired;
+    /// The active watches by connection and path, as indices into ConnectionSpan::watches. A path has at most two. The
+    /// key is the text, because a long trace may refer to one path by several TextRefs.
+    std::map<ConnectionId, std::multimap<std::string, std::size_t>> m_activeWatches;
 };
 
 }  // namespace qs::app

@@ -1,0 +1,106 @@
+// Tests the watch index of ClientIndex, and the mode in which it discards history.
+#include <QTest>
+#include <ctime>
+
+#include "app/model/state/client_index.h"
+
+namespace tst_client_index {
+
+using namespace qs;
+using namespace qs::app;
+using tree::WatchKind;
+
+namespace {
+
+constexpr ConnectionId Connection{1};
+constexpr SessionId Session{7};
+
+struct Fixture {
+    explicit Fixture(ClientIndex::History history = ClientIndex::History::Keep) : index(tables, history) {}
+
+    void apply(const trace::Event& event) {
+        now = now + VirtualTime::ofMs(1);
+        index.apply({++seq, now, 0, NodeId{1}, event});
+    }
+    /// Returns a new reference on every call, even for the same path.
+    trace::TextRef text(const std::string& path) {
+        tables.append({Text(path)}, {});
+        return {static_cast<std::uint32_t>(tables.textCount() - 1)};
+    }
+    void open(ConnectionId connection) {
+        apply(trace::ClientConnected{connection, true});
+        apply(trace::SessionOpened{connection, Session, 4000, false});
+    }
+
+    trace::Tables tables;
+    ClientIndex index;
+    std::uint64_t seq = 0;
+    VirtualTime now;
+};
+
+/// Returns the CPU time to set and fire 20,000 watches that are spread evenly over `connections`.
+std::clock_t timeForWatches(std::uint32_t connections) {
+    Fixture f;
+    for (std::uint32_t i = 1; i <= connections; ++i)
+        f.open(ConnectionId{i});
+    std::vector<trace::WatchSet> watches;
+    for (std::uint32_t i = 0; i < 20'000; ++i)
+        watches.push_back(
+            {ConnectionId{1 + i % connections}, Session, WatchKind::DataWatch, f.text("/" + std::to_string(i))});
+    const std::clock_t start = std::clock();
+    for (const trace::WatchSet& watch : watches)
+        f.apply(watch);
+    for (const trace::WatchSet& watch : watches)
+        f.apply(trace::WatchFired{watch.connection, Session, tree::WatchEventType::NodeDeleted, watch.path});
+    return std::clock() - start;
+}
+
+}  // namespace
+
+class TstClientIndex : public QObject {
+    Q_OBJECT
+
+private slots:
+    /// A linear scan per record makes the ratio several hundred.
+    void costPerRecordDoesNotGrowWithWatchesOfConnection() { QVERIFY(timeForWatches(1) < 20 * timeForWatches(2000)); }
+
+    void endsOnlyMatchingWatches() {
+        Fixture f;
+        f.open(Connection);
+        f.apply(trace::WatchSet{Connection, Session, WatchKind::Persistent, f.text("/a")});
+        f.apply(trace::WatchSet{Connection, Session, WatchKind::DataWatch, f.text("/a")});
+        f.apply(trace::WatchSet{Connection, Session, WatchKind::DataWatch, f.text("/b")});
+        f.apply(trace::WatchFired{Connection, Session, tree::WatchEventType::NodeDeleted, f.text("/a")});
+        const std::vector<WatchSpan>& watches = f.index.connection(Connection)->watches;
+        QVERIFY(watches[0].at(f.now) == tree::WatcherType::ChildWatches);
+        QVERIFY(!watches[1].at(f.now));
+        f.apply(trace::WatchRemoved{Connection, Session, tree::WatcherType::AnyWatches, f.text("/a")});
+        QVERIFY(!watches[0].at(f.now));
+        QVERIFY(watches[2].at(f.now) == tree::WatcherType::DataWatches);
+    }
+
+    void discardsWatchesAndClosedConnections() {
+        Fixture f(ClientIndex::History::Discard);
+        f.open(Connection);
+        f.open(ConnectionId{2});
+        f.apply(trace::WatchSet{Connection, Session, WatchKind::DataWatch, f.text("/a")});
+        f.apply(trace::WatchFired{Connection, Session, tree::WatchEventType::NodeDeleted, f.text("/a")});
+        QVERIFY(f.index.connection(Connection)->watches.empty());
+        QVERIFY(f.index.fired().empty());
+
+        f.apply(trace::ClientDisconnected{Connection, Session, {}});
+        QVERIFY(!f.index.connection(Connection));
+        f.apply(trace::SessionExpired{Session});
+        QVERIFY(f.index.connection(ConnectionId{2})->hasExpired);
+        QVERIFY(f.index.expired().empty());
+        f.apply(trace::NodeKilled{});
+        QVERIFY(!f.index.connection(ConnectionId{2}));
+        QVERIFY(!f.index.connectionOf(Session, f.now));
+    }
+};
+
+QTEST_APPLESS_MAIN(TstClientIndex)
+
+}  // namespace tst_client_index
+
+#include "tst_client_index.moc"
