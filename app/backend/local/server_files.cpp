@@ -14,6 +14,7 @@
 
 #include "app/common/save_file.h"
 #include "engine/base/io/output_file.h"
+#include "engine/base/io/read_file.h"
 #include "engine/base/io/trusted_path.h"
 #include "engine/zookeeper/config/zoo_config.h"
 
@@ -29,7 +30,6 @@ constexpr const char* Common =
     "preAllocSize=1024\n"
     "extendedTypesEnabled=true\n";
 constexpr const char* OwnLinesBegin = "\n# Own lines\n";
-constexpr qint64 MaxConfigBytes = 1 << 20;
 constexpr QLatin1String InUse("another window uses this folder");
 
 std::optional<Error> write(const QString& path, const QString& text, io::Access access) {
@@ -92,7 +92,7 @@ bool isClusterDirectory(const QString& folder) {
     // Earlier versions wrote no marker. Their directories have a lock file and a zoo.cfg with our standard lines.
     QFile config(configIn(folder, NodeId{1}));
     return QFileInfo(lockIn(folder)).isFile() && QFileInfo(config).isFile() && config.open(QIODevice::ReadOnly) &&
-           config.read(MaxConfigBytes).contains(Common);
+           config.read(io::MaxConfigBytes).contains(Common);
 }
 
 /// Checks that no entry of the cluster directory is a symbolic link or belongs to another user.
@@ -156,7 +156,7 @@ Result<std::optional<ServerFiles::Held>> ServerFiles::heldIn(const QString& fold
     QFile in(firstConfig);
     if (!isClusterDirectory(whole) || !QFileInfo(in).isFile()) return std::optional<Held>();
     if (!in.open(QIODevice::ReadOnly)) return fileError(firstConfig, in.errorString());
-    const QString text = QString::fromUtf8(in.read(MaxConfigBytes));
+    const QString text = QString::fromUtf8(in.read(io::MaxConfigBytes));
     const auto config = config::parseZooConfig(text.toStdString(), firstConfig.toStdString());
     if (!config) return config.error();
     Held out{config->isEnsemble() ? config->ensemble.membership() : Membership::ofSize(1, 0),
