@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/backend/net/client_socket.h"
+#include "engine/base/check.h"
 #include "engine/base/overload.h"
 
 namespace qs::app {
@@ -34,6 +35,7 @@ executor::ClientInfo LocalClients::info(const std::string& client) const {
 }
 
 void LocalClients::start(const command::ClientStart& command, std::vector<NodeId> servers) {
+    QS_CHECK(!m_clients.contains(command.name));
     const auto placeOf = [this](NodeId server) { return ServerPlace{m_host.toString(), m_portOf(server)}; };
     const client::ClientConfig config = client::configOf(command, std::move(servers), m_timeoutMs);
     // The server's trace identifies the client by its address and local port.
