@@ -108,6 +108,16 @@ PaxosFacts paxosFactsOf(const trace::Record& r, const Picture& before, NodeId& r
     return out;
 }
 
+/// The events that never get a caption.
+using UncaptionedEvents =
+    trace::Family<trace::CommandIssued, trace::MessageSent, trace::MessageHeld, trace::MessageReleased,
+                  trace::ConnectionOpened, trace::ConnectionClosed, trace::TimerSet, trace::TimerFired,
+                  trace::TxnLogged, trace::Persisted, trace::EpochProposed, trace::ProposalAcked, trace::Applied,
+                  trace::TreeReset, trace::ServingStopped, trace::ClientCall, trace::UnsupportedOpcode, trace::WatchSet,
+                  trace::WatchRemoved, trace::AnswerArrived, trace::SessionNamed, trace::RecipeChanged, trace::Noted,
+                  trace::DiskRead, trace::SnapshotBegun, trace::PacketRefused, trace::Authenticated,
+                  trace::WatchRestored>;
+
 class Finder {
 public:
     Finder(const trace::Record& r, const CaptionContext& context)
@@ -155,42 +165,20 @@ public:
                 [&](const trace::DiskLost&) { return plain(CaptionKind::DiskChangedHands); },
                 [&](const trace::DiskDamaged&) { return plain(CaptionKind::DiskChangedHands); },
                 [&](const trace::ReadOnlyChanged& e) { return e.on ? plain(CaptionKind::ReadOnly) : none(); },
-                [](const trace::CommandIssued&) { return none(); },
-                [](const trace::MessageSent&) { return none(); },
-                [](const trace::MessageHeld&) { return none(); },
-                [](const trace::MessageReleased&) { return none(); },
                 [&](const trace::MessageReceived& e) { return refused(e); },
                 [&](const trace::MessageDropped& e) {
                     return e.reason == trace::DropReason::Lost ? message(CaptionKind::MessageLost, e.sent) : none();
                 },
-                [](const trace::ConnectionOpened&) { return none(); },
-                [](const trace::ConnectionClosed&) { return none(); },
-                [](const trace::TimerSet&) { return none(); },
-                [](const trace::TimerFired&) { return none(); },
-                [](const trace::TxnLogged&) { return none(); },
-                [](const trace::Persisted&) { return none(); },
-                [](const trace::EpochProposed&) { return none(); },
-                [](const trace::ProposalAcked&) { return none(); },
-                [](const trace::Applied&) { return none(); },
-                [](const trace::TreeReset&) { return none(); },
                 [&](const trace::ServingStarted&) { return serving(); },
-                [](const trace::ServingStopped&) { return none(); },
                 [&](const trace::ClientConnected&) { return placed(); },
                 [&](const trace::ClientDisconnected& e) { return disconnected(e); },
-                [](const trace::ClientCall&) { return none(); },
                 [&](const trace::ClientReturn& e) { return answered(e); },
-                [](const trace::UnsupportedOpcode&) { return none(); },
-                [](const trace::WatchSet&) { return none(); },
-                [](const trace::WatchRemoved&) { return none(); },
-                [](const trace::AnswerArrived&) { return none(); },
                 [&](const trace::RequestGivenUp&) { return givenUp(); },
                 [&](const trace::ValueOffered&) {
                     return m_before.paxos().node(m_r.node).isBusy ? paxosStep() : none();  // else a ballot begins
                 },
                 [&](const trace::VotesRead& e) { return e.isFaulty ? paxosStep() : none(); },
                 [&](const trace::Of<trace::PaxosEvents> auto&) { return paxosStep(); },
-                [](const trace::SessionNamed&) { return none(); },
-                [](const trace::RecipeChanged&) { return none(); },
                 [&](const trace::ClientLearned&) { return plain(CaptionKind::RecipeStep); },
                 [&](const trace::LockBelieved& e) {
                     return e.token != Zxid{} ? plain(CaptionKind::RecipeStep) : none();
@@ -201,12 +189,7 @@ public:
                     return isOfRenaming(m_r, m_context.records) ? none() : plain(CaptionKind::RecipeStep);
                 },
                 [](const trace::Of<trace::StoreEvents> auto&) { return none(); },
-                [](const trace::Noted&) { return none(); },
-                [](const trace::DiskRead&) { return none(); },
-                [](const trace::SnapshotBegun&) { return none(); },
-                [](const trace::PacketRefused&) { return none(); },
-                [](const trace::Authenticated&) { return none(); },
-                [](const trace::WatchRestored&) { return none(); },
+                [](const trace::Of<UncaptionedEvents> auto&) { return none(); },
                 [&](const trace::TimersHeld& e) { return plain(e.on ? CaptionKind::Slowed : CaptionKind::Mended); },
                 [&](const trace::MessageRepeated& e) { return message(CaptionKind::MessageRepeated, e.sent); },
             },

@@ -38,26 +38,9 @@ VirtualTime closeness(CaptionKind kind) {
         case CaptionKind::Slowed:
         case CaptionKind::Mended:
             return VirtualTime{1};
-        case CaptionKind::LeaderElected:
-        case CaptionKind::EpochEstablished:
-        case CaptionKind::FirstProposal:
-        case CaptionKind::SessionExpired:
-        case CaptionKind::ClientPlaced:
-        case CaptionKind::ClientReset:
-        case CaptionKind::Answered:
-        case CaptionKind::GivenUp:
-        case CaptionKind::Killed:
-        case CaptionKind::Restarted:
-        case CaptionKind::Frozen:
-        case CaptionKind::Thawed:
-        case CaptionKind::DiskFault:
-        case CaptionKind::DiskEnded:
-        case CaptionKind::DiskChangedHands:
-        case CaptionKind::ReadOnly:
-        case CaptionKind::RecipeStep:
+        default:
             return VirtualTime{0};
     }
-    return VirtualTime{0};
 }
 
 /// Several acceptors may do the same in one ballot, and several nodes learn the same value. Requires: both events are
@@ -105,9 +88,8 @@ bool sameStory(const Caption& a, const Caption& b, const trace::Tables& tables) 
         case CaptionKind::MessageRepeated:
             return a.message == b.message;
         case CaptionKind::WatchFired:
-            return tables.text(std::get<trace::WatchFired>(a.record.event).path) ==
-                       tables.text(std::get<trace::WatchFired>(b.record.event).path) &&
-                   std::get<trace::WatchFired>(a.record.event).type == std::get<trace::WatchFired>(b.record.event).type;
+            return tables.text(a.event<trace::WatchFired>().path) == tables.text(b.event<trace::WatchFired>().path) &&
+                   a.event<trace::WatchFired>().type == b.event<trace::WatchFired>().type;
         case CaptionKind::PaxosStep:
             return sameStep(a, b);
         case CaptionKind::Slowed:
@@ -120,8 +102,7 @@ bool sameStory(const Caption& a, const Caption& b, const trace::Tables& tables) 
 
 /// True: what `older` says of its nodes still holds, so that a newer caption may repeat it.
 bool stillHolds(const Caption& older, const Picture& before) {
-    const std::vector<NodeId> nodes = older.nodes.nodes();
-    return std::all_of(nodes.begin(), nodes.end(), [&](NodeId id) {
+    return std::ranges::all_of(older.nodes.nodes(), [&](NodeId id) {
         const NodeView& node = before.node(id);
         switch (older.kind) {
             case CaptionKind::ElectionBegun:
@@ -216,14 +197,12 @@ void CaptionLog::dropBefore(std::uint64_t seq) {
 }
 
 const Caption* CaptionLog::at(std::uint64_t seq) const {
-    const auto next = std::partition_point(m_captions.begin(), m_captions.end(),
-                                           [seq](const Caption& caption) { return caption.record.seq <= seq; });
+    const auto next = std::ranges::upper_bound(m_captions, seq, {}, [](const Caption& c) { return c.record.seq; });
     return next == m_captions.begin() ? nullptr : &*std::prev(next);
 }
 
 const trace::Saying* CaptionLog::saidBy(std::uint64_t seq) const {
-    const auto next = std::partition_point(m_sayings.begin(), m_sayings.end(),
-                                           [seq](const trace::Saying& saying) { return saying.after <= seq; });
+    const auto next = std::ranges::upper_bound(m_sayings, seq, {}, &trace::Saying::after);
     return next == m_sayings.begin() ? nullptr : &*std::prev(next);
 }
 
@@ -265,10 +244,8 @@ std::optional<Cursor> CaptionLog::before(std::uint64_t seq) const {
 }
 
 std::optional<Cursor> CaptionLog::after(std::uint64_t seq) const {
-    const auto caption = std::partition_point(m_captions.begin(), m_captions.end(),
-                                              [seq](const Caption& each) { return each.record.seq <= seq; });
-    const auto saying = std::partition_point(m_sayings.begin(), m_sayings.end(),
-                                             [seq](const trace::Saying& each) { return each.after <= seq; });
+    const auto caption = std::ranges::upper_bound(m_captions, seq, {}, [](const Caption& c) { return c.record.seq; });
+    const auto saying = std::ranges::upper_bound(m_sayings, seq, {}, &trace::Saying::after);
     std::uint64_t next = std::numeric_limits<std::uint64_t>::max();
     if (caption != m_captions.end()) next = caption->record.seq;
     if (saying != m_sayings.end()) next = std::min(next, saying->after);

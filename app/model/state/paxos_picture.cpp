@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <limits>
 
-#include "engine/base/overload.h"
 #include "engine/protocols/paxos/can_win.h"
 
 namespace qs::app {
@@ -25,65 +24,55 @@ void PaxosPicture::apply(const trace::Record& r) {
     const auto found = m_nodes.find(r.node);
     if (found == m_nodes.end()) return;
     PaxosNodeView& node = found->second;
-    std::visit(overload{
-                   [&](const trace::ValueOffered& e) {
-                       node.wants = e.value;
-                       meet(e.value);
-                   },
-                   [&](const trace::BallotBegun& e) {
-                       node.ballot = e.ballot;
-                       node.isBusy = true;
-                       node.proposes = {};
-                       node.reports.clear();
-                       m_ballots[e.ballot];
-                       forgetOne();
-                   },
-                   [&](const trace::ValueProposed& e) {
-                       node.proposes = e.value;
-                       if (isReportedByQuorum(r.node, e.from)) {
-                           node.inferred = e.value;
-                           m_wasLearned = true;
-                       }
-                       const bool isForced = e.reporter && node.wants.index != 0 && node.wants != e.value;
-                       if (isForced) m_forced = {r.node, e.reporter, e.value};
-                       m_ballots[e.ballot].value = e.value;
-                       meet(e.value);
-                   },
-                   [&](const trace::BallotAbandoned&) {
-                       ++m_inVain;
-                       node.isBusy = false;
-                   },
-                   [&](const trace::BallotPromised& e) {
-                       node.promised = e.ballot;
-                       if (node.writes <= e.ballot) node.writes = {};
-                       m_ballots[e.ballot].promised.insert(r.node);
-                       // The trace has no message for the promise that a node makes to itself.
-                       if (e.ballot == node.ballot && !node.isFaulty) node.reports[r.node] = node.acceptedIn;
-                   },
-                   [&](const trace::ValueAccepted& e) {
-                       node.promised = std::max(node.promised, e.ballot);
-                       if (node.writes <= e.ballot) node.writes = {};
-                       node.accepted = e.value;
-                       node.acceptedIn = e.ballot;
-                       node.isFaulty = false;
-                       m_ballots[e.ballot].value = e.value;
-                       m_ballots[e.ballot].accepted.insert(r.node);
-                       meet(e.value);
-                   },
-                   [&](const trace::ValueChosen& e) {
-                       m_inVain = 0;
-                       m_chosen.push_back({e.value, e.ballot, NodeSet{e.acceptors}});
-                   },
-                   [&](const trace::ValueLearned& e) {
-                       node.learned = e.value;
-                       node.isBusy = false;
-                       m_wasLearned = true;
-                       meet(e.value);
-                   },
-                   [&](const trace::VotesRead& e) { readVotes(node, r.node, e); },
-                   [](const auto&) {},
-               },
-               r.event);
+    if (const auto* offered = trace::as<trace::ValueOffered>(r)) {
+        node.wants = offered->value;
+        meet(offered->value);
+    } else if (const auto* begun = trace::as<trace::BallotBegun>(r)) {
+        node.ballot = begun->ballot;
+        node.isBusy = true;
+        node.proposes = {};
+        node.reports.clear();
+        m_ballots[begun->ballot];
+        forgetOne();
+    } else if (const auto* proposed = trace::as<trace::ValueProposed>(r)) {
+        node.proposes = proposed->value;
+        if (isReportedByQuorum(r.node, proposed->from)) {
+            node.inferred = proposed->value;
+            m_wasLearned = true;
+        }
+        const bool isForced = proposed->reporter && node.wants.index != 0 && node.wants != proposed->value;
+        if (isForced) m_forced = {r.node, proposed->reporter, proposed->value};
+        m_ballots[proposed->ballot].value = proposed->value;
+        meet(proposed->value);
+    } else if (trace::as<trace::BallotAbandoned>(r)) {
+        ++m_inVain;
+        node.isBusy = false;
+    } else if (const auto* promised = trace::as<trace::BallotPromised>(r)) {
+        node.promised = promised->ballot;
+        if (node.writes <= promised->ballot) node.writes = {};
+        m_ballots[promised->ballot].promised.insert(r.node);
+        // The trace has no message for the promise that a node makes to itself.
+        if (promised->ballot == node.ballot && !node.isFaulty) node.reports[r.node] = node.acceptedIn;
+    } else if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) {
+        node.promised = std::max(node.promised, accepted->ballot);
+        if (node.writes <= accepted->ballot) node.writes = {};
+        node.accepted = accepted->value;
+        node.acceptedIn = accepted->ballot;
+        node.isFaulty = false;
+        m_ballots[accepted->ballot].value = accepted->value;
+        m_ballots[accepted->ballot].accepted.insert(r.node);
+        meet(accepted->value);
+    } else if (const auto* chosen = trace::as<trace::ValueChosen>(r)) {
+        m_inVain = 0;
+        m_chosen.push_back({chosen->value, chosen->ballot, NodeSet{chosen->acceptors}});
+    } else if (const auto* learned = trace::as<trace::ValueLearned>(r)) {
+        node.learned = learned->value;
+        node.isBusy = false;
+        m_wasLearned = true;
+        meet(learned->value);
+    } else if (const auto* votes = trace::as<trace::VotesRead>(r)) {
+        readVotes(node, r.node, *votes);
+    }
 }
 
 /// An acceptor refuses lower ballots as soon as it handles a message, and answers when its disk has the promise.

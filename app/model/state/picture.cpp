@@ -70,10 +70,6 @@ void Picture::hear(NodeView& node, const trace::MessageReceived& e) {
     if (e.kind == MessageKind::Ack) m_zab.hearAck(node.id, e.from, it->second.message.zxid());
 }
 
-void Picture::onCommand(const trace::CommandIssued& e, std::uint64_t seq) {
-    m_staged = e.source == trace::CommandSource::Scenario ? seq : 0;
-}
-
 // --- Messages ------------------------------------------------------------------------------------------------------
 
 void Picture::hold(std::uint64_t sent, VirtualTime at) {
@@ -93,11 +89,6 @@ void Picture::release(const trace::MessageReleased& e, VirtualTime at) {
     f.endAt = e.expectedAt;
 }
 
-/// Whether a scenario holds the messages or lets them go, to show one after the other.
-bool Picture::isStaging(const trace::Record& r) const {
-    return r.cause != 0 && r.cause == m_staged;
-}
-
 void Picture::onHold(const trace::HoldChanged& e, bool isStaged) {
     if (e.on) {
         m_holds.push_back({e, isStaged});
@@ -111,111 +102,105 @@ void Picture::onHold(const trace::HoldChanged& e, bool isStaged) {
 
 // --- The fold ------------------------------------------------------------------------------------------------------
 
+/// The events that do not change a Picture.
+using IgnoredEvents =
+    trace::Family<trace::ConnectionOpened, trace::ConnectionClosed, trace::ClientCall, trace::ClientReturn,
+                  trace::UnsupportedOpcode, trace::WatchSet, trace::WatchFired, trace::WatchRemoved,
+                  trace::AnswerArrived, trace::RequestGivenUp, trace::Noted, trace::DiskFailed, trace::Authenticated,
+                  trace::WatchRestored, trace::MessageRepeated>;
+
 void Picture::apply(const trace::Record& r) {
     const trace::Tables& tables = *m_tables;
     m_now = r.at;
     m_seq = r.seq;
     const auto found = m_nodes.find(r.node);
     NodeView& node = found == m_nodes.end() ? m_nobody : found->second;
-    std::visit(overload{
-                   [&](const trace::CommandIssued& e) { onCommand(e, r.seq); },
-                   [&](const trace::NodeStarted&) {
-                       node.started = node.alive = true;
-                       m_paxos.beginProcess(node.id);
-                   },
-                   [&](const trace::NodeKilled&) { endProcess(node); },
-                   [&](const trace::NodeFrozen&) { node.frozen = true; },
-                   [&](const trace::NodeThawed&) { node.frozen = false; },
-                   [&](const trace::LinkChanged& e) {
-                       if (e.state == trace::LinkState::Cut) {
-                           m_cuts.insert({e.from, e.to});
-                           m_cutAt = r.at;
-                       } else {
-                           m_cuts.erase({e.from, e.to});
-                       }
-                   },
-                   [&](const trace::MessageSent& e) {
-                       // A message that is held from the start is shown a little away from its sender.
-                       const bool held = e.expectedAt.isNever();
-                       const VirtualTime due = held ? r.at : e.expectedAt;
-                       m_flights[r.seq] = {r.seq, e, r.node, held, held ? 0.12 : 0.0, r.at, due};
-                   },
-                   [&](const trace::MessageHeld& e) { hold(e.sent, r.at); },
-                   [&](const trace::MessageReleased& e) { release(e, r.at); },
-                   [&](const trace::MessageReceived& e) {
-                       hear(node, e);
-                       m_flights.erase(e.sent);
-                   },
-                   [&](const trace::MessageDropped& e) { m_flights.erase(e.sent); },
-                   [](const trace::ConnectionOpened&) {},
-                   [](const trace::ConnectionClosed&) {},
-                   [&](const trace::TimerSet& e) {
-                       node.timers[e.timer] = {r.at, e.due};
-                   },
-                   [&](const trace::TimerFired& e) { node.timers.erase(e.timer); },
-                   [&](const trace::ServingStarted&) {
-                       m_zab.apply(r, node, tables, *m_histories);
-                       if (m_isLeaderless) node.zab.role = trace::Role::Following;
-                   },
-                   [&](const trace::Of<trace::LogEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
-                   [&](const trace::Of<trace::ZabEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
-                   [&](const trace::ClientConnected& e) {
-                       m_clients[e.connection] = {e.connection, r.node, {}, e.outside, 0, {}};
-                   },
-                   [&](const trace::ClientDisconnected& e) { m_clients.erase(e.connection); },
-                   [](const trace::ClientCall&) {},
-                   [](const trace::ClientReturn&) {},
-                   [](const trace::UnsupportedOpcode&) {},
-                   [](const trace::WatchSet&) {},
-                   [](const trace::WatchFired&) {},
-                   [](const trace::WatchRemoved&) {},
-                   [&](const trace::SessionOpened& e) {
-                       const auto it = m_clients.find(e.connection);
-                       if (it == m_clients.end()) return;
-                       it->second.session = e.session;
-                       it->second.timeoutMs = e.timeoutMs;
-                       it->second.since = r.at;
-                   },
-                   [&](const trace::SessionExpired& e) { m_recipes.expire(e.session); },
-                   [](const trace::AnswerArrived&) {},
-                   [](const trace::RequestGivenUp&) {},
-                   [&](const trace::Of<trace::PaxosEvents> auto&) { m_paxos.apply(r); },
-                   [&](const trace::Of<trace::RecipeEvents> auto&) { m_recipes.apply(r, tables); },
-                   [](const trace::Of<trace::StoreEvents> auto&) {},
-                   [&](const trace::ClientLinkChanged& e) {
-                       m_clientFaults.erase(tables.text(e.client));
-                       if (e.cutFrom != 0 || e.delay.us != 0) m_clientFaults.emplace(tables.text(e.client), e);
-                   },
-                   [](const trace::Noted&) {},
-                   [&](const trace::DiskRead& e) {
-                       while (node.log && tables.zxid(node.log) > e.last)
-                           node.log = tables.previous(node.log);
-                   },
-                   [](const trace::DiskFailed&) {},
-                   [&](const trace::DiskLost&) { loseDisk(node); },
-                   [&](const trace::DiskChanged& e) { node.disk.change(e); },
-                   [](const trace::Authenticated&) {},
-                   [](const trace::WatchRestored&) {},
-                   [&](const trace::HoldChanged& e) { onHold(e, isStaging(r)); },
-                   [&](const trace::LinkDelayed& e) {
-                       m_delays.erase({e.from, e.to});
-                       if (e.by.us != 0) m_delays.emplace(std::pair{e.from, e.to}, e);
-                   },
-                   [&](const trace::LinkClogged& e) {
-                       m_clogs.insert_or_assign(std::pair{e.from, e.to}, e.until);
-                   },
-                   [&](const trace::NodeSlowed& e) { node.cost = e.cost; },
-                   [&](const trace::ClockChanged& e) {
-                       node.ahead = e.ahead;
-                       node.clockPerMille = e.perMille;
-                   },
-                   [&](const trace::DiskDamaged& e) {
-                       if (tables.said(e.what).phrase == Phrase::DiskNew) m_paxos.loseDisk(node.id);
-                   },
-                   [&](const trace::TimersHeld& e) { node.timersHeld = e.on; },
-                   [](const trace::MessageRepeated&) {},
-               },
-               r.event);
+    std::visit(
+        overload{
+            [&](const trace::CommandIssued& e) { m_staged = e.source == trace::CommandSource::Scenario ? r.seq : 0; },
+            [&](const trace::NodeStarted&) {
+                node.started = node.alive = true;
+                m_paxos.beginProcess(node.id);
+            },
+            [&](const trace::NodeKilled&) { endProcess(node); },
+            [&](const trace::NodeFrozen&) { node.frozen = true; },
+            [&](const trace::NodeThawed&) { node.frozen = false; },
+            [&](const trace::LinkChanged& e) {
+                if (e.state == trace::LinkState::Cut) {
+                    m_cuts.insert({e.from, e.to});
+                    m_cutAt = r.at;
+                } else {
+                    m_cuts.erase({e.from, e.to});
+                }
+            },
+            [&](const trace::MessageSent& e) {
+                // A message that is held from the start is shown a little away from its sender.
+                const bool held = e.expectedAt.isNever();
+                const VirtualTime due = held ? r.at : e.expectedAt;
+                m_flights[r.seq] = {r.seq, e, r.node, held, held ? 0.12 : 0.0, r.at, due};
+            },
+            [&](const trace::MessageHeld& e) { hold(e.sent, r.at); },
+            [&](const trace::MessageReleased& e) { release(e, r.at); },
+            [&](const trace::MessageReceived& e) {
+                hear(node, e);
+                m_flights.erase(e.sent);
+            },
+            [&](const trace::MessageDropped& e) { m_flights.erase(e.sent); },
+            [&](const trace::TimerSet& e) {
+                node.timers[e.timer] = {r.at, e.due};
+            },
+            [&](const trace::TimerFired& e) { node.timers.erase(e.timer); },
+            [&](const trace::ServingStarted&) {
+                m_zab.apply(r, node, tables, *m_histories);
+                if (m_isLeaderless) node.zab.role = trace::Role::Following;
+            },
+            [&](const trace::Of<trace::LogEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
+            [&](const trace::Of<trace::ZabEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
+            [&](const trace::ClientConnected& e) {
+                m_clients[e.connection] = {e.connection, r.node, {}, e.outside, 0, {}};
+            },
+            [&](const trace::ClientDisconnected& e) { m_clients.erase(e.connection); },
+            [&](const trace::SessionOpened& e) {
+                const auto it = m_clients.find(e.connection);
+                if (it == m_clients.end()) return;
+                it->second.session = e.session;
+                it->second.timeoutMs = e.timeoutMs;
+                it->second.since = r.at;
+            },
+            [&](const trace::SessionExpired& e) { m_recipes.expire(e.session); },
+            [&](const trace::Of<trace::PaxosEvents> auto&) { m_paxos.apply(r); },
+            [&](const trace::Of<trace::RecipeEvents> auto&) { m_recipes.apply(r, tables); },
+            [](const trace::Of<trace::StoreEvents> auto&) {},
+            [&](const trace::ClientLinkChanged& e) {
+                m_clientFaults.erase(tables.text(e.client));
+                if (e.cutFrom != 0 || e.delay.us != 0) m_clientFaults.emplace(tables.text(e.client), e);
+            },
+            [&](const trace::DiskRead& e) {
+                while (node.log && tables.zxid(node.log) > e.last)
+                    node.log = tables.previous(node.log);
+            },
+            [&](const trace::DiskLost&) { loseDisk(node); },
+            [&](const trace::DiskChanged& e) { node.disk.change(e); },
+            [&](const trace::HoldChanged& e) { onHold(e, r.cause != 0 && r.cause == m_staged); },
+            [&](const trace::LinkDelayed& e) {
+                m_delays.erase({e.from, e.to});
+                if (e.by.us != 0) m_delays.emplace(std::pair{e.from, e.to}, e);
+            },
+            [&](const trace::LinkClogged& e) {
+                m_clogs.insert_or_assign(std::pair{e.from, e.to}, e.until);
+            },
+            [&](const trace::NodeSlowed& e) { node.cost = e.cost; },
+            [&](const trace::ClockChanged& e) {
+                node.ahead = e.ahead;
+                node.clockPerMille = e.perMille;
+            },
+            [&](const trace::DiskDamaged& e) {
+                if (tables.said(e.what).phrase == Phrase::DiskNew) m_paxos.loseDisk(node.id);
+            },
+            [&](const trace::TimersHeld& e) { node.timersHeld = e.on; },
+            [](const trace::Of<IgnoredEvents> auto&) {},
+        },
+        r.event);
 }
 
 }  // namespace qs::app

@@ -122,8 +122,6 @@ private:
     void hear(NodeView& node, const trace::MessageReceived& e);
     void hold(std::uint64_t sent, VirtualTime at);
     void release(const trace::MessageReleased& e, VirtualTime at);
-    void onCommand(const trace::CommandIssued& e, std::uint64_t seq);
-    bool isStaging(const trace::Record& r) const;
     void onHold(const trace::HoldChanged& e, bool isStaged);
 
     const trace::Tables* m_tables;

@@ -9,31 +9,22 @@ namespace {
 /// Number of transactions that are searched for a write to the znode.
 constexpr int MostSteps = 100'000;
 
-/// The data that the operation gives the znode at `path`; null: it does not write there.
-const tree::Data* written(const tree::CreateTxn& txn, const std::string& path) {
-    return txn.path == path ? &txn.data : nullptr;
-}
-const tree::Data* written(const tree::SetDataTxn& txn, const std::string& path) {
-    return txn.path == path ? &txn.data : nullptr;
-}
-const tree::Data* written(const tree::MultiTxn& txn, const std::string& path) {
-    const tree::Data* out = nullptr;
-    if (txn.failed()) return out;
-    for (const tree::TxnPart& part : txn.parts) {
-        const auto* create = std::get_if<tree::CreateTxn>(&part);
-        const auto* set = std::get_if<tree::SetDataTxn>(&part);
-        const tree::Data* data = create ? written(*create, path) : set ? written(*set, path) : nullptr;
-        if (data) out = data;
-    }
-    return out;
-}
-template <class T>
-const tree::Data* written(const T&, const std::string&) {
-    return nullptr;
+/// Returns the data that a transaction body or a part of a multi writes to `path`, or null.
+template <class Change>
+const tree::Data* written(const Change& change, const std::string& path) {
+    if (const auto* create = std::get_if<tree::CreateTxn>(&change); create && create->path == path)
+        return &create->data;
+    const auto* set = std::get_if<tree::SetDataTxn>(&change);
+    return set && set->path == path ? &set->data : nullptr;
 }
 
 const tree::Data* writtenBy(trace::TxnRef txn, const std::string& path, const trace::Tables& tables) {
-    return std::visit([&](const auto& body) { return written(body, path); }, tables.txn(txn)->body);
+    const tree::TxnBody& body = tables.txn(txn)->body;
+    const auto* multi = std::get_if<tree::MultiTxn>(&body);
+    if (!multi || multi->failed()) return written(body, path);
+    for (auto part = multi->parts.rbegin(); part != multi->parts.rend(); ++part)
+        if (const tree::Data* data = written(*part, path)) return data;
+    return nullptr;
 }
 
 std::string startOf(const tree::Data& data) {

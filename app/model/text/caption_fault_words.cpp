@@ -65,26 +65,7 @@ public:
                 return {tr("Node %1 serves reads only").arg(node()),
                         tr("It has no leader, and answers from what it has."),
                         tr("It may show what never was committed, and miss what was.")};
-            case CaptionKind::ElectionBegun:
-            case CaptionKind::VotesChanged:
-            case CaptionKind::LeaderElected:
-            case CaptionKind::EpochEstablished:
-            case CaptionKind::SyncChosen:
-            case CaptionKind::Joined:
-            case CaptionKind::FirstProposal:
-            case CaptionKind::Stranded:
-            case CaptionKind::Committed:
-            case CaptionKind::SessionClosed:
-            case CaptionKind::SessionExpired:
-            case CaptionKind::SessionMoved:
-            case CaptionKind::ClientPlaced:
-            case CaptionKind::ClientReset:
-            case CaptionKind::Answered:
-            case CaptionKind::GivenUp:
-            case CaptionKind::WatchFired:
-            case CaptionKind::AnswersLost:
-            case CaptionKind::PaxosStep:
-            case CaptionKind::RecipeStep:
+            default:
                 break;  // caption_words.cpp has these
         }
         QS_CHECK(false);

@@ -6,7 +6,6 @@
 #include "app/model/store/text.h"
 #include "app/model/text/caption_fault_words.h"
 #include "app/model/text/paxos_words.h"
-#include "engine/base/overload.h"
 
 namespace qs::app {
 
@@ -76,21 +75,18 @@ private:
     // --- Steps of the protocol -------------------------------------------------------------------------------------
 
     std::optional<CaptionText> step() const {
-        using Said = std::optional<CaptionText>;
-        return std::visit(overload{
-                              [&](const trace::ValueOffered& e) -> Said { return offered(e); },
-                              [&](const trace::BallotBegun& e) -> Said { return begun(e); },
-                              [&](const trace::BallotPromised& e) -> Said { return promised(e); },
-                              [&](const trace::ValueProposed& e) -> Said { return proposed(e); },
-                              [&](const trace::BallotAbandoned& e) -> Said { return abandoned(e); },
-                              [&](const trace::ValueAccepted& e) -> Said { return accepted(e); },
-                              [&](const trace::ValueChosen& e) -> Said { return chosen(e); },
-                              [&](const trace::ValueLearned& e) -> Said { return learned(e); },
-                              [&](const trace::VotesRead&) -> Said { return unreadable(); },
-                              [&](const trace::MessageReceived& e) -> Said { return refused(e); },
-                              [](const auto&) -> Said { return {}; },
-                          },
-                          m_c.record.event);
+        const trace::Record& r = m_c.record;
+        if (const auto* e = trace::as<trace::ValueOffered>(r)) return offered(*e);
+        if (const auto* e = trace::as<trace::BallotBegun>(r)) return begun(*e);
+        if (const auto* e = trace::as<trace::BallotPromised>(r)) return promised(*e);
+        if (const auto* e = trace::as<trace::ValueProposed>(r)) return proposed(*e);
+        if (const auto* e = trace::as<trace::BallotAbandoned>(r)) return abandoned(*e);
+        if (const auto* e = trace::as<trace::ValueAccepted>(r)) return accepted(*e);
+        if (const auto* e = trace::as<trace::ValueChosen>(r)) return chosen(*e);
+        if (const auto* e = trace::as<trace::ValueLearned>(r)) return learned(*e);
+        if (trace::as<trace::VotesRead>(r)) return unreadable();
+        if (const auto* e = trace::as<trace::MessageReceived>(r)) return refused(*e);
+        return {};
     }
 
     /// A value that comes while a ballot is open begins none.
