@@ -37,8 +37,8 @@ qs_module(model/store USES engine/base engine/zookeeper/tree engine/trace/* engi
 qs_module(model/state USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/record
           engine/trace/command engine/protocols/paxos model/store)
 qs_module(model/history USES engine/base engine/zookeeper/codec engine/trace/* model/store model/state)
-qs_module(model/clients USES engine/base engine/zookeeper/tree engine/trace/* engine/client/recipes model/store
-          model/state model/history)
+qs_module(model/clients USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
+          engine/client/recipes model/store model/state model/history)
 qs_module(model/recipes USES engine/zookeeper/tree engine/trace/record engine/client/recipes model/store model/state
           model/clients)
 qs_module(model/text USES engine/base engine/trace/* model/store model/state model/history model/clients)

@@ -4,10 +4,11 @@
 #include <string_view>
 
 #include "app/model/store/program_name.h"
-#include "engine/trace/command/words.h"
+#include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::app {
 
+using codec::Opcode;
 using command::ClientVerb;
 
 namespace {
@@ -18,41 +19,27 @@ constexpr tree::ErrorCode OperationTimeout{-7};
 /// Number of newest transactions among which errorOfMulti() looks for the multi.
 constexpr std::uint32_t SearchBack = 4096;
 
-bool fitsOpcode(ClientVerb verb, std::int32_t opcode) {
-    switch (verb) {
-        case ClientVerb::Create:
-            return opcode == 1 || opcode == 15 || opcode == 19 || opcode == 21;
-        case ClientVerb::Set:
-            return opcode == 5;
-        case ClientVerb::Delete:
-            return opcode == 2;
-        case ClientVerb::Get:
-            return opcode == 4;
-        case ClientVerb::Exists:
-            return opcode == 3;
-        case ClientVerb::List:
-            return opcode == 8 || opcode == 12;
-        case ClientVerb::Sync:
-            return opcode == 9;
-        case ClientVerb::Close:
-            return opcode == -11;
-        case ClientVerb::Multi:
-            return opcode == 14;
-        case ClientVerb::SetAcl:
-            return opcode == 7;
-        case ClientVerb::GetAcl:
-            return opcode == 6;
-        case ClientVerb::Auth:
-            return opcode == 100;
-        case ClientVerb::AddWatch:
-            return opcode == 106;
-        case ClientVerb::RemoveWatches:
-            return opcode == 18;
-        case ClientVerb::Check:
-            return false;  // part of a multi only
-    }
-    return false;
-}
+/// The opcodes that each verb can send. Check has none, because it occurs only as part of a multi.
+constexpr std::pair<Opcode, ClientVerb> VerbsByOpcode[] = {
+    {Opcode::Create, ClientVerb::Create},
+    {Opcode::Create2, ClientVerb::Create},
+    {Opcode::CreateContainer, ClientVerb::Create},
+    {Opcode::CreateTtl, ClientVerb::Create},
+    {Opcode::SetData, ClientVerb::Set},
+    {Opcode::Delete, ClientVerb::Delete},
+    {Opcode::GetData, ClientVerb::Get},
+    {Opcode::Exists, ClientVerb::Exists},
+    {Opcode::GetChildren, ClientVerb::List},
+    {Opcode::GetChildren2, ClientVerb::List},
+    {Opcode::Sync, ClientVerb::Sync},
+    {Opcode::CloseSession, ClientVerb::Close},
+    {Opcode::Multi, ClientVerb::Multi},
+    {Opcode::SetAcl, ClientVerb::SetAcl},
+    {Opcode::GetAcl, ClientVerb::GetAcl},
+    {Opcode::Auth, ClientVerb::Auth},
+    {Opcode::AddWatch, ClientVerb::AddWatch},
+    {Opcode::RemoveWatches, ClientVerb::RemoveWatches},
+};
 
 /// The node with the lowest number, which a client tries first; none: the selection names nodes by their roles.
 NodeId firstOf(const command::Selection& nodes) {
@@ -93,8 +80,8 @@ tree::ErrorCode errorOfMulti(SessionId session, std::int32_t xid, const trace::T
 }  // namespace
 
 std::optional<ClientVerb> verbOf(std::int32_t opcode) {
-    for (const auto& [word, verb] : command::ClientVerbs)
-        if (fitsOpcode(verb, opcode)) return verb;
+    for (const auto& [known, verb] : VerbsByOpcode)
+        if (known == static_cast<Opcode>(opcode)) return verb;
     return std::nullopt;
 }
 
@@ -277,7 +264,7 @@ void RequestLedger::renameOutside(SessionId session, const std::string& name) {
 
 bool RequestLedger::fits(const Asked& asked, const trace::ClientCall& call, const std::string& path) const {
     const command::ClientRequest& request = asked.request.request;
-    if (!fitsOpcode(request.verb, call.opcode)) return false;
+    if (verbOf(call.opcode) != request.verb) return false;
     const auto client = m_clients.find(request.client);
     const std::string& above = client == m_clients.end() ? std::string() : client->second.chroot;
     const std::string& below = request.path;

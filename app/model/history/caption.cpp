@@ -59,10 +59,8 @@ GiveUp giveUpOf(const trace::Record& r, const NodeView& before, const RecordStor
 
 NodeSet linkedWith(NodeId node, const Picture& picture, const std::set<Link>& cuts) {
     NodeSet out;
-    for (const auto& [id, each] : picture.nodes()) {
-        if (!each.voter || !each.alive || each.frozen) continue;
+    for (const NodeId id : picture.runningVoters().nodes())
         if (id == node || (!cuts.contains({node, id}) && !cuts.contains({id, node}))) out.insert(id);
-    }
     return out;
 }
 

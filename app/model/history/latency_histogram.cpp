@@ -31,15 +31,15 @@ std::int64_t middleOf(std::uint16_t bin) {
 
 }  // namespace
 
+void LatencyHistogram::addToBin(std::uint16_t bin, std::uint32_t samples) {
+    auto it = std::lower_bound(m_bins.begin(), m_bins.end(), std::pair<std::uint16_t, std::uint32_t>{bin, 0});
+    if (it == m_bins.end() || it->first != bin) it = m_bins.insert(it, {bin, 0});
+    it->second += samples;
+}
+
 void LatencyHistogram::add(std::int64_t us) {
     us = std::max<std::int64_t>(us, 0);
-    const std::uint16_t bin = binOf(us);
-    const auto it = std::lower_bound(m_bins.begin(), m_bins.end(), std::pair<std::uint16_t, std::uint32_t>{bin, 0});
-    if (it != m_bins.end() && it->first == bin) {
-        ++it->second;
-    } else {
-        m_bins.insert(it, {bin, 1});
-    }
+    addToBin(binOf(us), 1);
     m_min = m_count == 0 ? us : std::min(m_min, us);
     m_max = std::max(m_max, us);
     ++m_count;
@@ -47,17 +47,8 @@ void LatencyHistogram::add(std::int64_t us) {
 
 void LatencyHistogram::merge(const LatencyHistogram& other) {
     if (other.m_count == 0) return;
-    std::vector<std::pair<std::uint16_t, std::uint32_t>> both;
-    both.reserve(m_bins.size() + other.m_bins.size());
-    std::merge(m_bins.begin(), m_bins.end(), other.m_bins.begin(), other.m_bins.end(), std::back_inserter(both));
-    m_bins.clear();
-    for (const auto& [bin, samples] : both) {
-        if (!m_bins.empty() && m_bins.back().first == bin) {
-            m_bins.back().second += samples;
-        } else {
-            m_bins.push_back({bin, samples});
-        }
-    }
+    for (const auto& [bin, samples] : other.m_bins)
+        addToBin(bin, samples);
     m_min = m_count == 0 ? other.m_min : std::min(m_min, other.m_min);
     m_max = std::max(m_max, other.m_max);
     m_count += other.m_count;

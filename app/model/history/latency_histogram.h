@@ -21,6 +21,8 @@ public:
     std::int64_t quantileUs(int percent) const;
 
 private:
+    void addToBin(std::uint16_t bin, std::uint32_t samples);
+
     /// Pairs of a bin and its number of samples, ordered by bin. Empty bins are left out.
     std::vector<std::pair<std::uint16_t, std::uint32_t>> m_bins;
     std::int64_t m_count = 0;

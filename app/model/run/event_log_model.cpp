@@ -111,32 +111,19 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     if (role == SeqRole) return QVariant::fromValue<quint64>(r.seq);
     if (role == Qt::TextAlignmentRole && index.column() == Time) return int(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
-    switch (index.column()) {
-        case Time:
-            return QString::fromStdString(toString(r.at));
-        case What: {
-            const QString event = RecordWords::describe(r, m_records.tables(), m_clients);
-            const QString words = r.node ? tr("node %1: %2").arg(r.node.value).arg(event) : event;
-            const auto more = m_standsFor.find(static_cast<std::uint32_t>(r.seq));
-            return more == m_standsFor.end() ? words : tr("%1 (and %n more)", nullptr, more->second).arg(words);
-        }
-        default:
-            return {};
-    }
+    if (index.column() == Time) return QString::fromStdString(toString(r.at));
+    const QString event = RecordWords::describe(r, m_records.tables(), m_clients);
+    const QString words = r.node ? tr("node %1: %2").arg(r.node.value).arg(event) : event;
+    const auto more = m_standsFor.find(static_cast<std::uint32_t>(r.seq));
+    return more == m_standsFor.end() ? words : tr("%1 (and %n more)", nullptr, more->second).arg(words);
 }
 
 QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal) return {};
     if (role == Qt::TextAlignmentRole && section == Time) return int(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole) return {};
-    switch (section) {
-        case Time:
-            return tr("Time");
-        case What:
-            return tr("What happened");
-        default:
-            return {};
-    }
+    if (section == Time) return tr("Time");
+    return section == What ? tr("What happened") : QVariant();
 }
 
 int EventLogModel::rowOf(quint64 seq) const {

@@ -38,6 +38,13 @@ void Picture::advance(VirtualTime moment) {
 
 // --- Nodes ---------------------------------------------------------------------------------------------------------
 
+NodeSet Picture::runningVoters() const {
+    NodeSet out;
+    for (const auto& [id, node] : m_nodes)
+        if (node.voter && node.alive && !node.frozen) out.insert(id);
+    return out;
+}
+
 void Picture::endProcess(NodeView& node) {
     m_paxos.endProcess(node.id);
     m_zab.endReign(node.id);

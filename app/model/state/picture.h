@@ -113,6 +113,8 @@ public:
     const ZabPicture& zab() const { return m_zab; }
     /// The clients of this program that run recipes.
     const RecipeLedger& recipes() const { return m_recipes; }
+    /// Returns the voters that are neither dead nor frozen.
+    NodeSet runningVoters() const;
     /// The leader that serves; see leaderOf().
     NodeId leader() const { return leaderOf(m_nodes); }
 

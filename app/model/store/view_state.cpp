@@ -9,36 +9,6 @@ ViewState::ViewState(QObject* parent) : QObject(parent) {
         m_hidden.set(kind, trace::isHeartbeat(static_cast<MessageKind>(kind)));
 }
 
-void ViewState::selectNode(NodeId node) {
-    if (node == m_node) return;
-    m_node = node;
-    emit changed();
-}
-
-void ViewState::selectRecord(quint64 seq) {
-    if (seq == m_record) return;
-    m_record = seq;
-    emit changed();
-}
-
-void ViewState::selectZnode(const QString& path) {
-    if (path == m_path) return;
-    m_path = path;
-    emit changed();
-}
-
-void ViewState::selectClient(const std::string& name) {
-    if (name == m_client) return;
-    m_client = name;
-    emit changed();
-}
-
-void ViewState::selectLock(const std::string& path) {
-    if (path == m_lock) return;
-    m_lock = path;
-    emit changed();
-}
-
 void ViewState::setCursor(const std::optional<Cursor>& cursor) {
     // An unchanged "none" is announced, too: a view that has scrolled away from the present must return to it.
     if (cursor && cursor == m_cursor) return;

@@ -40,11 +40,11 @@ public:
     /// True: messages of this kind are drawn and listed one by one.
     bool shows(MessageKind kind) const { return !m_hidden.test(static_cast<std::size_t>(kind)); }
 
-    void selectLock(const std::string& path);
-    void selectNode(NodeId node);
-    void selectRecord(quint64 seq);
-    void selectZnode(const QString& path);
-    void selectClient(const std::string& name);
+    void selectLock(const std::string& path) { select(m_lock, path); }
+    void selectNode(NodeId node) { select(m_node, node); }
+    void selectRecord(quint64 seq) { select(m_record, seq); }
+    void selectZnode(const QString& path) { select(m_path, path); }
+    void selectClient(const std::string& name) { select(m_client, name); }
     /// Sets the cursor. Emits cursorChanged() if the cursor changes, and always if `cursor` is none. The selected
     /// record belongs to the moment that was looked at, so a return to the present deselects it.
     void setCursor(const std::optional<Cursor>& cursor);
@@ -58,6 +58,13 @@ signals:
     void panelAsked(const QString& panel);
 
 private:
+    template <class T>
+    void select(T& selection, const T& value) {
+        if (selection == value) return;
+        selection = value;
+        emit changed();
+    }
+
     NodeId m_node;
     quint64 m_record = 0;
     QString m_path;

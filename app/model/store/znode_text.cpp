@@ -89,17 +89,10 @@ QString contentPreview(const tree::Data& data) {
 }
 
 QString toHexText(const std::string& bytes) {
-    constexpr std::size_t Line = 16;  // bytes
-    constexpr std::string_view Digits = "0123456789abcdef";
-    QString out(static_cast<qsizetype>(3 * bytes.size()), Qt::Uninitialized);
-    QChar* next = out.data();
-    for (std::size_t i = 0; i < bytes.size(); ++i) {
-        const auto byte = static_cast<unsigned char>(bytes[i]);
-        *next++ = QLatin1Char(Digits[byte / 16U]);
-        *next++ = QLatin1Char(Digits[byte % 16U]);
-        *next++ = i % Line == Line - 1 ? u'\n' : u' ';
-    }
-    out.chop(1);
+    constexpr qsizetype LineLength = 16 * 3;  // Each byte takes two digits and a separator.
+    QString out = QString::fromLatin1(QByteArray::fromStdString(bytes).toHex(' '));
+    for (qsizetype end = LineLength - 1; end < out.size(); end += LineLength)
+        out[end] = u'\n';
     return out;
 }
 

@@ -23,19 +23,14 @@ std::vector<NodeSet> sidesOf(const std::set<std::pair<NodeId, NodeId>>& cuts, co
     if (cuts.empty()) return {};
     std::vector<NodeSet> sides;
     for (const NodeId node : nodes) {
-        const auto own = std::find_if(sides.begin(), sides.end(), [&](const NodeSet& side) {
+        auto own = std::ranges::find_if(sides, [&](NodeSet side) {
             return !cuts.contains({node, side.nodes().front()});
         });
-        if (own == sides.end()) {
-            sides.emplace_back();
-            sides.back().insert(node);
-        } else {
-            own->insert(node);
-        }
+        if (own == sides.end()) own = sides.emplace(own);
+        own->insert(node);
     }
     for (const NodeId from : nodes) {
-        const auto side =
-            std::find_if(sides.begin(), sides.end(), [&](const NodeSet& each) { return each.contains(from); });
+        const auto side = std::ranges::find_if(sides, [&](NodeSet each) { return each.contains(from); });
         for (const NodeId to : nodes)
             if (from != to && cuts.contains({from, to}) == side->contains(to)) return {};
     }
@@ -86,16 +81,14 @@ IslandState stateOf(const Island& island, const Picture& picture, const Membersh
                : island.voting.size() >= picture.store().reads ? IslandState::ReadsOnly
                                                                : IslandState::Unconfirmed;
     const auto isServing = [&](NodeId node) { return answers(picture.node(node)) && picture.node(node).serving; };
-    const std::vector<NodeId> voting = island.voting.nodes();
     if (membership.isQuorum(island.voting)) {
-        const bool noticed = !std::all_of(voting.begin(), voting.end(), isServing);
+        const bool noticed = !std::ranges::all_of(island.voting.nodes(), isServing);
         return noticed ? IslandState::Electing : IslandState::LostLeader;
     }
     const std::vector<NodeId> nodes = island.nodes.nodes();
-    if (std::any_of(nodes.begin(), nodes.end(), isServing)) return IslandState::CannotCommit;
-    const bool reads = std::any_of(nodes.begin(), nodes.end(), [&](NodeId node) {
-        return answers(picture.node(node)) && picture.node(node).zab.readOnly;
-    });
+    if (std::ranges::any_of(nodes, isServing)) return IslandState::CannotCommit;
+    const bool reads = std::ranges::any_of(
+        nodes, [&](NodeId node) { return answers(picture.node(node)) && picture.node(node).zab.readOnly; });
     return reads ? IslandState::ReadsOnly : IslandState::Refuses;
 }
 
@@ -133,16 +126,13 @@ QString reachTitle(const Picture& picture, const Membership& membership) {
 }
 
 /// Without leaders, a server needs others only to have enough of them for a request.
-QString whoAnswers(const Picture& picture, const Membership& membership) {
+QString whoAnswers(const Picture& picture) {
     const StoreRules& rules = picture.store();
     if (rules.isAlone()) return IslandWords::tr("Each node answers without asking another one.");
-    NodeSet running;
+    const NodeSet running = picture.runningVoters();
     NodeSet able;
-    for (const NodeId node : membership.voters.nodes()) {
-        if (!answers(picture.node(node))) continue;
-        running.insert(node);
+    for (const NodeId node : running.nodes())
         if (linkedWith(node, picture, picture.cuts()).size() >= std::max(rules.reads, rules.writes)) able.insert(node);
-    }
     if (able.empty()) return IslandWords::tr("No node reaches enough others to answer.");
     if (able == running) return IslandWords::tr("Each node still reaches enough others to answer.");
     return IslandWords::tr("Only these nodes reach enough others to answer: %1.").arg(spoken(able));
@@ -153,14 +143,11 @@ QString whoAnswers(const Picture& picture, const Membership& membership) {
 std::optional<Reach> reachOf(const Picture& picture, const Membership& membership) {
     const std::set<Link>& cuts = picture.cuts();
     if (cuts.empty() || !sidesOf(picture, membership).empty()) return std::nullopt;
-    if (picture.isLeaderless()) return Reach{reachTitle(picture, membership), whoAnswers(picture, membership)};
-    NodeSet running;
+    if (picture.isLeaderless()) return Reach{reachTitle(picture, membership), whoAnswers(picture)};
+    const NodeSet running = picture.runningVoters();
     NodeSet able;
-    for (const NodeId voter : membership.voters.nodes()) {
-        if (!answers(picture.node(voter))) continue;
-        running.insert(voter);
+    for (const NodeId voter : running.nodes())
         if (membership.isQuorum(linkedWith(voter, picture, cuts))) able.insert(voter);
-    }
     Reach out{reachTitle(picture, membership), {}};
     if (able.empty()) {
         out.whoLeads = IslandWords::tr("No node reaches a quorum: nobody can lead.");
@@ -180,9 +167,7 @@ std::vector<Island> islandsOf(const Picture& picture, const Membership& membersh
     std::vector<Island> islands;
     if (!picture.paxos().rules().all().empty()) return islands;  // the roles of Paxos have places of their own
     for (const NodeSet& side : sidesOf(picture, membership)) {
-        Island island{side, {}, {}};
-        for (const NodeId voter : side.intersect(membership.voters).nodes())
-            if (answers(picture.node(voter))) island.voting.insert(voter);
+        Island island{side, side.intersect(picture.runningVoters()), {}};
         island.state = stateOf(island, picture, membership);
         islands.push_back(island);
     }

@@ -18,7 +18,7 @@ public:
         if (m_picture.isLeaderless()) return withoutLeaders();
         const NodeId leader = m_picture.leader();
         if (!leader) return withoutLeader();
-        if (m_picture.node(leader).frozen && !m_membership.isQuorum(running())) return withoutLeader();
+        if (m_picture.node(leader).frozen && !m_membership.isQuorum(m_picture.runningVoters())) return withoutLeader();
         if (m_picture.node(leader).frozen)
             return tr("Node %1 leads, but is frozen: nobody can write before the others replace it.").arg(leader.value);
         const NodeSet linked = linkedWith(leader, m_picture, m_picture.cuts());
@@ -37,15 +37,8 @@ public:
     }
 
 private:
-    NodeSet running() const {
-        NodeSet out;
-        for (const auto& [id, node] : m_picture.nodes())
-            if (node.voter && node.alive && !node.frozen) out.insert(id);
-        return out;
-    }
-
     QString withoutLeaders() const {
-        const NodeSet running = this->running();
+        const NodeSet running = m_picture.runningVoters();
         if (running.empty()) return tr("Nobody can write: no node runs.");
         const int needed = m_picture.store().writes;
         if (running.size() < needed) return tr("Nobody can write: it takes %n node(s).", nullptr, needed);
@@ -56,7 +49,7 @@ private:
     }
 
     QString withoutLeader() const {
-        const NodeSet running = this->running();
+        const NodeSet running = m_picture.runningVoters();
         bool hear = false;  // a quorum of running voters hear each other
         NodeId elected;     // it leads, and does not serve yet
         for (const NodeId id : running.nodes()) {
