@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "app/backend/local/local_limits.h"
-#include "engine/base/overload.h"
 #include "engine/trace/command/select.h"
 
 namespace qs::app {
@@ -99,15 +98,11 @@ std::string ServerPlay::problemOf(const scenario::Scenario& scenario) {
             const auto command = command::parse(deed->text, names);
             if (const Text why = command ? localRefusal(*command) : Text(); !why.empty()) return place + why.english;
         }
-        const char* what = std::visit(overload{
-                                          [](const HandleEvents&) { return "this step"; },
-                                          [](const Ask&) { return "a lesson"; },
-                                          [](const Task&) { return "a lesson"; },
-                                          [](const Explain&) { return "a lesson"; },
-                                          [](const auto&) { return ""; },
-                                      },
-                                      step.action);
-        if (*what != 0) return place + what + " needs a Lab: time is real here";
+        const Action& action = step.action;
+        if (std::holds_alternative<HandleEvents>(action)) return place + "this step needs a Lab: time is real here";
+        if (std::holds_alternative<Ask>(action) || std::holds_alternative<Task>(action) ||
+            std::holds_alternative<Explain>(action))
+            return place + "a lesson needs a Lab: time is real here";
     }
     return {};
 }

@@ -38,19 +38,14 @@ constexpr std::size_t RecordsAtOnce = 4096;
 /// The command line of the keeper.
 QStringList argumentsFor(const LocalEnsembleOptions& options) {
     QStringList out{u"--headless"_s, u"--keep-running"_s, u"--world"_s, u"local"_s};
-    std::visit(overload{
-                   [&](const OwnServers& own) {
-                       out << u"--data-dir"_s << own.folder << u"--replicas"_s << QString::number(own.voters)
-                           << u"--observers"_s << QString::number(own.observers) << u"--client-port"_s
-                           << QString::number(own.clientPort) << u"--listen"_s << options.listen.toString();
-                       // The lines can contain secrets, so they are passed in the environment. The empty --set keeps
-                       // the daemon from reusing the lines that are stored in the directory.
-                       out << u"--set"_s << QString();
-                   },
-                   [&](const ServerSet& set) { out << u"--configs"_s << set.folder; },
-               },
-               options.servers);
-    return out;
+    const auto* own = std::get_if<OwnServers>(&options.servers);
+    if (!own) return out << u"--configs"_s << folderOf(options);
+    out << u"--data-dir"_s << own->folder << u"--replicas"_s << QString::number(own->voters) << u"--observers"_s
+        << QString::number(own->observers) << u"--client-port"_s << QString::number(own->clientPort) << u"--listen"_s
+        << options.listen.toString();
+    // The lines can contain secrets, so they are passed in the environment. The empty --set keeps the daemon from
+    // reusing the lines that are stored in the directory.
+    return out << u"--set"_s << QString();
 }
 
 }  // namespace

@@ -9,7 +9,6 @@
 #include "app/backend/local/own_lines.h"
 #include "app/backend/net/listen_address.h"
 #include "app/backend/net/port_block.h"
-#include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
 namespace qs::app {
@@ -37,29 +36,22 @@ QString folderOf(const LocalEnsembleOptions& options) {
 }
 
 std::map<NodeId, QString> logsOf(const LocalEnsembleOptions& options) {
+    const auto* set = std::get_if<ServerSet>(&options.servers);
     std::map<NodeId, QString> out;
-    for (const NodeId server : settingOf(options).membership.all().nodes()) {
-        out[server] = std::visit(overload{
-                                     [&](const OwnServers& own) { return ServerFiles::logIn(own.folder, server); },
-                                     [&](const ServerSet& set) { return set.servers.at(server).log; },
-                                 },
-                                 options.servers);
-    }
+    for (const NodeId server : settingOf(options).membership.all().nodes())
+        out[server] = set ? set->servers.at(server).log : ServerFiles::logIn(folderOf(options), server);
     return out;
 }
 
 trace::Setting settingOf(const LocalEnsembleOptions& options) {
-    trace::Setting out = std::visit(overload{
-                                        [](const OwnServers& own) {
-                                            const auto lines = readOwnLines(own.ownLines);
-                                            return trace::Setting{Membership::ofSize(own.voters, own.observers),
-                                                                  lines ? lines->limits : TimeLimits{}};
-                                        },
-                                        [](const ServerSet& set) {
-                                            return trace::Setting{set.membership, set.limits};
-                                        },
-                                    },
-                                    options.servers);
+    trace::Setting out{};
+    if (const auto* own = std::get_if<OwnServers>(&options.servers)) {
+        const auto lines = readOwnLines(own->ownLines);
+        out = {Membership::ofSize(own->voters, own->observers), lines ? lines->limits : TimeLimits{}};
+    } else {
+        const auto& set = std::get<ServerSet>(options.servers);
+        out = {set.membership, set.limits};
+    }
     // The checks allow a process one tick more than its configuration does: it may be late on a busy machine.
     ++out.limits.initLimit;
     ++out.limits.syncLimit;

@@ -1,6 +1,8 @@
 #include "app/backend/local/local_limits.h"
 
-#include "engine/base/overload.h"
+#include <algorithm>
+#include <array>
+
 #include "engine/base/phrases.h"
 #include "engine/trace/command/protocol_words.h"
 
@@ -8,54 +10,31 @@ namespace qs::app {
 
 namespace {
 
-Text refusalOf(const command::DiskFault& fault) {
-    using What = command::DiskFault::What;
-    switch (fault.what) {
-        case What::Full:
-        case What::NoFiles:
-        case What::Failing:
-        case What::Slow:
-        case What::Ok:
-        case What::Wipe:
-            return {};
-        default:
-            return say<Phrase::LocalCannotToDisk>();
-    }
+template <class... Kinds>
+bool isOneOf(const command::Command& command) {
+    return (std::holds_alternative<Kinds>(command) || ...);
 }
 
 }  // namespace
 
-Text localRefusal(const command::Command& command) {
-    if (const auto foreign = command::foreignWord(Protocol::Zab, command)) return foreign->problem;
-    const Text can;
-    return std::visit(
-        overload{
-            [&](const command::Kill&) { return can; },
-            [&](const command::Restart&) { return can; },
-            [&](const command::Freeze&) { return can; },
-            [&](const command::Thaw&) { return can; },
-            [&](const command::Cut&) { return can; },
-            [&](const command::Heal&) { return can; },
-            [&](const command::HealAll&) { return can; },
-            [&](const command::Delay& c) {
-                const bool exact = c.spread == command::Spread::None;
-                return exact ? can : say<Phrase::LocalDelaysExactly>();
-            },
-            [&](const command::Reset& c) { return c.after == 0 ? can : say<Phrase::LocalResetsAtOnce>(); },
-            [](const command::DiskFault& c) { return refusalOf(c); },
-            [&](const command::ClientStart&) { return can; },
-            [&](const command::ClientRequest&) { return can; },
-            [&](const command::ResetClient& c) { return c.after == 0 ? can : say<Phrase::LocalResetsClientAtOnce>(); },
-            [&](const command::ExpireSession&) { return can; },
-            [&](const command::CutClient&) { return can; },
-            [&](const command::HealClient&) { return can; },
-            [&](const command::DelayClient&) { return can; },
-            [&](const command::NameClient&) { return can; },
-            [&](const command::RunRecipe&) { return can; },
-            [&](const command::ClientAct&) { return can; },
-            [](const auto&) { return say<Phrase::LocalCannot>(); },
-        },
-        command);
+Text localRefusal(const command::Command& given) {
+    using namespace command;
+    if (const auto foreign = foreignWord(Protocol::Zab, given)) return foreign->problem;
+    if (const auto* delay = std::get_if<Delay>(&given))
+        return delay->spread == Spread::None ? Text() : say<Phrase::LocalDelaysExactly>();
+    if (const auto* reset = std::get_if<Reset>(&given))
+        return reset->after == 0 ? Text() : say<Phrase::LocalResetsAtOnce>();
+    if (const auto* reset = std::get_if<ResetClient>(&given))
+        return reset->after == 0 ? Text() : say<Phrase::LocalResetsClientAtOnce>();
+    if (const auto* disk = std::get_if<DiskFault>(&given)) {
+        using What = DiskFault::What;
+        constexpr std::array Supported{What::Full, What::NoFiles, What::Failing, What::Slow, What::Ok, What::Wipe};
+        return std::ranges::count(Supported, disk->what) != 0 ? Text() : say<Phrase::LocalCannotToDisk>();
+    }
+    const bool isSupported =
+        isOneOf<Kill, Restart, Freeze, Thaw, Cut, Heal, HealAll, ClientStart, ClientRequest, ExpireSession, CutClient,
+                HealClient, DelayClient, NameClient, RunRecipe, ClientAct>(given);
+    return isSupported ? Text() : say<Phrase::LocalCannot>();
 }
 
 }  // namespace qs::app

@@ -126,34 +126,16 @@ void LabRun::doTask() {
     follow();
 }
 
-namespace {
-
-const sim::Lab& labOf(const sim::Lab& lab) {
-    return lab;
-}
-const sim::Lab& labOf(const scenario::Runner& runner) {
-    return runner.lab();
-}
-std::optional<VirtualTime> nextOf(const sim::Lab& lab) {
-    return lab.nextEventAt();
-}
-std::optional<VirtualTime> nextOf(const scenario::Runner& runner) {
-    return runner.nextAt();
-}
-
-/// `ahead`: a copy of the Lab or of the runner.
-template <class Ahead>
-bool copyDeliversBy(VirtualTime latest, Ahead ahead) {
-    const std::uint64_t before = labOf(ahead).activity().delivered;
-    while (nextOf(ahead).value_or(VirtualTime::never()) <= latest && ahead.step())
-        if (labOf(ahead).activity().delivered > before) return true;
-    return false;
-}
-
-}  // namespace
-
 bool LabRun::deliversBy(VirtualTime latest) const {
-    return m_runner ? copyDeliversBy(latest, *m_runner) : copyDeliversBy(latest, *m_lab);
+    std::optional<scenario::Runner> runner = m_runner;
+    std::optional<sim::Lab> alone = m_lab;
+    const sim::Lab& ahead = runner ? runner->lab() : *alone;
+    const std::uint64_t before = ahead.activity().delivered;
+    while ((runner ? runner->nextAt() : ahead.nextEventAt()).value_or(VirtualTime::never()) <= latest) {
+        if (!(runner ? runner->step() : alone->step())) return false;
+        if (ahead.activity().delivered > before) return true;
+    }
+    return false;
 }
 
 std::optional<VirtualTime> LabRun::nextAt() const {
