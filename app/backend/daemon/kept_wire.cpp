@@ -15,6 +15,7 @@ namespace {
 
 /// Protects against damaged lengths. No Trace message is longer, because the keeper stores at most this much in all.
 constexpr qint64 LongestMessage = qint64{512} << 20;
+constexpr QDataStream::Version StreamVersion = QDataStream::Qt_6_0;
 
 // A message is serialized member by member, in declaration order. Put writes the members and Take reads them.
 
@@ -110,16 +111,12 @@ std::optional<Message> empty(std::size_t kind, std::index_sequence<Kind...>) {
     return out;
 }
 
-QDataStream::Version streamVersion() {
-    return QDataStream::Qt_6_0;
-}
-
 }  // namespace
 
 QByteArray encode(Message message) {
     QByteArray out;
     QDataStream stream(&out, QIODevice::WriteOnly);
-    stream.setVersion(streamVersion());
+    stream.setVersion(StreamVersion);
     stream << quint32{0} << quint8(message.index());
     std::visit(Put(stream), message);
     qToBigEndian(static_cast<quint32>(out.size() - LengthBytes), out.data());
@@ -141,7 +138,7 @@ Result<std::optional<Message>> Decoder::next() {
     if (length > LongestMessage || length == LengthBytes) return Error{{}, "a message of no length that can be"};
     if (in.size() < length) return more();
     QDataStream stream(QByteArray::fromRawData(in.data() + LengthBytes, length - LengthBytes));
-    stream.setVersion(streamVersion());
+    stream.setVersion(StreamVersion);
     quint8 kind = 0;
     stream >> kind;
     auto message = empty(kind, std::make_index_sequence<std::variant_size_v<Message>>());

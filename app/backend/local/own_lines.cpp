@@ -19,8 +19,7 @@ constexpr std::string_view ChosenElsewhere[] = {
 };
 
 bool isChosenElsewhere(std::string_view key) {
-    const auto end = std::end(ChosenElsewhere);
-    return config::ServerList::hasKey(key) || std::find(std::begin(ChosenElsewhere), end, key) != end;
+    return config::ServerList::hasKey(key) || std::ranges::count(ChosenElsewhere, key) != 0;
 }
 
 }  // namespace

@@ -110,28 +110,17 @@ int makePrivateDirectory(const QString& folder) {
     return QFileInfo(folder).isDir() ? 0 : reason;
 }
 
+/// Takes an advisory lock, which lasts until the returned file is closed. No server inherits the lock.
+Result<std::unique_ptr<QFile>> lockFile(const QString& path) {
+    const int fd = ::open(QFile::encodeName(path).constData(), O_CREAT | O_RDWR | O_CLOEXEC | O_NOFOLLOW, 0600);
+    if (fd < 0) return fileError(path, QString::fromLocal8Bit(std::strerror(errno)));
+    auto file = std::make_unique<QFile>();
+    file->open(fd, QIODevice::ReadOnly, QFile::AutoCloseHandle);
+    if (::flock(fd, LOCK_EX | LOCK_NB) == 0) return file;
+    return fileError(path, errno == EWOULDBLOCK ? InUse : QString::fromLocal8Bit(std::strerror(errno)));
+}
+
 }  // namespace
-
-/// An advisory lock on a file. It ends with this process, and no server inherits it.
-class ServerFiles::Lock {
-public:
-    explicit Lock(const QString& path)
-        : m_fd(::open(QFile::encodeName(path).constData(), O_CREAT | O_RDWR | O_CLOEXEC | O_NOFOLLOW, 0600)) {}
-    ~Lock() {
-        if (m_fd >= 0) ::close(m_fd);
-    }
-    Lock(const Lock&) = delete;
-    Lock& operator=(const Lock&) = delete;
-    /// Returns an empty string, or why the lock cannot be taken.
-    QString take() const {
-        if (m_fd >= 0 && ::flock(m_fd, LOCK_EX | LOCK_NB) == 0) return {};
-        if (m_fd >= 0 && errno == EWOULDBLOCK) return InUse;
-        return QString::fromLocal8Bit(std::strerror(errno));
-    }
-
-private:
-    int m_fd;
-};
 
 QString zooConfigText(NodeId server, const QString& dataDir, const ServerPlan& plan) {
     const Membership& members = plan.membership;
@@ -225,8 +214,8 @@ Result<ServerEntries> writeServers(const QString& folder, const ServerPlan& plan
 Result<ServerFiles> ServerFiles::open(const QString& folder, const ServerPlan& plan) {
     const QString whole = QDir(folder).absolutePath();
     if (const auto error = claimFolder(whole)) return *error;
-    auto lock = std::make_unique<Lock>(lockIn(whole));
-    if (const QString problem = lock->take(); !problem.isEmpty()) return fileError(lockIn(whole), problem);
+    auto lock = lockFile(lockIn(whole));
+    if (!lock) return lock.error();
     const auto held = heldIn(whole);
     if (!held) return held.error();
     const Membership& wanted = plan.membership;
@@ -235,14 +224,8 @@ Result<ServerFiles> ServerFiles::open(const QString& folder, const ServerPlan& p
         return fileError(whole, u"it holds an ensemble of %1, not of %2"_s.arg(words(there), words(wanted)));
     auto servers = writeServers(whole, plan);
     if (!servers) return servers.error();
-    return ServerFiles(std::move(servers).value(), std::move(lock));
+    return ServerFiles(std::move(servers).value(), std::move(lock).value());
 }
-
-ServerFiles::ServerFiles(ServerEntries servers, std::unique_ptr<Lock> lock)
-    : m_servers(std::move(servers)), m_lock(std::move(lock)) {}
-ServerFiles::ServerFiles(ServerFiles&&) noexcept = default;
-ServerFiles& ServerFiles::operator=(ServerFiles&&) noexcept = default;
-ServerFiles::~ServerFiles() = default;
 
 QString ServerFiles::logIn(const QString& folder, NodeId server) {
     return folder + u'/' + QString::number(server.value) + u"/log"_s;

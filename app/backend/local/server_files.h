@@ -7,6 +7,7 @@
 // links.
 #pragma once
 
+#include <QFile>
 #include <QString>
 #include <memory>
 #include <optional>
@@ -40,9 +41,6 @@ public:
     /// another process holds the lock, or the folder holds an ensemble with other members or one that this program did
     /// not configure.
     static Result<ServerFiles> open(const QString& folder, const ServerPlan& plan);
-    ServerFiles(ServerFiles&&) noexcept;
-    ServerFiles& operator=(ServerFiles&&) noexcept;
-    ~ServerFiles();
 
     struct Held {
         Membership membership;
@@ -68,11 +66,11 @@ public:
     QString wipe(NodeId server) const;
 
 private:
-    class Lock;
-    ServerFiles(ServerEntries servers, std::unique_ptr<Lock> lock);
+    ServerFiles(ServerEntries servers, std::unique_ptr<QFile> lock)
+        : m_servers(std::move(servers)), m_lock(std::move(lock)) {}
 
     ServerEntries m_servers;
-    std::unique_ptr<Lock> m_lock;
+    std::unique_ptr<QFile> m_lock;
 };
 
 }  // namespace qs::app

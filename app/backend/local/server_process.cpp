@@ -25,18 +25,6 @@ constexpr int ProcessEndMs = 5'000;
 constexpr int SomeReads = 16;  ///< most reads in a row, before other events have their turn
 constexpr qint64 LongestServerLog = qint64{4} << 20;
 
-QString wordOf(trace::Level level) {
-    switch (level) {
-        case trace::Level::Off:
-            break;
-        case trace::Level::Protocol:
-            return u"protocol"_s;
-        case trace::Level::Full:
-            return u"full"_s;
-    }
-    return {};
-}
-
 }  // namespace
 
 /// The control channel: a pair of sockets. Once the child runs, only the child holds the end theirs().
@@ -63,9 +51,8 @@ private:
     bool m_ok = false;
 };
 
-ServerProcess::ServerProcess(const QString& program, const QString& config, const QString& log, trace::Level level,
-                             QObject* parent)
-    : QObject(parent), m_process(this), m_log(log), m_level(level) {
+ServerProcess::ServerProcess(const QString& program, const QString& config, const QString& log, QObject* parent)
+    : QObject(parent), m_process(this), m_log(log) {
     m_process.setProgram(program);
     m_process.setArguments({config});
     m_process.setStandardInputFile(QProcess::nullDevice());
@@ -83,7 +70,7 @@ QString ServerProcess::start(const std::vector<control::Order>& orders) {
     if (!m_channel->ok()) return u"no control channel: %1"_s.arg(QString::fromLocal8Bit(std::strerror(errno)));
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QString::fromLatin1(control::DescriptorVariable), QString::number(m_channel->theirs()));
-    environment.insert(QString::fromLatin1(control::TraceVariable), wordOf(m_level));
+    environment.insert(QString::fromLatin1(control::TraceVariable), u"protocol"_s);
     QStringList lines;
     for (const control::Order& order : orders)
         lines << QString::fromStdString(control::lineOf(order));

@@ -17,10 +17,8 @@ namespace qs::app {
 class ServerProcess : public QObject {
     Q_OBJECT
 public:
-    /// `log`: the file to which the child's standard error is appended. `level`: the level of detail of the trace that
-    /// the child reports.
-    ServerProcess(const QString& program, const QString& config, const QString& log, trace::Level level,
-                  QObject* parent = nullptr);
+    /// `log`: the file to which the child's standard error is appended.
+    ServerProcess(const QString& program, const QString& config, const QString& log, QObject* parent = nullptr);
     ~ServerProcess() override;
 
     bool alive() const { return m_process.state() != QProcess::NotRunning; }
@@ -69,7 +67,6 @@ private:
 
     QProcess m_process;
     const QString m_log;
-    const trace::Level m_level;
     std::unique_ptr<Channel> m_channel;
     control::ChannelReader m_said;
     control::Status m_status;

@@ -17,7 +17,7 @@ void ServerSupervisor::create(const QString& program, ServerEntries entries, std
     m_files = std::move(files);
     for (const NodeId server : m_membership.all().nodes()) {
         const ServerEntry& entry = m_entries.at(server);
-        auto* child = new ServerProcess(program, entry.config, entry.log, trace::Level::Protocol);
+        auto* child = new ServerProcess(program, entry.config, entry.log);
         m_servers[server].process.reset(child);
         connect(child, &ServerProcess::told, this,
                 [this, server](const std::string& sections) { m_trace.feed(server, sections); });

@@ -7,11 +7,6 @@
 
 namespace qs::app {
 
-VirtualTime monotonicNow() {
-    const auto since = std::chrono::steady_clock::now().time_since_epoch();
-    return VirtualTime{std::chrono::duration_cast<std::chrono::microseconds>(since).count()};
-}
-
 TraceSource::TraceSource(const trace::Setting& setting, Sink sink, QObject* parent)
     : QObject(parent), m_sink(std::move(sink)), m_collector(monotonicNow()), m_suite(setting) {}
 

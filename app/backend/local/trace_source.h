@@ -6,13 +6,11 @@
 #include <functional>
 #include <map>
 
+#include "app/backend/net/client_socket.h"
 #include "engine/invariants/check.h"
 #include "engine/server/control/collector.h"
 
 namespace qs::app {
-
-/// Returns the current time of the monotonic clock, which the servers also use for their records.
-VirtualTime monotonicNow();
 
 class TraceSource : public QObject {
     Q_OBJECT

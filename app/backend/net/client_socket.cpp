@@ -7,14 +7,10 @@
 
 namespace qs::app {
 
-namespace {
-
-VirtualTime wallNow() {
+VirtualTime monotonicNow() {
     const auto since = std::chrono::steady_clock::now().time_since_epoch();
     return VirtualTime{std::chrono::duration_cast<std::chrono::microseconds>(since).count()};
 }
-
-}  // namespace
 
 ClientSocket::ClientSocket(client::ClientConfig config, PlaceOf placeOf, const QHostAddress& from, QObject* parent)
     : QObject(parent), m_machine(std::move(config)), m_placeOf(std::move(placeOf)), m_from(from) {
@@ -24,13 +20,13 @@ ClientSocket::ClientSocket(client::ClientConfig config, PlaceOf placeOf, const Q
 
 void ClientSocket::start() {
     client::Effects effects;
-    m_machine.start(wallNow(), effects);
+    m_machine.start(monotonicNow(), effects);
     carryOut(effects);
 }
 
 void ClientSocket::step(const client::Input& input) {
     client::Effects effects;
-    m_machine.step(input, wallNow(), effects);
+    m_machine.step(input, monotonicNow(), effects);
     carryOut(effects);
 }
 
@@ -129,7 +125,7 @@ void ClientSocket::letGo() {
 
 void ClientSocket::arm(VirtualTime due) {
     if (due == VirtualTime::never()) return m_timer.stop();
-    const std::int64_t us = std::max<std::int64_t>(0, (due - wallNow()).us);
+    const std::int64_t us = std::max<std::int64_t>(0, (due - monotonicNow()).us);
     m_timer.start(std::chrono::ceil<std::chrono::milliseconds>(std::chrono::microseconds(us)));
 }
 

@@ -16,6 +16,9 @@
 
 namespace qs::app {
 
+/// Returns the current time of the monotonic clock, which the servers also use for their records.
+VirtualTime monotonicNow();
+
 class ClientSocket : public QObject {
     Q_OBJECT
 public:

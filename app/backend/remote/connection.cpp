@@ -47,21 +47,8 @@ QString nameOf(const client::ServerAddress& server) {
 }
 
 QColor Connection::shade() const {
-    switch (colour) {
-        case Colour::None:
-            return {};
-        case Colour::Red:
-            return 0xb3261e;
-        case Colour::Orange:
-            return 0xa8560b;
-        case Colour::Green:
-            return 0x2b7148;
-        case Colour::Blue:
-            return 0x2a66ab;
-        case Colour::Violet:
-            break;
-    }
-    return 0x7448a0;
+    constexpr std::array<QRgb, Colours.size()> Shades{0, 0xb3261e, 0xa8560b, 0x2b7148, 0x2a66ab, 0x7448a0};
+    return colour == Colour::None ? QColor() : QColor(Shades.at(static_cast<std::size_t>(colour)));
 }
 
 QList<Connection> savedConnections() {

@@ -2,6 +2,7 @@
 
 #include <QDir>
 #include <QTemporaryFile>
+#include <algorithm>
 
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/simulation/scenario/words.h"
@@ -11,9 +12,8 @@ namespace qs::app {
 namespace {
 
 std::string oneLine(std::string text) {
-    for (char& c : text) {
-        if (c == '\n' || c == '\r') c = ' ';
-    }
+    std::ranges::replace_if(
+        text, [](char c) { return c == '\n' || c == '\r'; }, ' ');
     return text;
 }
 

@@ -44,8 +44,7 @@ bool GatewayBridge::executeRequests() {
 /// Names the client before the simulation receives the handshake, so that a fault on that name applies to it. A
 /// four-letter word needs no name, and a resumed session already has one.
 void GatewayBridge::nameClient(const command::ConnectionSend& handshake) {
-    constexpr std::size_t LengthBytes = 4;
-    const auto request = codec::decodeConnectRequest(handshake.bytes.substr(LengthBytes));
+    const auto request = codec::decodeConnectRequest(handshake.bytes.substr(codec::LengthSize));
     if (!request || m_run.lab().namesSession(request->session)) return;
     const std::string name = m_programs.choose(m_gateway.programOf(handshake.connection),
                                                [this](const std::string& each) { return m_run.lab().useOf(each); });

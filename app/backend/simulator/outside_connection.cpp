@@ -1,5 +1,6 @@
 #include "app/backend/simulator/outside_connection.h"
 
+#include <QtEndian>
 #include <algorithm>
 #include <utility>
 
@@ -10,21 +11,16 @@ namespace qs::app {
 
 namespace {
 
-constexpr std::size_t LengthBytes = 4;
 constexpr std::size_t RequestHeaderBytes = 8;
 
 std::uint32_t lengthField(const std::string& bytes) {
-    std::uint32_t value = 0;
-    for (std::size_t i = 0; i < LengthBytes; ++i)
-        value = (value << 8) | static_cast<unsigned char>(bytes[i]);
-    return value;
+    return qFromBigEndian<quint32>(bytes.data());
 }
 
 std::string frameOf(const std::string& payload) {
-    std::string out;
-    for (int shift = 24; shift >= 0; shift -= 8)
-        out.push_back(static_cast<char>(payload.size() >> shift));
-    return out + payload;
+    std::string length(codec::LengthSize, '\0');
+    qToBigEndian(static_cast<quint32>(payload.size()), length.data());
+    return length + payload;
 }
 
 const std::string& pingFrame() {
@@ -48,7 +44,7 @@ codec::AuthRequest withoutPassword(codec::AuthRequest auth) {
 
 /// The frame of a request without a password: a run keeps the bytes of programs outside, and files keep the run.
 std::string withoutPassword(const std::string& payload) {
-    const auto opcode = static_cast<codec::Opcode>(lengthField(payload.substr(LengthBytes, LengthBytes)));
+    const auto opcode = static_cast<codec::Opcode>(lengthField(payload.substr(codec::LengthSize, codec::LengthSize)));
     if (opcode != codec::Opcode::Auth && opcode != codec::Opcode::Sasl) return frameOf(payload);
     if (const auto frame = codec::decodeRequest(payload); frame.ok()) {
         if (const auto* auth = std::get_if<codec::AuthRequest>(&frame->request))
@@ -163,10 +159,10 @@ void OutsideConnection::readFrames() {
 
 void OutsideConnection::judgeGreeting() {
     const std::string& bytes = m_input.buffered();
-    if (bytes.size() < LengthBytes) return;
-    if (codec::isFourLetterWord(std::string_view(bytes).substr(0, LengthBytes))) {
+    if (bytes.size() < codec::LengthSize) return;
+    if (codec::isFourLetterWord(std::string_view(bytes).substr(0, codec::LengthSize))) {
         m_phase = Phase::Word;
-        passOn(bytes.substr(0, LengthBytes), false);
+        passOn(bytes.substr(0, codec::LengthSize), false);
         m_input = {};
         return;
     }
