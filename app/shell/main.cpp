@@ -1,6 +1,7 @@
 // quorumscope: reads the command line and starts the window, the headless ensemble, the screenshot or the worksheet.
 #include <QApplication>
 #include <QFontMetrics>
+#include <QPixmap>
 #include <QRegularExpression>
 #include <algorithm>
 #include <csignal>
@@ -14,13 +15,14 @@
 #include "app/cli/headless.h"
 #include "app/cli/options.h"
 #include "app/cli/server_play.h"
+#include "app/common/save_file.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/live_window.h"
-#include "app/shell/print_worksheet.h"
-#include "app/shell/screenshot.h"
 #include "app/shell/settings_file.h"
+#include "app/shell/still_window.h"
 #include "app/ui/style/theme.h"
 #include "app/workspaces/compare/compare_report.h"
+#include "app/workspaces/learn/worksheet.h"
 #include "engine/base/io/standard_streams.h"
 
 namespace {
@@ -96,6 +98,29 @@ int report(const Options& options) {
     applyTheme(lightTheme());
     const QString problem = playAndReport(options.comparison, options.report);
     return problem.isEmpty() ? 0 : failWith(problem.toStdString());
+}
+
+/// Renders the main window at one virtual time of a scenario to a PNG file. No display, clock or thread is involved, so
+/// the image is reproducible. Returns 0 on success, 1 if the file cannot be written, or 2 for an invalid scenario.
+int renderScreenshot(const Options& options) {
+    const auto scene = StillWindow::open({options.scenario, options.at, options.theme, options.language, options.size});
+    if (!scene) return failWith(scene.error().message());
+    const QPixmap picture = (*scene)->window().grab();
+    const QString problem = saveFile(options.screenshot, [&picture](QIODevice& out) { picture.save(&out, "PNG"); });
+    return problem.isEmpty() ? 0 : failWith(problem.toStdString(), 1);
+}
+
+/// Writes the worksheet of a lesson to a PDF file. Returns 0 on success, 1 if the file cannot be written, or 2 if the
+/// scenario is invalid or has no questions.
+int printWorksheet(const Options& options) {
+    const LanguageChoice language(options.language);
+    const auto scenario = readScenario(options.scenario, qs::io::Pipes::Allow);
+    if (!scenario) return failWith(scenario.error().message());
+    const Lesson lesson{options.scenario, scenario->name, lessonPages(*scenario)};
+    if (lesson.pages.empty())
+        return failWith(options.scenario.toStdString() + ": it asks no questions, so it has no worksheet");
+    const QString problem = saveWorksheet(lesson, options.worksheet);
+    return problem.isEmpty() ? 0 : failWith(problem.toStdString(), 1);
 }
 
 /// Returns true if the installed fonts can draw the user interface in `language`. The list of font families cannot

@@ -1,6 +1,7 @@
 #include "app/shell/main_window.h"
 
 #include <QCloseEvent>
+#include <QHBoxLayout>
 #include <QScopedValueRollback>
 #include <QSettings>
 
@@ -13,7 +14,6 @@
 #include "app/shell/run_files.h"
 #include "app/shell/settings_dialog.h"
 #include "app/shell/start_desk.h"
-#include "app/shell/time_row.h"
 #include "app/shell/window_menus.h"
 #include "app/shell/window_panels.h"
 #include "app/shell/world_chip.h"
@@ -46,6 +46,20 @@ namespace {
 
 constexpr QSize UsualSize{1440, 900};
 constexpr QSize LeastSize{1024, 640};
+constexpr int RowMargin = 16;
+
+/// Creates a row for the bottom of the window, with `buttons` to the left of `view`.
+QWidget* makeTimeRow(QWidget* buttons, Qt::Alignment alignment, QWidget* view, const QMargins& margins) {
+    auto* row = new QWidget;
+    row->setBackgroundRole(QPalette::Base);
+    row->setAutoFillBackground(true);
+    auto* layout = new QHBoxLayout(row);
+    layout->setContentsMargins(margins);
+    layout->setSpacing(24);
+    layout->addWidget(buttons, 0, alignment);
+    layout->addWidget(view, 1);
+    return row;
+}
 
 /// The moment at which the first client of the recipe holds the lock, leads or has learned something.
 RunGoal firstResultOf(command::Recipe recipe) {
@@ -133,8 +147,10 @@ WindowFrame* MainWindow::makeFrame() {
     say();
     auto* band = new TimeBand(m_run.index, m_run.state);
     band->setClients(m_run.clients);
-    auto* time = new TimeRow(new TimeControls(m_run.index, m_live, *m_transport), band);
-    auto* frame = new WindowFrame(bar, new LanesRow(m_timeline), time, this);
+    auto* controls = new TimeControls(m_run.index, m_live, *m_transport);
+    QWidget* time = makeTimeRow(controls, Qt::AlignVCenter, band, {RowMargin, 0, 0, 0});
+    QWidget* lanes = makeTimeRow(m_timeline->tools(), Qt::AlignTop, m_timeline, {RowMargin, 8, RowMargin, 8});
+    auto* frame = new WindowFrame(bar, lanes, time, this);
     time->setFocusProxy(band);
     connect(band, &TimeBand::lanesAsked, frame, &WindowFrame::toggleLanes);
     connect(m_narrator, &Narrator::noticeChanged, frame, [this, frame] { frame->setNotice(m_narrator->notice()); });

@@ -10,20 +10,12 @@ using namespace Qt::StringLiterals;
 
 ThemeChoice::ThemeChoice(QObject* parent) : QObject(parent), m_system(systemScheme()), m_theme(themeFor(m_system)) {}
 
-void ThemeChoice::choose(Choice choice) {
-    m_choice = choice;
-    const Scheme chosen = choice == Choice::Dark ? Scheme::Dark : Scheme::Light;
-    m_theme = themeFor(choice == Choice::System ? m_system : chosen);
+void ThemeChoice::choose(const QString& name) {
+    m_name = name == u"light" || name == u"dark" ? name : u"system"_s;
+    const Scheme chosen = name == u"dark" ? Scheme::Dark : Scheme::Light;
+    m_theme = themeFor(m_name == u"system" ? m_system : chosen);
     applyTheme(m_theme);
     emit themeChanged(m_theme);
-}
-
-void ThemeChoice::choose(const QString& name) {
-    choose(name == u"light" ? Choice::Light : name == u"dark" ? Choice::Dark : Choice::System);
-}
-
-QString ThemeChoice::name() const {
-    return m_choice == Choice::System ? u"system"_s : m_choice == Choice::Light ? u"light"_s : u"dark"_s;
 }
 
 QList<std::pair<QString, QString>> ThemeChoice::choices() {

@@ -13,16 +13,13 @@ namespace qs::app {
 class ThemeChoice : public QObject {
     Q_OBJECT
 public:
-    enum class Choice { System, Light, Dark };
-
     /// Requires: no theme has been applied yet, because the constructor reads the palette of the system.
     explicit ThemeChoice(QObject* parent = nullptr);
 
     /// Applies the theme to the application and emits themeChanged().
-    void choose(Choice choice);
     /// `name` is "system", "light" or "dark"; any other value counts as "system".
     void choose(const QString& name);
-    QString name() const;
+    QString name() const { return m_name; }
     const Theme& theme() const { return m_theme; }
     /// Pairs of a name, as choose() takes it, and its menu title in the present language.
     static QList<std::pair<QString, QString>> choices();
@@ -33,7 +30,7 @@ signals:
 
 private:
     const Scheme m_system;
-    Choice m_choice = Choice::System;
+    QString m_name = QStringLiteral("system");
     Theme m_theme;
 };
 
