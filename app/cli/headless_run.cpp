@@ -81,7 +81,10 @@ HeadlessRun::HeadlessRun(const World& world, std::unique_ptr<TraceFile> trace, b
 
 void HeadlessRun::connectInput() {
     connect(&m_input, &LineInput::line, this, &HeadlessRun::takeLine);
-    connect(&m_input, &LineInput::overlong, this, &HeadlessRun::refuseOverlong);
+    connect(&m_input, &LineInput::overlong, this, [this] {
+        m_lines.enqueue(QByteArray(LineInput::MaxLine + 1, ' '));
+        proceed();
+    });
     connect(&m_input, &LineInput::failed, this, [this](int error) {
         if (!m_kept) failStream("read standard input", error);
     });
@@ -104,10 +107,6 @@ void HeadlessRun::playWith(const World& world) {
             [this](const client::NamedAnswer& answer) { m_serverPlay->take(answer); });
 }
 
-void HeadlessRun::beginPlay() {
-    if (m_serverPlay) m_serverPlay->begin();
-}
-
 void HeadlessRun::endPlay(const scenario::Report& report) {
     if (m_finished) return;
     print(QString::fromStdString(scenario::inWords(*m_play, report)).trimmed());
@@ -126,10 +125,7 @@ void HeadlessRun::connectEnsemble() {
     connect(ensemble, &Backend::batchReady, this, &HeadlessRun::onBatch);
     connect(ensemble, &Backend::logged, this,
             [](const Text& line) { printDiagnostic(QString::fromStdString(line.english)); });
-    connect(ensemble, &Backend::portsBusy, this, [this](const Text& text) {
-        printDiagnostic(QStringLiteral("quorumscope: ") + QString::fromStdString(text.english));
-        finish(2);
-    });
+    connect(ensemble, &Backend::portsBusy, this, [this](const Text& text) { finish(failWith(text.english)); });
     connect(ensemble, &Backend::failed, this, [this](const Text& text) {
         if (m_finished) return;
         printDiagnostic(QStringLiteral("quorumscope: the ensemble ended: ") + QString::fromStdString(text.english));
@@ -146,7 +142,7 @@ void HeadlessRun::start() {
         printDiagnostic(
             QStringLiteral("no leader within %1 s; commands are carried out without one").arg(patienceMs / 1000));
         m_goesOn = true;
-        beginPlay();
+        if (m_serverPlay) m_serverPlay->begin();
         proceed();
     });
 }
@@ -160,11 +156,6 @@ void HeadlessRun::takeLine(const QByteArray& text) {
     const QByteArray trimmed = text.trimmed();
     if (trimmed.isEmpty() || trimmed.startsWith('#')) return;
     m_lines.enqueue(trimmed);
-    proceed();
-}
-
-void HeadlessRun::refuseOverlong() {
-    m_lines.enqueue(QByteArray(LineInput::MaxLine + 1, ' '));
     proceed();
 }
 
@@ -214,8 +205,7 @@ void HeadlessRun::onEndpoints(const QList<Endpoint>& endpoints) {
     if (m_isLeaderless && !m_addresses.isEmpty()) serve();
     if (!m_kept || m_finished) return;
     if (const Text problem = m_kept->listen(); !problem.empty()) {
-        printDiagnostic(QStringLiteral("quorumscope: ") + QString::fromStdString(problem.english));
-        finish(2);
+        finish(failWith(problem.english));
     }
 }
 
@@ -223,7 +213,7 @@ void HeadlessRun::serve() {
     if (m_serving) return;
     m_serving = true;
     print(QStringLiteral("serving ") + m_addresses.join(QLatin1Char(',')));
-    if (!m_goesOn) beginPlay();
+    if (!m_goesOn && m_serverPlay) m_serverPlay->begin();
     proceed();
 }
 

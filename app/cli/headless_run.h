@@ -43,10 +43,8 @@ private:
     void connectEnsemble();
     void connectInput();
     void playWith(const World& world);
-    void beginPlay();
     void endPlay(const scenario::Report& report);
     void takeLine(const QByteArray& text);
-    void refuseOverlong();
     /// Handles waiting lines until one has to wait for the ensemble. Nothing is answered before the ensemble serves.
     void proceed();
     void handle(const QByteArray& text);
