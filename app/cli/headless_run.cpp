@@ -204,9 +204,7 @@ void HeadlessRun::onEndpoints(const QList<Endpoint>& endpoints) {
         if (each.port != 0) m_addresses.append(QStringLiteral("%1:%2").arg(m_host, QString::number(each.port)));
     if (m_isLeaderless && !m_addresses.isEmpty()) serve();
     if (!m_kept || m_finished) return;
-    if (const Text problem = m_kept->listen(); !problem.empty()) {
-        finish(failWith(problem.english));
-    }
+    if (const Text problem = m_kept->listen(); !problem.empty()) finish(failWith(problem.english));
 }
 
 void HeadlessRun::serve() {

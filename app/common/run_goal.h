@@ -3,7 +3,6 @@
 #pragma once
 
 #include <QMetaType>
-#include <optional>
 
 #include "engine/trace/record/record.h"
 

@@ -4,7 +4,6 @@
 #include <QDialog>
 #include <QDialogButtonBox>
 #include <QVBoxLayout>
-#include <utility>
 
 #include "app/model/store/text.h"
 #include "app/ui/widgets/page_button.h"

@@ -5,7 +5,6 @@
 #include <QObject>
 #include <QTranslator>
 
-class QAction;
 class QMenu;
 
 namespace qs::app {

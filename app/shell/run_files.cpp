@@ -10,7 +10,6 @@
 #include <QSettings>
 #include <QStandardPaths>
 #include <QUrl>
-#include <algorithm>
 #include <utility>
 
 #include "app/backend/daemon/kept_socket.h"

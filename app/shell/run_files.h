@@ -7,7 +7,6 @@
 #include <QObject>
 #include <QPointer>
 #include <functional>
-#include <set>
 
 #include "app/backend/api/backend.h"
 #include "app/model/run/run.h"

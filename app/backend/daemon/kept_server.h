@@ -6,7 +6,6 @@
 #include <QLocalSocket>
 #include <QLockFile>
 #include <QTimer>
-#include <functional>
 #include <map>
 #include <memory>
 

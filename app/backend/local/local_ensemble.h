@@ -6,7 +6,6 @@
 #include <QHostAddress>
 #include <QTimer>
 #include <map>
-#include <memory>
 #include <optional>
 #include <variant>
 

@@ -1,7 +1,6 @@
 #include "app/backend/local/own_lines.h"
 
 #include <algorithm>
-#include <iterator>
 
 #include "engine/zookeeper/config/properties.h"
 #include "engine/zookeeper/config/zoo_config.h"

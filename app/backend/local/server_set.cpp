@@ -1,7 +1,6 @@
 #include "app/backend/local/server_set.h"
 
 #include <QDir>
-#include <QFile>
 #include <QFileInfo>
 #include <QHostAddress>
 #include <QRegularExpression>

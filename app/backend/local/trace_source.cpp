@@ -1,7 +1,6 @@
 #include "app/backend/local/trace_source.h"
 
 #include <algorithm>
-#include <chrono>
 
 #include "engine/base/phrases.h"
 

@@ -187,27 +187,19 @@ void Gateway::accept(NodeId node) {
         Client& client = m_clients.emplace(id, Client{OutsideConnection(id, node, m_clock.elapsed()), socket, address})
                              .first->second;
         client.logic.setFrozen(port.silent);
-        connect(socket, &QTcpSocket::readyRead, this, [this, id] { read(id); });
+        connect(socket, &QTcpSocket::readyRead, this, [this, id] { read(id, false); });
         // Queued: a failing write emits this signal in the middle of settle().
         connect(
-            socket, &QTcpSocket::disconnected, this, [this, id] { socketEnded(id); }, Qt::QueuedConnection);
+            socket, &QTcpSocket::disconnected, this, [this, id] { read(id, true); }, Qt::QueuedConnection);
         m_clientsChanged = true;
     }
 }
 
-void Gateway::read(ConnectionId id) {
+void Gateway::read(ConnectionId id, bool disconnected) {
     const auto it = m_clients.find(id);
     if (it == m_clients.end() || !it->second.socket) return;
     readFrom(it->second);
-    settle(it->second);
-    announce();
-}
-
-void Gateway::socketEnded(ConnectionId id) {
-    const auto it = m_clients.find(id);
-    if (it == m_clients.end() || !it->second.socket) return;
-    readFrom(it->second);  // the last bytes that the client sent
-    it->second.logic.tcpClosed();
+    if (disconnected) it->second.logic.tcpClosed();
     settle(it->second);
     announce();
 }

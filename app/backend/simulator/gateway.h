@@ -97,8 +97,8 @@ private:
     void reopenPorts();
     void accept(NodeId node);
     int countAt(NodeId node) const;
-    void read(ConnectionId id);
-    void socketEnded(ConnectionId id);
+    /// Reads the available input. If `disconnected`, this is the last input of the connection.
+    void read(ConnectionId id, bool disconnected);
     void readFrom(Client& client);
     /// Writes the waiting output of a connection to its socket, and closes the socket if the connection has finished.
     void settle(Client& client);

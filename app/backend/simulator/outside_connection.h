@@ -46,7 +46,6 @@ public:
     OutsideConnection(ConnectionId id, NodeId node, WallMs now)
         : m_id(id), m_node(node), m_opened(now), m_lastHeard(now) {}
 
-    ConnectionId id() const { return m_id; }
     NodeId node() const { return m_node; }
     /// The client's session; 0 until the replica has granted one.
     SessionId session() const { return m_session; }

@@ -35,7 +35,6 @@ public:
     void setShowAll(bool all);
     /// Lists only records whose text contains `text`, whatever its case. Empty: no filter.
     void setFilter(const QString& text);
-    bool showAll() const { return m_showAll; }
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;

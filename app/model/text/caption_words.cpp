@@ -1,7 +1,6 @@
 #include "app/model/text/caption_words.h"
 
 #include <QCoreApplication>
-#include <algorithm>
 
 #include "app/model/clients/client_facts.h"
 #include "app/model/store/text.h"
