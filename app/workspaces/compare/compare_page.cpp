@@ -2,7 +2,6 @@
 
 #include <QAction>
 #include <QActionGroup>
-#include <QBoxLayout>
 #include <QMenu>
 #include <QPainter>
 #include <algorithm>
@@ -13,6 +12,7 @@
 #include "app/ui/frame/window_frame.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/ui/widgets/label.h"
@@ -68,13 +68,7 @@ ComparePage::ComparePage(ComparedRun& run, LiveFacts& live, QWidget* parent)
     panes->setSpacing(1);  // for the line between them
     for (ComparePane* pane : m_panes)
         panes->addWidget(pane, 1);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addLayout(panes, 1);
-    column->addWidget(m_conclusion);
-    for (QWidget* bar : {static_cast<QWidget*>(m_sentence), static_cast<QWidget*>(m_row), m_time})
-        column->addWidget(bar);
+    vbox(this, NoMargins, {{panes, 1}, m_conclusion, m_sentence, m_row, m_time})->setSpacing(0);
     connect(m_row, &CompareRow::startAsked, this, &ComparePage::start);
     connect(m_row, &CompareRow::presetAsked, this, qOverload<Preset>(&ComparePage::bring));
     connect(m_row, &CompareRow::healAsked, this, &ComparePage::heal);
@@ -158,11 +152,8 @@ QWidget* ComparePage::makeTime() {
     out->setAutoFillBackground(true);
     addAction(m_pause);
     m_playback->clock().setToolTip(tr("Virtual time, the same for both systems"));
-    auto* row = new QHBoxLayout(out);
-    row->setContentsMargins(TimeMargin, 3, 0, 3);
+    auto* row = hbox(out, {TimeMargin, 3, 0, 3}, {m_playback, {m_band, 1}});
     row->setSpacing(BandGap);
-    row->addWidget(m_playback);
-    row->addWidget(m_band, 1);
     return out;
 }
 

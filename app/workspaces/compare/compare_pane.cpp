@@ -1,12 +1,12 @@
 #include "app/workspaces/compare/compare_pane.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
 #include <QToolButton>
 
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/workspaces/compare/compare_words.h"
 #include "app/workspaces/compare/compared_picture.h"
@@ -45,19 +45,9 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     m_name->setFocusPolicy(Qt::TabFocus);
     setSystem(system);
     m_plotsButton->setCheckable(true);
-    auto* head = new QHBoxLayout;
+    auto* head = hbox({m_name, {m_words, 1}, m_plotsButton, m_explore});
     head->setSpacing(12);
-    head->addWidget(m_name);
-    head->addWidget(m_words, 1);
-    head->addWidget(m_plotsButton);
-    head->addWidget(m_explore);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(PaneMargin, 0, PaneMargin, 0);
-    column->setSpacing(0);
-    column->addLayout(head);
-    column->addWidget(m_picture, 1);
-    column->addWidget(m_plots, 1);
-    column->addWidget(m_meters);
+    vbox(this, {PaneMargin, 0, PaneMargin, 0}, {head, {m_picture, 1}, {m_plots, 1}, m_meters})->setSpacing(0);
     connect(m_picture, &ComparedPicture::faultAsked, this, &ComparePane::faultAsked);
     connect(m_plotsButton, &QPushButton::clicked, this, &ComparePane::plotsAsked);
     connect(m_explore, &QPushButton::clicked, this, &ComparePane::exploreAsked);

@@ -1,12 +1,12 @@
 #include "app/workspaces/debug/address_bar.h"
 
-#include <QHBoxLayout>
 #include <QPainter>
 #include <QPushButton>
 #include <algorithm>
 #include <set>
 
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/code_text.h"
 #include "app/ui/widgets/label.h"
 
@@ -29,14 +29,10 @@ AddressBar::AddressBar(const Context& context, const QString& host, QWidget* par
     m_address->setPlaceholderText(tr("not listening yet"));
     m_address->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_count->setObjectName(u"programCount"_s);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(16, 0, 16, 0);
+    auto* row =
+        hbox(this, {16, 0, 16, 0},
+             {words, {m_address, 1}, m_address->makeCopyButton(tr("Copy the connect string")), Spacer{}, m_count});
     row->setSpacing(12);
-    row->addWidget(words);
-    row->addWidget(m_address, 1);
-    row->addWidget(m_address->makeCopyButton(tr("Copy the connect string")));
-    row->addStretch(0);
-    row->addWidget(m_count);
     refresh();
 }
 

@@ -1,11 +1,10 @@
 #include "app/workspaces/debug/client_faults.h"
 
-#include <QHBoxLayout>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "app/model/clients/window_client.h"
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/page_button.h"
@@ -32,9 +31,7 @@ ClientFaults::ClientFaults(const Context& context, QWidget* parent)
       m_commands(PlaceCount) {
     m_title->setObjectName(u"testedClient"_s);
     m_place->setForegroundRole(QPalette::PlaceholderText);
-    auto* head = new QHBoxLayout;
-    head->addWidget(m_title, 1);
-    head->addWidget(m_place);
+    auto* head = hbox({{m_title, 1}, m_place});
     m_column->setContentsMargins(16, 8, 16, 8);
     m_column->addLayout(head);
     for (const QString& name : {u"faultBreak"_s, u"faultExpire"_s, u"faultDelay"_s, u"faultCut"_s, u"faultCutAll"_s,

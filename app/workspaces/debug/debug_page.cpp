@@ -4,11 +4,11 @@
 #include <QEvent>
 #include <QResizeEvent>
 #include <QSplitter>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
 
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/views/clients/session_view.h"
 #include "app/workspaces/debug/address_bar.h"
@@ -80,11 +80,7 @@ DebugPage::DebugPage(const Context& context, DebugDesk desk, QWidget* parent)
     m_columns->addWidget(middle);
     m_columns->addWidget(makeTests());
     m_columns->setStretchFactor(1, 1);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(m_address);
-    column->addWidget(m_columns, 1);
+    vbox(this, NoMargins, {m_address, {m_columns, 1}})->setSpacing(0);
     connect(m_sessions, &SessionView::znodeChosen, this, m_desk.goToZnode);
     m_soon.setSingleShot(true);
     connect(&m_soon, &QTimer::timeout, this, &DebugPage::refresh);
@@ -102,22 +98,13 @@ QWidget* DebugPage::makeSessions() {
     m_sessions->showWide(
         tr("No program has a session: start yours with the address above. Each session then stands here, with the "
            "znodes that it owns and watches."));
-    auto* column = new QVBoxLayout(area);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(m_title);
-    column->addWidget(m_sessions, 1);
-    column->addWidget(m_lock);
+    vbox(area, NoMargins, {m_title, {m_sessions, 1}, m_lock})->setSpacing(0);
     return area;
 }
 
 QWidget* DebugPage::makeTests() {
     QWidget* area = makeSurface();
-    auto* column = new QVBoxLayout(area);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(m_sketch);
-    column->addWidget(m_faults, 1);
+    vbox(area, NoMargins, {m_sketch, {m_faults, 1}})->setSpacing(0);
     return area;
 }
 

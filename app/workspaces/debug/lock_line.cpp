@@ -1,6 +1,5 @@
 #include "app/workspaces/debug/lock_line.h"
 
-#include <QHBoxLayout>
 #include <QPainter>
 #include <QToolButton>
 #include <algorithm>
@@ -10,6 +9,7 @@
 #include "app/model/recipes/lock_picture.h"
 #include "app/model/store/text.h"
 #include "app/ui/style/theme.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
 
 namespace qs::app {
@@ -25,10 +25,7 @@ LockLine::LockLine(const Context& context, const std::function<void(const std::s
     button->setText(tr("Show the lock"));
     button->setFocusPolicy(Qt::TabFocus);
     connect(button, &QToolButton::clicked, this, [this, show] { show(m_path); });
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(16, 4, 8, 4);
-    row->addWidget(m_words, 1);
-    row->addWidget(button);
+    hbox(this, {16, 4, 8, 4}, {{m_words, 1}, button});
     hide();
 }
 

@@ -2,7 +2,6 @@
 
 #include <QAction>
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLineEdit>
 #include <QPainter>
@@ -10,11 +9,11 @@
 #include <QStyledItemDelegate>
 #include <QTableView>
 #include <QTimer>
-#include <QVBoxLayout>
 
 #include "app/ui/style/icons.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/wrapped_label.h"
 #include "app/workspaces/debug/request_model.h"
@@ -118,17 +117,12 @@ RequestView::RequestView(const Context& context, QWidget* parent)
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     makeTable();
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(makeHead());
-    column->addWidget(m_table, 1);
     m_omitted->setObjectName(u"omittedRequests"_s);
     m_omitted->setText(tr("Server processes do not record reads that set no watch. A Lab does."));
     m_omitted->setForegroundRole(QPalette::PlaceholderText);
     m_omitted->setContentsMargins(16, 2, 8, 4);
     m_omitted->hide();
-    column->addWidget(m_omitted);
+    vbox(this, NoMargins, {makeHead(), {m_table, 1}, m_omitted})->setSpacing(0);
     connectTable();
     dress();
     showWhyEmpty();
@@ -159,10 +153,7 @@ QWidget* RequestView::makeHead() {
     m_search->setToolTip(tr("Search the requests (Ctrl+F)"));
     m_search->setClearButtonEnabled(true);
     m_search->addAction(lineIcon(Icon::Search), QLineEdit::LeadingPosition);
-    auto* row = new QHBoxLayout(head);
-    row->setContentsMargins(16, 0, 8, 0);
-    row->addWidget(m_title, 1);
-    row->addWidget(m_search);
+    hbox(head, {16, 0, 8, 0}, {{m_title, 1}, m_search});
     auto* delay = new QTimer(this);
     delay->setSingleShot(true);
     delay->setInterval(SearchDelayMs);
@@ -195,8 +186,7 @@ void RequestView::makeTable() {
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setWordWrap(true);
     m_empty->setForegroundRole(QPalette::PlaceholderText);
-    auto* overlay = new QVBoxLayout(m_table->viewport());
-    overlay->addWidget(m_empty);
+    vbox(m_table->viewport(), {m_empty});
 }
 
 void RequestView::connectTable() {

@@ -3,15 +3,14 @@
 #include <QComboBox>
 #include <QEvent>
 #include <QGridLayout>
-#include <QHBoxLayout>
 #include <QKeySequence>
 #include <QPushButton>
-#include <QVBoxLayout>
 #include <utility>
 
 #include "app/model/run/arrival.h"
 #include "app/model/store/text.h"
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/wrapped_label.h"
 #include "app/views/playback/proposing.h"
@@ -101,9 +100,7 @@ QComboBox* ChallengeBox::makeRules() {
 }
 
 void ChallengeBox::placeAll() {
-    auto* head = new QHBoxLayout;
-    head->addWidget(m_title, 1);
-    head->addWidget(m_try);
+    auto* head = hbox({{m_title, 1}, m_try});
     auto* buttons = new QGridLayout;
     buttons->setHorizontalSpacing(8);
     for (QPushButton* button : {m_back, m_again, m_help, m_play})
@@ -111,15 +108,9 @@ void ChallengeBox::placeAll() {
     buttons->addWidget(m_back, 0, 0);
     buttons->addWidget(m_again, 0, 1);
     buttons->addWidget(m_help, 0, 2);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 8, 0, 0);
+    // The schedule is the longest text. It comes last so that a short panel clips only its end.
+    auto* column = vbox(this, {0, 8, 0, 0}, {head, m_goal, m_state, m_rules, m_hint, buttons, m_play, m_schedule});
     column->setSpacing(8);
-    column->addLayout(head);
-    for (QWidget* each : std::initializer_list<QWidget*>{m_goal, m_state, m_rules, m_hint})
-        column->addWidget(each);
-    column->addLayout(buttons);
-    column->addWidget(m_play);
-    column->addWidget(m_schedule);  // the longest text: where the panel is low, only its end is out of sight
 }
 
 void ChallengeBox::dress() {

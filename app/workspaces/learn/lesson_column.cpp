@@ -1,7 +1,6 @@
 #include "app/workspaces/learn/lesson_column.h"
 
 #include <QApplication>
-#include <QHBoxLayout>
 #include <QPainter>
 #include <QRegularExpression>
 #include <QShortcut>
@@ -12,6 +11,7 @@
 #include "app/model/store/text.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/page_button.h"
 #include "app/ui/widgets/steady_scroll_area.h"
@@ -78,11 +78,7 @@ void LessonColumn::makeHead(QVBoxLayout& column) {
     m_step->setFont(typeFont(Type::Table));
     m_step->setForegroundRole(QPalette::PlaceholderText);
     m_bar = new StepBar(static_cast<int>(m_lesson.lesson().pages.size()), this);
-    auto* row = new QHBoxLayout;
-    row->setContentsMargins(0, 0, ColumnMargin, 0);
-    row->addWidget(m_name);
-    row->addStretch(1);
-    row->addWidget(m_step);
+    auto* row = hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_name, Spacer{1}, m_step});
     auto* bar = new QHBoxLayout;
     bar->setContentsMargins(0, 0, ColumnMargin, 0);
     bar->addWidget(m_bar);
@@ -97,9 +93,6 @@ void LessonColumn::makeBody(QVBoxLayout& column) {
     auto* area = new SteadyScrollArea(this);
     m_area = area;
     auto* inside = new QWidget;
-    auto* body = new QVBoxLayout(inside);
-    body->setContentsMargins(0, 0, ColumnMargin - area->verticalScrollBar()->sizeHint().width(), 0);
-    body->setSpacing(0);
     m_question = new WrappedLabel(inside);
     m_question->setObjectName(u"lessonQuestion"_s);
     m_question->setFont(typeFont(Type::Heading, true));
@@ -117,8 +110,9 @@ void LessonColumn::makeBody(QVBoxLayout& column) {
     m_situation->setObjectName(u"lessonSituation"_s);
     m_situation->setFont(typeFont(Type::Text));
     m_situation->setContentsMargins(0, 0, 0, scaled(6));
-    body->addWidget(m_situation);
-    body->addWidget(m_question);
+    const int rightMargin = ColumnMargin - area->verticalScrollBar()->sizeHint().width();
+    auto* body = vbox(inside, {0, 0, rightMargin, 0}, {m_situation, m_question});
+    body->setSpacing(0);
     body->addSpacing(scaled(12));
     body->addLayout(m_answers);
     body->addSpacing(scaled(16));
@@ -147,14 +141,8 @@ void LessonColumn::makeFoot(QVBoxLayout& column) {
     QSizePolicy policy = m_doIt->sizePolicy();
     policy.setRetainSizeWhenHidden(true);
     m_doIt->setSizePolicy(policy);
-    auto* row = new QHBoxLayout;
-    row->setContentsMargins(0, 0, ColumnMargin, 0);
+    auto* row = hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_back, Spacer{1}, m_doIt, Spacer{1}, m_next});
     row->setSpacing(12);
-    row->addWidget(m_back);
-    row->addStretch(1);
-    row->addWidget(m_doIt);
-    row->addStretch(1);
-    row->addWidget(m_next);
     column.addSpacing(12);
     column.addLayout(row);
     connect(m_back, &QPushButton::clicked, this, [this] { emit backAsked(pageBehind()); });

@@ -1,10 +1,10 @@
 #include "app/workspaces/learn/lesson_list.h"
 
-#include <QHBoxLayout>
 #include <QStandardItemModel>
 
 #include "app/ui/style/icons.h"
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/entry_list.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/page_button.h"
@@ -59,23 +59,14 @@ LessonList::LessonList(const QList<Entry>& lessons, QWidget* parent)
     });
     connect(static_cast<PageButton*>(m_return), &QPushButton::clicked, this, &LessonList::returnAsked);
 
-    auto* head = new QHBoxLayout;
-    head->addWidget(title, 1);
-    head->addWidget(m_return);
+    auto* head = hbox({{title, 1}, m_return});
     auto* inner = new QWidget(this);
     inner->setMaximumWidth(scaled(MostListWidth));
-    auto* column = new QVBoxLayout(inner);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto* column = vbox(inner, NoMargins, {head, words});
     column->setSpacing(scaled(8));
-    column->addLayout(head);
-    column->addWidget(words);
     column->addSpacing(scaled(8));
     column->addWidget(m_list, 1);
-    auto* centred = new QHBoxLayout(this);
-    centred->setContentsMargins(24, 24, 24, 16);
-    centred->addStretch(1);
-    centred->addWidget(inner, MostListWidth);
-    centred->addStretch(1);
+    hbox(this, {24, 24, 24, 16}, {Spacer{1}, {inner, MostListWidth}, Spacer{1}});
     setFocusProxy(m_list);
 }
 

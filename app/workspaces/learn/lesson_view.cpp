@@ -1,12 +1,11 @@
 #include "app/workspaces/learn/lesson_view.h"
 
 #include <QEvent>
-#include <QHBoxLayout>
-#include <QVBoxLayout>
 #include <utility>
 
 #include "app/ui/frame/button_row.h"
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/views/topology/topology_canvas.h"
 #include "app/workspaces/learn/lesson_column.h"
 #include "app/workspaces/learn/task_hint.h"
@@ -25,10 +24,7 @@ LessonView::LessonView(const Context& context, LessonFacts& lesson, const LearnD
       m_hint(new TaskHint(*m_picture)),
       m_player(new QWidget) {
     m_picture->setObjectName(QStringLiteral("lessonPicture"));
-    auto* row = new QHBoxLayout(m_player);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
-    row->addWidget(m_picture, 1);
+    hbox(m_player, NoMargins, {{m_picture, 1}})->setSpacing(0);
     addWidget(m_player);
     setFocusProxy(m_picture);
     connect(&m_lesson, &LessonFacts::changed, this, &LessonView::follow);
@@ -81,15 +77,11 @@ void LessonView::showHint() {
 void LessonView::showLock() {
     if (m_lock || !m_desk.lock.make || !m_context.run.index.live().recipes().group(command::Recipe::Lock)) return;
     m_lock = new QWidget;
-    auto* column = new QVBoxLayout(m_lock);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
     QWidget* clients = m_desk.lock.make();
     clients->findChild<QWidget*>(u"recipeHead"_s)->hide();  // the lesson has chosen the recipe
-    column->addWidget(clients, 1);
     QWidget* buttons = m_desk.lock.large();
     buttons->setFixedHeight(scaled(ButtonRow::Height));
-    column->addWidget(buttons);
+    vbox(m_lock, NoMargins, {{clients, 1}, buttons})->setSpacing(0);
     delete m_player->layout()->replaceWidget(m_picture, m_lock);
     m_picture->hide();
     setFocusProxy(m_lock);

@@ -1,12 +1,12 @@
 #include "app/workspaces/learn/task_card.h"
 
 #include <QPainter>
-#include <QVBoxLayout>
 
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
 
 namespace qs::app {
@@ -23,12 +23,10 @@ TaskCard::TaskCard(QWidget* parent) : QWidget(parent), m_title(new WrappedLabel(
     m_title->setFont(typeFont(Type::Text, true));
     m_note->setFont(typeFont(Type::Table));
     m_note->setForegroundRole(QPalette::PlaceholderText);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(scaled(BoxMargin + BoxSide + BoxGap), scaled(BoxMargin), scaled(BoxMargin),
-                               scaled(BoxMargin));
+    auto* column =
+        vbox(this, {scaled(BoxMargin + BoxSide + BoxGap), scaled(BoxMargin), scaled(BoxMargin), scaled(BoxMargin)},
+             {m_title, m_note});
     column->setSpacing(4);
-    column->addWidget(m_title);
-    column->addWidget(m_note);
 }
 
 void TaskCard::setTask(const QString& words) {

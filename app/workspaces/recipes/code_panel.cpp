@@ -5,15 +5,14 @@
 #include <QEvent>
 #include <QFile>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QPainter>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include "app/model/store/text.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
 
 namespace qs::app {
@@ -54,16 +53,9 @@ CodePanel::CodePanel(const LiveFacts& live, QWidget* parent)
     m_noPorts->setWords(tr("No program can connect to this ensemble. The addresses are an example."));
     auto* copy = new QPushButton(tr("Copy"), this);
     copy->setObjectName(u"recipeCodeCopy"_s);
-    auto* head = new QHBoxLayout;
-    head->addWidget(m_library);
-    head->addStretch(1);
-    head->addWidget(copy);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(24, 16, 24, 16);
+    auto* head = hbox({m_library, Spacer{1}, copy});
+    auto* column = vbox(this, {24, 16, 24, 16}, {head, m_noPorts, {m_code, 1}});
     column->setSpacing(12);
-    column->addLayout(head);
-    column->addWidget(m_noPorts);
-    column->addWidget(m_code, 1);
     connect(copy, &QPushButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(m_code->toPlainText()); });
     connect(m_library, &QComboBox::currentIndexChanged, this, &CodePanel::fill);

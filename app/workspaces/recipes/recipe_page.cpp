@@ -3,11 +3,9 @@
 #include <QComboBox>
 #include <QElapsedTimer>
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QPainter>
 #include <QSignalBlocker>
 #include <QToolButton>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -16,6 +14,7 @@
 #include "app/model/store/text.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/workspaces/recipes/code_panel.h"
 #include "app/workspaces/recipes/wake_panel.h"
 
@@ -67,16 +66,10 @@ RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> show
       m_showsCode(new QToolButton(this)) {
     setObjectName(u"recipePage"_s);
     setFocusProxy(m_canvas);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(m_head = makeHead());
+    m_head = makeHead();
     fitHead();
-    auto* row = new QHBoxLayout;
-    row->addWidget(m_canvas, 1);
-    row->addWidget(m_wake);
-    row->addWidget(m_code);
-    column->addLayout(row, 1);
+    auto* body = hbox({{m_canvas, 1}, m_wake, m_code});
+    vbox(this, NoMargins, {m_head, {body, 1}})->setSpacing(0);
     connect(m_canvas, &RecipeCanvas::fenceChosen, this, [this](bool on) {
         command::RunRecipe lock{Recipe::Lock, m_shown->path};
         lock.hasFence = on;

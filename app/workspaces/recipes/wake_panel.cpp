@@ -4,13 +4,13 @@
 #include <QEvent>
 #include <QPainter>
 #include <QToolButton>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
 
 namespace qs::app {
@@ -138,12 +138,8 @@ WakePanel::WakePanel(const Context& context, QWidget* parent)
     m_many->setObjectName(u"wakeMany"_s);
     m_many->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_many->setIcon(lineIcon(Icon::Continue));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(24, 16, 24, 16);
+    auto* column = vbox(this, {24, 16, 24, 16}, {m_question, m_next, m_all});
     column->setSpacing(10);
-    column->addWidget(m_question);
-    column->addWidget(m_next);
-    column->addWidget(m_all);
     column->addSpacing(14);
     column->addWidget(m_compared);
     column->addWidget(m_bars);

@@ -10,9 +10,9 @@
 #include <QTabWidget>
 #include <QTableView>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include "app/common/plain_text.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/screen_room.h"
@@ -82,11 +82,7 @@ AttachWindow::AttachWindow(const Connection& connection, const std::optional<Tls
     m_said->setObjectName(u"attachSaid"_s);
     auto* inner = new QWidget(this);
     inner->setAutoFillBackground(true);
-    auto* column = new QVBoxLayout(inner);
-    column->addLayout(tools);
-    column->addWidget(makeServers());
-    column->addWidget(makePages(), 1);
-    column->addWidget(m_said);
+    vbox(inner, {tools, makeServers(), {makePages(), 1}, m_said});
     auto* whole = new QVBoxLayout(this);
     const int frame = connection.shade().isValid() ? FrameWidth : 0;
     whole->setContentsMargins(frame, 0, frame, frame);
@@ -122,10 +118,7 @@ QWidget* AttachWindow::makeBand() {
     QFont bold = name->font();
     bold.setBold(true);
     name->setFont(bold);
-    auto* row = new QHBoxLayout(band);
-    row->setContentsMargins(8, 4, 8, 4);
-    row->addWidget(name, 1);
-    row->addWidget(m_lock);
+    hbox(band, {8, 4, 8, 4}, {{name, 1}, m_lock});
     for (QLabel* label : {static_cast<QLabel*>(name), m_lock}) {
         QPalette white = label->palette();
         white.setColor(QPalette::WindowText, Qt::white);

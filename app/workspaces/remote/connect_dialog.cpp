@@ -9,9 +9,9 @@
 #include <QListWidget>
 #include <QPainter>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include "app/model/store/text.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/ui/widgets/wrapped_label.h"
 #include "engine/client/session/connect_string.h"
@@ -86,18 +86,9 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     m_connect = buttons->addButton(tr("&Connect"), QDialogButtonBox::AcceptRole);
     m_connect->setObjectName(u"attachConnect"_s);
     m_connect->setDefault(true);
-    auto* right = new QVBoxLayout;
-    right->addWidget(words);
-    right->addLayout(form);
-    right->addWidget(files);
-    right->addWidget(m_problem);
-    right->addStretch(1);
-    auto* both = new QHBoxLayout;
-    both->addWidget(makeSaved());
-    both->addLayout(right, 1);
-    auto* column = new QVBoxLayout(this);
-    column->addLayout(both, 1);
-    column->addWidget(buttons);
+    auto* right = vbox(nullptr, {words, form, files, m_problem, Spacer{1}});
+    auto* both = hbox({makeSaved(), {right, 1}});
+    vbox(this, {{both, 1}, buttons});
     for (const QLineEdit* field : findChildren<QLineEdit*>())
         connect(field, &QLineEdit::textChanged, this, &ConnectDialog::validate);
     connect(m_encrypted, &QCheckBox::toggled, files, &QWidget::setVisible);
@@ -114,8 +105,6 @@ ConnectDialog::ConnectDialog(QWidget* parent)
 QWidget* ConnectDialog::makeSaved() {
     auto* whole = new QWidget(this);
     whole->setObjectName(u"attachSavedPart"_s);
-    auto* column = new QVBoxLayout(whole);
-    column->setContentsMargins(0, 0, 8, 0);
     m_saved->setObjectName(u"attachSaved"_s);
     m_saved->setAccessibleName(tr("Ensembles of the last times"));
     m_saved->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -123,8 +112,7 @@ QWidget* ConnectDialog::makeSaved() {
     m_forget = new QPushButton(tr("&Remove from the list"), whole);
     m_forget->setObjectName(u"attachForget"_s);
     m_forget->setAutoDefault(false);
-    column->addWidget(m_saved, 1);
-    column->addWidget(m_forget);
+    vbox(whole, {0, 0, 8, 0}, {{m_saved, 1}, m_forget});
     connect(m_forget, &QPushButton::clicked, this, &ConnectDialog::forget);
     connect(m_saved, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem* item) {
         if (item) fill(connectionTo(item->data(Qt::UserRole).toString()));
@@ -159,9 +147,7 @@ QLineEdit* ConnectDialog::addFile(QFormLayout& form, const QString& label, const
     field->setPlaceholderText(hint);
     auto* browse = new QPushButton(tr("Browse..."), this);
     browse->setAutoDefault(false);
-    auto* row = new QHBoxLayout;
-    row->addWidget(field, 1);
-    row->addWidget(browse);
+    auto* row = hbox({{field, 1}, browse});
     form.addRow(label, row);
     qobject_cast<QLabel*>(form.labelForField(row))->setBuddy(field);
     connect(browse, &QPushButton::clicked, this, [this, field, label] {

@@ -10,13 +10,13 @@
 #include <QTimer>
 #include <QToolButton>
 #include <QTreeView>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
 
 #include "app/common/plain_text.h"
 #include "app/model/clients/window_client.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/steady_scroll_area.h"
 #include "app/ui/widgets/wrapped_label.h"
@@ -75,12 +75,7 @@ RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWid
     parts->addWidget(makeDetails());
     parts->setStretchFactor(0, 2);
     parts->setStretchFactor(1, 3);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 8, 0, 0);
-    column->addWidget(makeTools());
-    column->addWidget(parts, 1);
-    column->addWidget(m_unsaved);
-    column->addWidget(new RunStrip(m_run, this));
+    vbox(this, {0, 8, 0, 0}, {makeTools(), {parts, 1}, m_unsaved, new RunStrip(m_run, this)});
     connect(m_unsaved, &UnsavedLine::chosen, this, [this](const std::string& path) {
         if (!m_dialogs.reopen(path)) goTo(path);
     });
@@ -205,9 +200,7 @@ QWidget* RemoteZnodes::makeAccess() {
     auto* button = new QToolButton(whole);
     button->setDefaultAction(m_changeAcl);
     connect(m_changeAcl, &QAction::triggered, this, &RemoteZnodes::askForAcl);
-    auto* column = new QVBoxLayout(whole);
-    column->addWidget(scrolled, 1);
-    column->addWidget(button);
+    vbox(whole, {{scrolled, 1}, button});
     return whole;
 }
 

@@ -6,8 +6,8 @@
 #include <QSortFilterProxyModel>
 #include <QSplitter>
 #include <QTableView>
-#include <QVBoxLayout>
 
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/wrapped_label.h"
 #include "app/workspaces/remote/remote_client.h"
@@ -55,21 +55,14 @@ SessionPage::SessionPage(const RemoteClient& client, const std::vector<client::S
     auto* right = new QWidget(this);
     auto* owned = new Label(tr("&Its ephemeral znodes"), right);
     owned->setBuddy(m_owned);
-    auto* beside = new QVBoxLayout(right);
-    beside->setContentsMargins(0, 0, 0, 0);
-    beside->addWidget(owned);
-    beside->addWidget(m_owned, 1);
+    vbox(right, NoMargins, {owned, {m_owned, 1}});
     auto* parts = new QSplitter(this);
     parts->setChildrenCollapsible(false);
     parts->addWidget(m_view);
     parts->addWidget(right);
     parts->setStretchFactor(0, 3);
     parts->setStretchFactor(1, 1);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 8, 0, 0);
-    column->addWidget(m_filter);
-    column->addWidget(parts, 1);
-    column->addWidget(m_silent);
+    vbox(this, {0, 8, 0, 0}, {m_filter, {parts, 1}, m_silent});
     connect(&m_timer, &QTimer::timeout, this, &SessionPage::ask);
     connect(m_filter, &QLineEdit::textChanged, m_found, &QSortFilterProxyModel::setFilterFixedString);
     connect(m_table, &SessionTable::told, this, &SessionPage::take);

@@ -4,9 +4,9 @@
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include "app/common/plain_text.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
 
 namespace qs::app {
@@ -44,11 +44,7 @@ SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
             reject();
         });
     }
-    auto* column = new QVBoxLayout(this);
-    column->addWidget(words);
-    column->addLayout(form);
-    column->addWidget(note);
-    column->addWidget(buttons);
+    vbox(this, {words, form, note, buttons});
     connect(m_user, &QLineEdit::textChanged, this,
             [signIn](const QString& text) { signIn->setEnabled(!text.trimmed().isEmpty() && !text.contains(u':')); });
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);

@@ -1,10 +1,10 @@
 #include "app/workspaces/start/card.h"
 
-#include <QHBoxLayout>
 #include <QPainter>
 
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/theme.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/label.h"
 
@@ -42,10 +42,8 @@ Card::Card(Icon icon, const QString& title, const QString& words, QWidget* paren
     heading->addSpacing(scaled(CardIconSide + CardGap));
     heading->addWidget(m_title, 1);
     heading->addWidget(m_aside);
-    auto* lines = new QVBoxLayout;
+    auto* lines = vbox(nullptr, {heading, m_words});
     lines->setSpacing(scaled(4));
-    lines->addLayout(heading);
-    lines->addWidget(m_words);
     m_head->setSpacing(scaled(8));
     m_head->addLayout(lines, 1);
     m_column->setSpacing(0);

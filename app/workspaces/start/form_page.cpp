@@ -3,11 +3,10 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QFormLayout>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QSpinBox>
-#include <QVBoxLayout>
 
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
 namespace qs::app {
@@ -23,16 +22,11 @@ void name(QWidget& field, const FormPage::Words& words) {
 }  // namespace
 
 FormPage::FormPage(QWidget* parent) : QWidget(parent), m_columns{new QFormLayout, new QFormLayout} {
-    auto* whole = new QVBoxLayout(this);
-    whole->setContentsMargins(11, 8, 11, 0);
-    auto* columns = new QHBoxLayout;
+    auto* columns = hbox({{m_columns[Left], 1}, {m_columns[Right], 1}});
     columns->setSpacing(fontMetrics().height());
-    whole->addLayout(columns);
-    whole->addStretch(1);
-    for (QFormLayout* column : m_columns) {
+    vbox(this, {11, 8, 11, 0}, {columns, Spacer{1}});
+    for (QFormLayout* column : m_columns)
         column->setVerticalSpacing(4);
-        columns->addLayout(column, 1);
-    }
 }
 
 void FormPage::addRow(Column column, const Words& words, QWidget* field) {

@@ -6,17 +6,16 @@
 #include <QFileDialog>
 #include <QFontDatabase>
 #include <QFormLayout>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSpinBox>
-#include <QVBoxLayout>
 #include <utility>
 
 #include "app/backend/local/own_lines.h"
 #include "app/backend/net/port_block.h"
 #include "app/ui/style/theme.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "engine/simulation/simulator/lab_bounds.h"
 
@@ -91,9 +90,7 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
     browse->setAutoDefault(false);
     setTabOrder(m_folder, browse);
     setTabOrder(browse, m_voters);
-    auto* folder = new QHBoxLayout;
-    folder->addWidget(m_folder, 1);
-    folder->addWidget(browse);
+    auto* folder = hbox({{m_folder, 1}, browse});
     auto* form = new QFormLayout;
     form->addRow(tr("&Folder"), folder);
     qobject_cast<QLabel*>(form->labelForField(folder))->setBuddy(m_folder);
@@ -112,9 +109,7 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
     m_start = buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole);
     m_start->setObjectName(u"localStart"_s);
     m_start->setDefault(true);
-    auto* column = new QVBoxLayout(this);
-    column->addLayout(form);
-    column->addWidget(buttons);
+    vbox(this, {form, buttons});
     connect(browse, &QPushButton::clicked, this, &LocalEnsembleDialog::browse);
     connect(m_folder, &QLineEdit::textChanged, this, &LocalEnsembleDialog::onFolder);
     connect(m_lines, &QPlainTextEdit::textChanged, this, &LocalEnsembleDialog::refresh);

@@ -2,12 +2,11 @@
 
 #include <QDialogButtonBox>
 #include <QFormLayout>
-#include <QHBoxLayout>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/code_text.h"
 #include "app/ui/widgets/label.h"
 #include "app/workspaces/start/ensemble_form.h"
@@ -41,13 +40,9 @@ NewEnsembleDialog::NewEnsembleDialog(const NewEnsemble& begin, QWidget* parent)
     m_scenario = addText(*texts, tr("In a scenario"), u"newScenarioLine"_s);
     m_command = addText(*texts, tr("In a shell"), u"newCommandLine"_s);
     m_command->setPlaceholderText(tr("begin a scenario file with the line above"));
-    auto* column = new QVBoxLayout(this);
-    column->setSpacing(4);  // the dialog must fit a small screen
-    column->setContentsMargins(11, 6, 11, 6);
-    column->addWidget(m_form, 1);
-    column->addLayout(texts);
-    column->addWidget(m_foot);
-    column->addWidget(buttons);
+    // The gaps are narrow because the dialog must fit a small screen.
+    auto* column = vbox(this, {11, 6, 11, 6}, {{m_form, 1}, texts, m_foot, buttons});
+    column->setSpacing(4);
     connect(m_form, &EnsembleForm::changed, this, &NewEnsembleDialog::refresh);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -66,9 +61,7 @@ QPlainTextEdit* NewEnsembleDialog::addText(QFormLayout& form, const QString& lab
     text->setObjectName(name);
     text->setMinimumWidth(TextColumns * text->fontMetrics().horizontalAdvance(u'x'));
     text->setAccessibleName(label);
-    auto* row = new QHBoxLayout;
-    row->addWidget(text, 1);
-    row->addWidget(text->makeCopyButton(tr("Copy: %1").arg(label)), 0, Qt::AlignTop);
+    auto* row = hbox({{text, 1}, {text->makeCopyButton(tr("Copy: %1").arg(label)), 0, Qt::AlignTop}});
     form.addRow(label, row);
     return text;
 }
@@ -81,10 +74,7 @@ QWidget* NewEnsembleDialog::makeWarning() {
     save->setObjectName(u"newSaveRun"_s);
     save->setAutoDefault(false);
     connect(save, &QPushButton::clicked, this, &NewEnsembleDialog::saveAsked);
-    auto* row = new QHBoxLayout(warning);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(words, 1);
-    row->addWidget(save);
+    hbox(warning, NoMargins, {{words, 1}, save});
     return warning;
 }
 

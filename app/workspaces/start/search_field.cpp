@@ -1,7 +1,6 @@
 #include "app/workspaces/start/search_field.h"
 
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QKeySequence>
 #include <QLineEdit>
 #include <QPainter>
@@ -10,6 +9,7 @@
 #include "app/ui/style/icons.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
 namespace qs::app {
@@ -37,10 +37,7 @@ SearchField::SearchField(const QString& placeholder, QWidget* parent)
     m_line->installEventFilter(this);
     m_key->setFont(typeFont(Type::Small));
     m_key->setForegroundRole(QPalette::PlaceholderText);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(scaled(FieldPadding + FieldIconSide + FieldGap - 2), 2, scaled(FieldPadding), 2);
-    row->addWidget(m_line, 1);
-    row->addWidget(m_key);
+    hbox(this, {scaled(FieldPadding + FieldIconSide + FieldGap - 2), 2, scaled(FieldPadding), 2}, {{m_line, 1}, m_key});
     connect(m_line, &QLineEdit::textChanged, m_key, [this](const QString& text) { m_key->setVisible(text.isEmpty()); });
 }
 

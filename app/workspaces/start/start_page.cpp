@@ -1,12 +1,12 @@
 #include "app/workspaces/start/start_page.h"
 
 #include <QDir>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QPushButton>
 
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/entry_list.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/page_button.h"
@@ -61,11 +61,8 @@ StartPage::StartPage(const StartContent& content, QWidget* parent)
 
     auto* cards = new QWidget;
     cards->setMaximumHeight(scaled(MostCards));
-    auto* columns = new QHBoxLayout(cards);
-    columns->setContentsMargins(0, 0, 0, 0);
-    columns->setSpacing(24);
-    columns->addWidget(makeQuestions(), LeftShare);
-    columns->addLayout(m_right, RightShare);
+    auto* row = hbox(cards, NoMargins, {{makeQuestions(), LeftShare}, {m_right, RightShare}});
+    row->setSpacing(24);
     m_right->addWidget(makePlay(), 1);
     m_right->addWidget(makeCompare());
     m_right->addWidget(makeServers());
@@ -79,11 +76,7 @@ StartPage::StartPage(const StartContent& content, QWidget* parent)
     m_column->addWidget(m_files);
     m_column->addStretch(2);
     auto* page = new QWidget;
-    auto* centred = new QHBoxLayout(page);
-    centred->setContentsMargins(16, 0, 16, 0);
-    centred->addStretch(1);
-    centred->addWidget(inner, MostWidth);
-    centred->addStretch(1);
+    hbox(page, {16, 0, 16, 0}, {Spacer{1}, {inner, MostWidth}, Spacer{1}});
     setWidget(page);
     setFocusProxy(m_list);
     setTabOrder(m_kinds.first(), m_kinds.last());
