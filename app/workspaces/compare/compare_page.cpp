@@ -21,7 +21,6 @@
 #include "app/workspaces/compare/compare_pane.h"
 #include "app/workspaces/compare/compare_report.h"
 #include "app/workspaces/compare/compare_words.h"
-#include "app/workspaces/compare/offered_systems.h"
 
 namespace qs::app {
 
@@ -36,6 +35,26 @@ constexpr int RoomForNotes = 680;  ///< least height of a window in which the me
 constexpr int RoomForTime = 640;   ///< least height of a window on stage that has the row of the time
 constexpr int TimeMargin = 16;
 constexpr int BandGap = 24;  ///< between the buttons of the time and the band
+
+/// Returns the systems that a pane can show. All have the voters, seed, link delay and fsync time of `like`.
+std::vector<compare::SystemPlan> offeredSystems(const compare::SystemPlan& like) {
+    compare::SystemPlan zab;
+    zab.lab.voters = like.lab.voters;
+    zab.lab.seed = like.lab.seed;
+    zab.lab.latency = like.lab.latency;
+    zab.lab.fsync = like.lab.fsync;
+    compare::SystemPlan synced = zab;
+    synced.syncsReads = true;
+    compare::SystemPlan readOnly = zab;
+    readOnly.lab.readOnly = true;
+    compare::SystemPlan store = zab;
+    store.lab.protocol = Protocol::Eventual;
+    compare::SystemPlan leaderless = store;
+    leaderless.lab.eventual.rules = {2, 2};
+    compare::SystemPlan siblings = store;
+    siblings.lab.eventual.rules.keepsSiblings = true;
+    return {zab, synced, readOnly, store, siblings, leaderless};
+}
 
 std::vector<ComparePane*> panesOf(const compare::Plan& plan, QWidget* page) {
     std::vector<ComparePane*> out;

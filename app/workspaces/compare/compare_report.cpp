@@ -58,10 +58,11 @@ public:
     }
 
     QString body() const {
+        const QString systems = perSystem([](const ComparedSystem& system) { return systemMeaning(system.plan); });
         return u"<h1>%1</h1>\n"_s.arg(title().toHtmlEscaped()) + question() +
                section(tr("What the run says about CAP"), conclusions()) +
-               section(tr("The systems"), systems() + setting()) + section(tr("Cut by cut"), cuts()) +
-               section(tr("Who answered"), story() + legend()) + section(tr("The whole run"), verdicts()) +
+               section(tr("The systems"), systems + setting()) + section(tr("Cut by cut"), cuts()) +
+               section(tr("Who answered"), story() + legend()) + section(tr("The whole run"), perSystem(verdictOf)) +
                section(tr("In numbers"), figures()) + section(tr("What proves it"), proofs()) +
                section(tr("What distance costs"), plots()) + section(tr("Do it again"), recipe()) +
                section(tr("What the figures mean"), meanings());
@@ -115,10 +116,11 @@ private:
         return out.join(QString()) + paragraph(capMeaning());
     }
 
-    QString systems() const {
+    /// Returns one paragraph for each system, with its name and the result of `describe`.
+    QString perSystem(QString (*describe)(const ComparedSystem&)) const {
         QString out;
         for (const ComparedSystem& system : m_moment->systems)
-            out += definition(systemName(system.plan), systemMeaning(system.plan));
+            out += definition(systemName(system.plan), describe(system));
         return out;
     }
 
@@ -182,13 +184,6 @@ private:
             entry(light.looking, light.lookingSoft, tr("Yellow: some answer reads, but no writes.")) +
             entry(light.bad, light.badSoft, tr("Red: a running node does not answer, or no node is running.")) +
             tr("Time runs to the right, up to the blue line.").toHtmlEscaped());
-    }
-
-    QString verdicts() const {
-        QString out;
-        for (const ComparedSystem& system : m_moment->systems)
-            out += definition(systemName(system.plan), verdictOf(system));
-        return out;
     }
 
     QString story() const {

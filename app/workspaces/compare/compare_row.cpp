@@ -30,9 +30,9 @@ CompareRow::CompareRow(const compare::Workload& load, QWidget* parent)
     m_start->keepRoomFor(tr("Start again"));
     auto* menu = new QMenu(this);
     menu->setObjectName(u"compareFaults"_s);
-    for (const Preset preset : Presets) {
+    for (const auto& [preset, text] : presetMenu()) {
         if (preset == Preset::FlappingLink) menu->addSeparator();
-        menu->addAction(presetName(preset), this, [this, preset] { emit presetAsked(preset); });
+        menu->addAction(text, this, [this, chosen = preset] { emit presetAsked(chosen); });
     }
     m_cut->setMenu(menu);
     connect(m_start, &LargeButton::clicked, this, &CompareRow::startAsked);

@@ -124,38 +124,26 @@ MeterLine answeredLine(const ComparedMeters& meters) {
 }
 
 MeterLine consistencyLine(const ComparedMeters& meters) {
-    MeterLine out{CompareWords::tr("Consistency"), {}, {}, {}, {}};
-    out.tip = CompareWords::tr(
+    const QString tip = CompareWords::tr(
         "The strongest promise about the order of reads and writes that everything the clients "
         "have seen since the start agrees with.");
+    const auto line = [&tip](int strength, const QString& value, const QString& details) {
+        return MeterLine{CompareWords::tr("Consistency"), value, details, tip, MeterLine::Gauge{strength, 3}};
+    };
     switch (meters.consistency) {
         case compare::Consistency::Linearizable:
-            out.value = CompareWords::tr("linearizable");
-            out.details = CompareWords::tr("so far every read was up to date");
-            break;
+            return line(3, CompareWords::tr("linearizable"), CompareWords::tr("so far every read was up to date"));
         case compare::Consistency::Sequential:
-            out.value = CompareWords::tr("sequential");
-            out.details = CompareWords::tr("reads lag, but one order explains them all");
-            break;
+            return line(2, CompareWords::tr("sequential"),
+                        CompareWords::tr("reads lag, but one order explains them all"));
         case compare::Consistency::Undecided:
-            out.value = CompareWords::tr("per session");
-            out.details = CompareWords::tr("monotonic reads; perhaps sequential");
-            break;
+            return line(1, CompareWords::tr("per session"), CompareWords::tr("monotonic reads; perhaps sequential"));
         case compare::Consistency::PerSession:
-            out.value = CompareWords::tr("per session");
-            out.details = CompareWords::tr("no single order explains all reads");
-            break;
+            return line(1, CompareWords::tr("per session"), CompareWords::tr("no single order explains all reads"));
         case compare::Consistency::None:
-            out.value = CompareWords::tr("none");
-            out.details = CompareWords::tr("a client saw a value go back");
             break;
     }
-    const int steps = meters.consistency == compare::Consistency::Linearizable ? 3
-                      : meters.consistency == compare::Consistency::Sequential ? 2
-                      : meters.consistency == compare::Consistency::None       ? 0
-                                                                               : 1;
-    out.gauge = MeterLine::Gauge{steps, 3};
-    return out;
+    return line(0, CompareWords::tr("none"), CompareWords::tr("a client saw a value go back"));
 }
 
 MeterLine oldReadsLine(const ComparedMeters& meters) {
@@ -266,10 +254,6 @@ QString whereItAnswers(const ComparedSystem& system, const compare::Availability
     return CompareWords::tr("%1 answered everywhere").arg(name);
 }
 
-QString whereItAnswersNow(const ComparedSystem& system) {
-    return whereItAnswers(system, system.meters.lately);
-}
-
 QString writeTime(const ComparedSystem& system) {
     const ComparedMeters& meters = system.meters;
     if (meters.writes.count == 0) return {};
@@ -346,8 +330,8 @@ QString answersLately(const ComparedMoment& moment) {
         const compare::Share& lately = system.meters.lately.together;
         return lately.due > 0 && lately.answered == lately.due && lately.excluded == 0;
     });
-    const QString answers =
-        isWhole ? CompareWords::tr("both systems answered everywhere") : joined(moment, whereItAnswersNow);
+    const auto answersNow = [](const ComparedSystem& system) { return whereItAnswers(system, system.meters.lately); };
+    const QString answers = isWhole ? CompareWords::tr("both systems answered everywhere") : joined(moment, answersNow);
     if (answers.isEmpty()) return CompareWords::tr("The next answers are not due yet.");
     const bool isOld = moment.isPast() || moment.isOver;
     const bool isSinceChange = moment.systems.front().meters.isSinceChange;

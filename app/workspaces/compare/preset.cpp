@@ -104,24 +104,14 @@ NodeId leaderIn(const ComparedMoment& moment) {
     return moment.systems.front().scene.nodes.back().id;
 }
 
-QString presetName(Preset preset) {
-    switch (preset) {
-        case Preset::LeaderWithThree:
-            return PresetWords::tr("3 | 2, the leader with &three");
-        case Preset::LeaderWithTwo:
-            return PresetWords::tr("3 | 2, the leader with t&wo");
-        case Preset::LeaderAlone:
-            return PresetWords::tr("4 | 1, the leader &alone");
-        case Preset::NoMajority:
-            return PresetWords::tr("2 | 2 | 1, &nobody has a majority");
-        case Preset::FlappingLink:
-            return PresetWords::tr("One link &flaps");
-        case Preset::TwoFar:
-            return PresetWords::tr("No cut: two nodes are far a&way");
-        case Preset::Apart:
-            return PresetWords::tr("No cut: the nodes &move apart");
-    }
-    return {};
+std::vector<std::pair<Preset, QString>> presetMenu() {
+    return {{Preset::LeaderWithThree, PresetWords::tr("3 | 2, the leader with &three")},
+            {Preset::LeaderWithTwo, PresetWords::tr("3 | 2, the leader with t&wo")},
+            {Preset::LeaderAlone, PresetWords::tr("4 | 1, the leader &alone")},
+            {Preset::NoMajority, PresetWords::tr("2 | 2 | 1, &nobody has a majority")},
+            {Preset::FlappingLink, PresetWords::tr("One link &flaps")},
+            {Preset::TwoFar, PresetWords::tr("No cut: two nodes are far a&way")},
+            {Preset::Apart, PresetWords::tr("No cut: the nodes &move apart")}};
 }
 
 std::vector<compare::Order> ordersOf(Preset preset, const ComparedMoment& moment) {

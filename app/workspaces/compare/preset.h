@@ -1,7 +1,7 @@
 // The faults that a comparison offers by name. Each acts on the same nodes in all systems.
 #pragma once
 
-#include <array>
+#include <utility>
 #include <vector>
 
 #include "app/workspaces/compare/compared_moment.h"
@@ -18,14 +18,11 @@ enum class Preset {
     TwoFar,
     Apart,  ///< all nodes move away from each other, in steps
 };
-inline constexpr std::array Presets{
-    Preset::LeaderWithThree, Preset::LeaderWithTwo, Preset::LeaderAlone, Preset::NoMajority,
-    Preset::FlappingLink,    Preset::TwoFar,        Preset::Apart};
 
 /// The leader of the first system that has one; where nobody leads, the server with the highest number.
 NodeId leaderIn(const ComparedMoment& moment);
-/// Name in a menu, with its shortcut.
-QString presetName(Preset preset);
+/// Returns each preset with the text of its menu item, in menu order.
+std::vector<std::pair<Preset, QString>> presetMenu();
 /// The commands that make the fault, and heal the one before it; none if the servers are cut like that already. Their
 /// times count from the present.
 std::vector<compare::Order> ordersOf(Preset preset, const ComparedMoment& moment);
