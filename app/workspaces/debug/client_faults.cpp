@@ -35,20 +35,17 @@ ClientFaults::ClientFaults(const Context& context, QWidget* parent)
     m_column->setContentsMargins(16, 8, 16, 8);
     m_column->addLayout(head);
     for (const QString& name : {u"faultBreak"_s, u"faultExpire"_s, u"faultDelay"_s, u"faultCut"_s, u"faultCutAll"_s,
-                                u"faultCrash"_s, u"faultHeal"_s})
-        m_buttons.append(add(name));
+                                u"faultCrash"_s, u"faultHeal"_s}) {
+        auto* button = new PageButton({}, this);
+        button->setObjectName(name);
+        button->setFocusPolicy(Qt::TabFocus);  // a click leaves the keyboard where it was
+        const auto place = static_cast<Place>(m_buttons.size());
+        connect(button, &QAbstractButton::clicked, this, [this, place] { press(place); });
+        m_column->addWidget(button);
+        m_buttons.append(button);
+    }
     m_column->addStretch(1);
     dress(false);
-}
-
-PageButton* ClientFaults::add(const QString& name) {
-    auto* button = new PageButton({}, this);
-    button->setObjectName(name);
-    button->setFocusPolicy(Qt::TabFocus);  // a click leaves the keyboard where it was
-    m_column->addWidget(button);
-    const auto place = static_cast<Place>(m_buttons.size());
-    connect(button, &QAbstractButton::clicked, this, [this, place] { press(place); });
-    return button;
 }
 
 void ClientFaults::dress(bool low) {

@@ -30,7 +30,6 @@ protected:
 private:
     enum Place { Break, Expire, Delay, Cut, CutAll, Crash, Heal, PlaceCount };
 
-    PageButton* add(const QString& name);
     void offer(Place place, const ClientDeed& deed, const QString& whyNot);
     void showClient(const PlacedClient* client);
     void showEnsemble();

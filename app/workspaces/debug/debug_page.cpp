@@ -42,10 +42,11 @@ void makeThin(QSplitter& splitter) {
 }
 
 /// A surface as that of the pictures.
-QWidget* makeSurface() {
+QWidget* makeSurface(std::initializer_list<BoxItem> items) {
     auto* out = new QWidget;
     out->setBackgroundRole(QPalette::Base);
     out->setAutoFillBackground(true);
+    vbox(out, NoMargins, items)->setSpacing(0);
     return out;
 }
 
@@ -78,7 +79,7 @@ DebugPage::DebugPage(const Context& context, DebugDesk desk, QWidget* parent)
     makeThin(*m_columns);
     m_columns->addWidget(m_data);
     m_columns->addWidget(middle);
-    m_columns->addWidget(makeTests());
+    m_columns->addWidget(makeSurface({m_sketch, {m_faults, 1}}));
     m_columns->setStretchFactor(1, 1);
     vbox(this, NoMargins, {m_address, {m_columns, 1}})->setSpacing(0);
     connect(m_sessions, &SessionView::znodeChosen, this, m_desk.goToZnode);
@@ -92,20 +93,12 @@ DebugPage::DebugPage(const Context& context, DebugDesk desk, QWidget* parent)
 }
 
 QWidget* DebugPage::makeSessions() {
-    QWidget* area = makeSurface();
     m_title->setContentsMargins(16, 0, 16, 0);
     dress();
     m_sessions->showWide(
         tr("No program has a session: start yours with the address above. Each session then stands here, with the "
            "znodes that it owns and watches."));
-    vbox(area, NoMargins, {m_title, {m_sessions, 1}, m_lock})->setSpacing(0);
-    return area;
-}
-
-QWidget* DebugPage::makeTests() {
-    QWidget* area = makeSurface();
-    vbox(area, NoMargins, {m_sketch, {m_faults, 1}})->setSpacing(0);
-    return area;
+    return makeSurface({m_title, {m_sessions, 1}, m_lock});
 }
 
 void DebugPage::find() {

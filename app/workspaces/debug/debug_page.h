@@ -44,7 +44,6 @@ protected:
 
 private:
     QWidget* makeSessions();
-    QWidget* makeTests();
     void dress();
     void fitTests();
     void fitColumns();

@@ -118,14 +118,6 @@ int RequestModel::rowOf(quint64 seq) const {
     return first;
 }
 
-int RequestModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : m_rows;
-}
-
-int RequestModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
 /// A view asks for the cells of a row one after the other.
 const CallWords& RequestModel::wordsAt(int row) const {
     const Call& call = callAt(row);
@@ -146,20 +138,8 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
     const CallWords& words = wordsAt(index.row());
     if (role == SignRole) return static_cast<int>(words.sign);
     if (role == VerbRole) return words.verb;
-    switch (index.column()) {
-        case Time:
-            return spelt(toString(words.at));
-        case Client:
-            return words.client;
-        case Request:
-            return words.request();
-        case Answer:
-            return words.answer;
-        case Took:
-            return words.took;
-        default:
-            return {};
-    }
+    const QStringList cells{spelt(toString(words.at)), words.client, words.request(), words.answer, words.took};
+    return cells.at(index.column());
 }
 
 QVariant RequestModel::headerData(int section, Qt::Orientation orientation, int role) const {
@@ -167,20 +147,7 @@ QVariant RequestModel::headerData(int section, Qt::Orientation orientation, int 
     const bool isNumber = section == Time || section == Took;
     if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     if (role != Qt::DisplayRole) return {};
-    switch (section) {
-        case Time:
-            return tr("Time");
-        case Client:
-            return tr("Client");
-        case Request:
-            return tr("Request");
-        case Answer:
-            return tr("Answer");
-        case Took:
-            return tr("Took");
-        default:
-            return {};
-    }
+    return QStringList{tr("Time"), tr("Client"), tr("Request"), tr("Answer"), tr("Took")}.value(section);
 }
 
 }  // namespace qs::app
