@@ -58,12 +58,7 @@ void EnsembleRow::refresh() {
     const bool any = !faults.isEmpty() || !m_context.live.trap().isEmpty();
     const QString why = !past.isEmpty() ? past : any ? QString() : tr("Nothing is broken.");
     setPossible(*m_heal, why, textOf(remediesOf(faults)));
-    refreshWords(past);
-}
 
-void EnsembleRow::refreshWords(const QString& past) {
-    const TraceIndex& index = m_context.run.index;
-    const QList<ActiveFault> faults = activeFaults(index);
     const QString& trap = m_context.live.trap();
     if (!past.isEmpty()) return setWords(pastWords());
     if (!trap.isEmpty()) return setWords(tr("Armed: %1").arg(trap));

@@ -28,7 +28,6 @@ protected:
     QString m_wordsByHand;  ///< words while messages wait for the user
 
 private:
-    void refreshWords(const QString& past);
     /// The words about the present while the past is shown: it waits, or runs on.
     QString pastWords() const;
 

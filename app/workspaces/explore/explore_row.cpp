@@ -44,10 +44,8 @@ QMenu* ExploreRow::makeWriteMenu() {
 QMenu* ExploreRow::makeSplitMenu() {
     auto* menu = new QMenu(this);
     menu->setToolTipsVisible(true);
-    for (const NetworkShape shape : NetworkShapes) {
-        QAction* action = menu->addAction(shapeName(shape), this, [this, shape] { split(shape); });
-        m_shapes.append(action);
-    }
+    for (const NetworkShape shape : NetworkShapes)
+        m_shapes.append(menu->addAction(shapeName(shape), this, [this, shape] { split(shape); }));
     return menu;
 }
 

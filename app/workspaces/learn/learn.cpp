@@ -4,22 +4,16 @@
 
 namespace qs::app {
 
-namespace {
-
-LessonList* makeLessonList(const LearnDesk& desk) {
-    auto* list = new LessonList(desk.list());
-    QObject::connect(list, &LessonList::chosen, list, desk.open);
-    return list;
-}
-
-}  // namespace
-
 Workspace learnWorkspace(const Context& context, LessonFacts* lesson, const LearnDesk& desk) {
     Workspace out{QStringLiteral("learn"), LessonList::tr("Learn"), 2, {}, {}, false, lesson != nullptr};
     if (lesson) {
         out.make = [context, lesson, desk] { return new LessonView(context, *lesson, desk); };
     } else {
-        out.make = [desk] { return makeLessonList(desk); };
+        out.make = [desk] {
+            auto* list = new LessonList(desk.list());
+            QObject::connect(list, &LessonList::chosen, list, desk.open);
+            return list;
+        };
     }
     return out;
 }

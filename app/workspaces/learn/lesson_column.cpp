@@ -10,6 +10,7 @@
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "app/ui/style/icons.h"
+#include "app/ui/style/theme.h"
 #include "app/ui/style/type.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
@@ -18,7 +19,6 @@
 #include "app/ui/widgets/wrapped_label.h"
 #include "app/workspaces/learn/choice_button.h"
 #include "app/workspaces/learn/lesson_progress.h"
-#include "app/workspaces/learn/step_bar.h"
 #include "app/workspaces/learn/task_card.h"
 
 namespace qs::app {
@@ -47,6 +47,37 @@ QString withWholePaths(QString text) {
 }
 
 }  // namespace
+
+/// A progress bar with one segment for each page of a lesson.
+class StepBar : public QWidget {
+public:
+    StepBar(int parts, QWidget* parent) : QWidget(parent), m_parts(parts) { setFixedHeight(scaled(Height)); }
+
+    void setFilled(int parts) {
+        m_filled = parts;
+        update();
+    }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter p(this);
+        p.setRenderHint(QPainter::Antialiasing);
+        p.setPen(Qt::NoPen);
+        const Theme theme = themeOf(palette());
+        const qreal wide = (width() - Gap * (m_parts - 1)) / m_parts;
+        for (int i = 0; i < m_parts; ++i) {
+            p.setBrush(i < m_filled ? theme.accent : theme.border);
+            p.drawRoundedRect(QRectF(i * (wide + Gap), 0, wide, height()), height() / 2.0, height() / 2.0);
+        }
+    }
+
+private:
+    static constexpr int Height = 6;
+    static constexpr qreal Gap = 6;
+
+    const int m_parts;
+    int m_filled = 0;
+};
 
 LessonColumn::LessonColumn(LessonFacts& lesson, QWidget* parent) : QWidget(parent), m_lesson(lesson) {
     setObjectName(u"lessonColumn"_s);
@@ -79,9 +110,7 @@ void LessonColumn::makeHead(QVBoxLayout& column) {
     m_step->setForegroundRole(QPalette::PlaceholderText);
     m_bar = new StepBar(static_cast<int>(m_lesson.lesson().pages.size()), this);
     auto* row = hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_name, Spacer{1}, m_step});
-    auto* bar = new QHBoxLayout;
-    bar->setContentsMargins(0, 0, ColumnMargin, 0);
-    bar->addWidget(m_bar);
+    auto* bar = hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_bar});
     column.addLayout(row);
     column.addSpacing(6);
     column.addLayout(bar);
@@ -90,27 +119,24 @@ void LessonColumn::makeHead(QVBoxLayout& column) {
 
 /// The part that scrolls if the window is low. Its scroll bar stands in the margin of the column.
 void LessonColumn::makeBody(QVBoxLayout& column) {
-    auto* area = new SteadyScrollArea(this);
-    m_area = area;
+    m_area = new SteadyScrollArea(this);
     auto* inside = new QWidget;
-    m_question = new WrappedLabel(inside);
-    m_question->setObjectName(u"lessonQuestion"_s);
-    m_question->setFont(typeFont(Type::Heading, true));
+    const auto makeLabel = [inside](const QString& name, const QFont& font) {
+        auto* label = new WrappedLabel(inside);
+        label->setObjectName(name);
+        label->setFont(font);
+        return label;
+    };
+    m_question = makeLabel(u"lessonQuestion"_s, typeFont(Type::Heading, true));
     m_answers = new QVBoxLayout;
     m_answers->setSpacing(8);
     m_task = new TaskCard(inside);
     m_task->setObjectName(u"lessonTask"_s);
-    m_verdict = new WrappedLabel(inside);
-    m_verdict->setObjectName(u"lessonVerdict"_s);
-    m_verdict->setFont(typeFont(Type::Text, true));
-    m_words = new WrappedLabel(inside);
-    m_words->setObjectName(u"lessonWords"_s);
-    m_words->setFont(typeFont(Type::Text));
-    m_situation = new WrappedLabel(inside);
-    m_situation->setObjectName(u"lessonSituation"_s);
-    m_situation->setFont(typeFont(Type::Text));
+    m_verdict = makeLabel(u"lessonVerdict"_s, typeFont(Type::Text, true));
+    m_words = makeLabel(u"lessonWords"_s, typeFont(Type::Text));
+    m_situation = makeLabel(u"lessonSituation"_s, typeFont(Type::Text));
     m_situation->setContentsMargins(0, 0, 0, scaled(6));
-    const int rightMargin = ColumnMargin - area->verticalScrollBar()->sizeHint().width();
+    const int rightMargin = ColumnMargin - m_area->verticalScrollBar()->sizeHint().width();
     auto* body = vbox(inside, {0, 0, rightMargin, 0}, {m_situation, m_question});
     body->setSpacing(0);
     body->addSpacing(scaled(12));
@@ -122,8 +148,8 @@ void LessonColumn::makeBody(QVBoxLayout& column) {
     body->addSpacing(4);
     body->addWidget(m_words);
     body->addStretch(1);
-    area->setWidget(inside);
-    column.addWidget(area, 1);
+    m_area->setWidget(inside);
+    column.addWidget(m_area, 1);
 }
 
 void LessonColumn::makeFoot(QVBoxLayout& column) {

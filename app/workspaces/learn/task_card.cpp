@@ -30,14 +30,14 @@ TaskCard::TaskCard(QWidget* parent) : QWidget(parent), m_title(new WrappedLabel(
 }
 
 void TaskCard::setTask(const QString& words) {
-    static_cast<WrappedLabel*>(m_title)->setWords(tr("Try it: %1").arg(words));
+    m_title->setWords(tr("Try it: %1").arg(words));
 }
 
 void TaskCard::setState(State state) {
     m_done = state == State::Done;
-    static_cast<WrappedLabel*>(m_note)->setWords(m_done                  ? tr("Done.")
-                                                 : state == State::Later ? tr("First choose an answer above.")
-                                                                         : tr("Time waits until you have done it."));
+    m_note->setWords(m_done                  ? tr("Done.")
+                     : state == State::Later ? tr("First choose an answer above.")
+                                             : tr("Time waits until you have done it."));
     update();
 }
 

@@ -3,9 +3,9 @@
 
 #include <QWidget>
 
-class QLabel;
-
 namespace qs::app {
+
+class WrappedLabel;
 
 class TaskCard : public QWidget {
     Q_OBJECT
@@ -23,8 +23,8 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    QLabel* m_title;
-    QLabel* m_note;
+    WrappedLabel* m_title;
+    WrappedLabel* m_note;
     bool m_done = false;
 };
 
