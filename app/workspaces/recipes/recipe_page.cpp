@@ -298,17 +298,11 @@ RecipeCanvas::Maker RecipePage::sceneAt(const std::string& path) {
     const Recipe recipe = m_shown->recipe;
     switch (recipe) {
         case Recipe::Registry:
-            return [registry = registryPictureOf(path, index, clients)](QSizeF size, qreal scale) {
-                return registrySceneOf(registry, size, scale);
-            };
+            return std::bind_front(registrySceneOf, registryPictureOf(path, index, clients));
         case Recipe::Config:
-            return [config = configPictureOf(path, index, clients)](QSizeF size, qreal scale) {
-                return configSceneOf(config, size, scale);
-            };
+            return std::bind_front(configSceneOf, configPictureOf(path, index, clients));
         case Recipe::Names:
-            return [names = namesPictureOf(path, index, clients)](QSizeF size, qreal scale) {
-                return namesSceneOf(names, size, scale);
-            };
+            return std::bind_front(namesSceneOf, namesPictureOf(path, index, clients));
         case Recipe::Lock:
         case Recipe::Election:
             break;

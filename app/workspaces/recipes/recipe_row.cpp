@@ -26,8 +26,7 @@ constexpr const char* Cleaner = "mop";
 
 RecipeRow::RecipeRow(const Context& context, std::shared_ptr<const ShownRecipe> shown, QWidget* parent)
     : ButtonRow(parent), m_context(context), m_shown(std::move(shown)) {
-    addLock();
-    addElection();
+    addQueues();
     addRegistry();
     addConfig();
     addNames();
@@ -117,41 +116,36 @@ RecipeRow::Offer RecipeRow::freeze(const std::string& client, const QString& why
 
 // --- Lock and election ---------------------------------------------------------------------------------------------
 
-void RecipeRow::addLock() {
-    const auto act = [this](ClientAct::What what) {
-        const std::string holder = ledger().holder(Recipe::Lock);
-        if (holder.empty()) return Offer{{}, tr("None of the clients that Quorumscope runs holds the lock now.")};
-        const bool stands = ledger().clients().at(holder).state == trace::ClientState::Frozen;
-        const bool needsRun = what != ClientAct::What::Kill;
-        return Offer{{ClientAct{what, {}}}, stands && needsRun ? tr("The holder is frozen.") : QString()};
-    };
-    addAct(Recipe::Lock, Icon::Key, u"lockRelease"_s, tr("Release", "a lock"),
-           [act] { return act(ClientAct::What::Release); });
-    addAct(Recipe::Lock, Icon::Fault, u"lockCrash"_s, tr("Crash the holder"),
-           [act] { return act(ClientAct::What::Kill); });
-    addAct(Recipe::Lock, Icon::Freeze, u"lockFreeze"_s, tr("Freeze the holder"), [this, act] {
-        Offer wake = freeze({}, {});
-        return wake.commands.empty() ? act(ClientAct::What::Freeze) : wake;
-    });
-    addAct(Recipe::Lock, Icon::Add, u"lockAdd"_s, tr("Add a client"), [this] { return oneMore(); });
+RecipeRow::Offer RecipeRow::actOnHolder(Recipe recipe, ClientAct::What what) const {
+    if (what == ClientAct::What::Freeze) {
+        if (Offer thaw = freeze({}, {}); !thaw.commands.empty()) return thaw;
+    }
+    const bool isLock = recipe == Recipe::Lock;
+    const std::string holder = ledger().holder(recipe);
+    if (holder.empty())
+        return {{},
+                isLock ? tr("None of the clients that Quorumscope runs holds the lock now.")
+                       : tr("None of the clients that Quorumscope runs leads now.")};
+    Offer out{{ClientAct{what, isLock ? std::string() : holder}}};
+    if (what != ClientAct::What::Kill && ledger().clients().at(holder).state == trace::ClientState::Frozen)
+        out.why = isLock ? tr("The holder is frozen.") : tr("The leader is frozen.");
+    return out;
 }
 
-void RecipeRow::addElection() {
-    const auto act = [this](ClientAct::What what) {
-        const std::string leader = ledger().holder(Recipe::Election);
-        if (leader.empty()) return Offer{{}, tr("None of the clients that Quorumscope runs leads now.")};
-        const bool stands = ledger().clients().at(leader).state == trace::ClientState::Frozen;
-        const bool needsRun = what != ClientAct::What::Kill;
-        return Offer{{ClientAct{what, leader}}, stands && needsRun ? tr("The leader is frozen.") : QString()};
+void RecipeRow::addQueues() {
+    using enum ClientAct::What;
+    const auto addOnHolder = [this](Recipe recipe, ClientAct::What what, Icon icon, const QString& name,
+                                    const QString& text) {
+        addAct(recipe, icon, name, text, [this, recipe, what] { return actOnHolder(recipe, what); });
     };
-    addAct(Recipe::Election, Icon::Forward, u"electionResign"_s, tr("Let the leader resign"),
-           [act] { return act(ClientAct::What::Release); });
-    addAct(Recipe::Election, Icon::Fault, u"electionCrash"_s, tr("Crash this leader"),
-           [act] { return act(ClientAct::What::Kill); });
-    addAct(Recipe::Election, Icon::Freeze, u"electionFreeze"_s, tr("Freeze this leader"), [this, act] {
-        Offer wake = freeze({}, {});
-        return wake.commands.empty() ? act(ClientAct::What::Freeze) : wake;
-    });
+    addOnHolder(Recipe::Lock, Release, Icon::Key, u"lockRelease"_s, tr("Release", "a lock"));
+    addOnHolder(Recipe::Lock, Kill, Icon::Fault, u"lockCrash"_s, tr("Crash the holder"));
+    addOnHolder(Recipe::Lock, Freeze, Icon::Freeze, u"lockFreeze"_s, tr("Freeze the holder"));
+    addAct(Recipe::Lock, Icon::Add, u"lockAdd"_s, tr("Add a client"), [this] { return oneMore(); });
+
+    addOnHolder(Recipe::Election, Release, Icon::Forward, u"electionResign"_s, tr("Let the leader resign"));
+    addOnHolder(Recipe::Election, Kill, Icon::Fault, u"electionCrash"_s, tr("Crash this leader"));
+    addOnHolder(Recipe::Election, Freeze, Icon::Freeze, u"electionFreeze"_s, tr("Freeze this leader"));
     addAct(Recipe::Election, Icon::Add, u"electionAdd"_s, tr("Add a candidate"), [this] { return oneMore(); });
 }
 

@@ -36,8 +36,7 @@ private:
 
     void addAct(command::Recipe recipe, Icon icon, const QString& name, const QString& text,
                 std::function<Offer()> offer);
-    void addLock();
-    void addElection();
+    void addQueues();
     void addRegistry();
     void addConfig();
     void addNames();
@@ -53,6 +52,8 @@ private:
     std::string service() const;
     /// The last running client of this program that reads what is shown, with such a watch; empty: there is none.
     std::string reader(tree::WatchKind kind) const;
+    /// Applies `what` to the lock holder or the elected leader. Freeze thaws a frozen client if there is one.
+    Offer actOnHolder(command::Recipe recipe, command::ClientAct::What what) const;
     Offer publish(int values) const;
     Offer deleteParent() const;
 

@@ -74,8 +74,6 @@ private:
     std::size_t m_number = 0;
 };
 
-namespace {
-
 /// Two bars that compare how many notifications a release has sent.
 class WakeBars : public QWidget {
 public:
@@ -119,8 +117,6 @@ private:
     const QString m_untried;
     int m_numbers[2] = {0, 0};  ///< 0: not counted yet
 };
-
-}  // namespace
 
 WakePanel::WakePanel(const Context& context, QWidget* parent)
     : QWidget(parent),
@@ -186,8 +182,8 @@ void WakePanel::runMany() {
 
 void WakePanel::showLock(const LockPicture& lock, command::Recipe recipe) {
     if (std::exchange(m_recipe, recipe) != recipe) {
-        static_cast<WakeBars*>(m_bars)->setNumber(0, 0);
-        static_cast<WakeBars*>(m_bars)->setNumber(1, 0);
+        m_bars->setNumber(0, 0);
+        m_bars->setNumber(1, 0);
         m_before = lock.told;
         speak();
     }
@@ -219,7 +215,7 @@ void WakePanel::showLock(const LockPicture& lock, command::Recipe recipe) {
 void WakePanel::count(const LockPicture& lock, bool herd) {
     if (std::exchange(m_isHerd, herd) != herd) m_before = lock.told;
     if (lock.told != m_before) m_before = 0;
-    if (lock.told > 0 && m_before == 0) static_cast<WakeBars*>(m_bars)->setNumber(herd ? 1 : 0, lock.told);
+    if (lock.told > 0 && m_before == 0) m_bars->setNumber(herd ? 1 : 0, lock.told);
 }
 
 void WakePanel::dress() {

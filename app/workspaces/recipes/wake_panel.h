@@ -11,6 +11,7 @@ class QToolButton;
 
 namespace qs::app {
 
+class WakeBars;
 class WakeChoice;
 class WrappedLabel;
 
@@ -48,7 +49,7 @@ private:
     WakeChoice* m_next;
     WakeChoice* m_all;
     WrappedLabel* m_compared;
-    QWidget* m_bars;
+    WakeBars* m_bars;
     WrappedLabel* m_herd;
     QToolButton* m_many;
 };
