@@ -146,25 +146,25 @@ QWidget* AttachWindow::makeServers() {
 }
 
 QTabWidget* AttachWindow::makePages() {
-    m_pages = new QTabWidget(this);
-    m_pages->setObjectName(u"attachPages"_s);
-    m_pages->setDocumentMode(true);
+    auto* pages = new QTabWidget(this);
+    pages->setObjectName(u"attachPages"_s);
+    pages->setDocumentMode(true);
     auto* charts = new ServerCharts(namesOf(m_ensemble), this);
-    m_pages->addTab(m_znodes, tr("&Znodes"));
-    m_pages->addTab(charts, tr("Cha&rts"));
-    m_pages->addTab(m_sessions, tr("S&essions"));
+    pages->addTab(m_znodes, tr("&Znodes"));
+    pages->addTab(charts, tr("Cha&rts"));
+    pages->addTab(m_sessions, tr("S&essions"));
     connect(m_servers, &ServerTable::reported, charts,
             qOverload<int, const std::optional<ServerReport>&>(&ServerCharts::add));
     connect(m_znodes, &RemoteZnodes::said, this, &AttachWindow::say);
-    connect(m_znodes, &RemoteZnodes::sessionAsked, this, [this](SessionId session) {
-        m_pages->setCurrentWidget(m_sessions);
+    connect(m_znodes, &RemoteZnodes::sessionAsked, this, [this, pages](SessionId session) {
+        pages->setCurrentWidget(m_sessions);
         m_sessions->choose(session);
     });
-    connect(m_sessions, &SessionPage::znodeAsked, this, [this](const QString& path) {
-        m_pages->setCurrentWidget(m_znodes);
+    connect(m_sessions, &SessionPage::znodeAsked, this, [this, pages](const QString& path) {
+        pages->setCurrentWidget(m_znodes);
         m_znodes->goToServerPath(path);
     });
-    return m_pages;
+    return pages;
 }
 
 void AttachWindow::setAllowed(bool allowed) {

@@ -52,7 +52,6 @@ private:
     QAction* m_who;
     RemoteZnodes* m_znodes;
     SessionPage* m_sessions;
-    QTabWidget* m_pages = nullptr;
     QTimer m_passing;  ///< takes away what was said
 };
 

@@ -32,24 +32,6 @@ QIcon swatch(const QColor& shade) {
     return out;
 }
 
-QString nameOf(Connection::Colour colour) {
-    switch (colour) {
-        case Connection::Colour::None:
-            return ConnectDialog::tr("none");
-        case Connection::Colour::Red:
-            return ConnectDialog::tr("red");
-        case Connection::Colour::Orange:
-            return ConnectDialog::tr("orange");
-        case Connection::Colour::Green:
-            return ConnectDialog::tr("green");
-        case Connection::Colour::Blue:
-            return ConnectDialog::tr("blue");
-        case Connection::Colour::Violet:
-            break;
-    }
-    return ConnectDialog::tr("violet");
-}
-
 }  // namespace
 
 ConnectDialog::ConnectDialog(QWidget* parent)
@@ -71,8 +53,9 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     m_name->setObjectName(u"attachName"_s);
     m_name->setPlaceholderText(tr("such as Production; may stay empty"));
     m_colour->setObjectName(u"attachColour"_s);
+    const QStringList colorNames{tr("none"), tr("red"), tr("orange"), tr("green"), tr("blue"), tr("violet")};
     for (const Connection::Colour colour : Connection::Colours)
-        m_colour->addItem(swatch(Connection{{}, {}, colour}.shade()), nameOf(colour));
+        m_colour->addItem(swatch(Connection{{}, {}, colour}.shade()), colorNames.at(static_cast<int>(colour)));
     m_encrypted->setObjectName(u"attachEncrypted"_s);
     m_encrypted->setToolTip(tr("The address then names their secureClientPort."));
     m_problem->setObjectName(u"attachProblem"_s);

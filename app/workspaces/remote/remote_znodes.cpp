@@ -166,16 +166,16 @@ QWidget* RemoteZnodes::makeTree() {
 }
 
 QTabWidget* RemoteZnodes::makeDetails() {
-    m_details = new QTabWidget(this);
-    m_details->setDocumentMode(true);
+    auto* details = new QTabWidget(this);
+    details->setDocumentMode(true);
     m_unread->setObjectName(u"attachUnread"_s);
     m_unread->setAlignment(Qt::AlignCenter);
     m_unread->setWordWrap(true);
     m_data->addWidget(m_unread);
     m_data->addWidget(m_editor);
-    m_details->addTab(m_data, tr("&Data"));
-    m_details->addTab(m_stat, tr("St&at"));
-    m_details->addTab(makeAccess(), tr("A&CL"));
+    details->addTab(m_data, tr("&Data"));
+    details->addTab(m_stat, tr("St&at"));
+    details->addTab(makeAccess(), tr("A&CL"));
     connect(m_editor, &ZnodeEditor::saveRequested, this, &RemoteZnodes::save);
     connect(m_editor, &ZnodeEditor::said, this, &RemoteZnodes::said);
     connect(m_editor, &ZnodeEditor::createRequested, this,
@@ -185,7 +185,7 @@ QTabWidget* RemoteZnodes::makeDetails() {
     connect(m_stat, &StatView::sessionClicked, this, &RemoteZnodes::sessionAsked);
     connect(m_stat, &StatView::zxidClicked, this,
             [this] { emit said(tr("This ensemble's past is not recorded, so there is no moment to go to.")); });
-    return m_details;
+    return details;
 }
 
 QWidget* RemoteZnodes::makeAccess() {

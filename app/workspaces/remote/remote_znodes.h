@@ -97,8 +97,7 @@ private:
     LatestAside<std::pair<std::string, WritePlan>> m_deletion{[this] { showDeletion(); }};  ///< a path, and its plan
     KeptDialogs m_dialogs{*this};
     InputWatch m_input{*this};  ///< since m_wanted was set, or the request for a new znode was made
-    QTabWidget* m_details = nullptr;
-    QStackedWidget* m_data;  ///< the editor, or the reason that there is nothing to edit
+    QStackedWidget* m_data;     ///< the editor, or the reason that there is nothing to edit
     QLabel* m_unread;
     ZnodeEditor* m_editor;
     StatView* m_stat;

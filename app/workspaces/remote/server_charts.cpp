@@ -27,38 +27,24 @@ ServerCharts::ServerCharts(const QStringList& names, QWidget* parent)
     auto* grid = new QGridLayout(this);
     grid->setSpacing(12);
     for (int i = 0; i < MeasureCount; ++i) {
-        auto* chart = new TimeChart(topicOf(static_cast<Measure>(i)), this);
+        auto* chart = new TimeChart(topics()[static_cast<std::size_t>(i)], this);
         connectPlot(*chart);
         grid->addWidget(chart, i / 2, i % 2);
         m_charts[static_cast<std::size_t>(i)] = chart;
     }
 }
 
-ChartTopic ServerCharts::topicOf(Measure measure) {
+std::array<ChartTopic, ServerCharts::MeasureCount> ServerCharts::topics() {
     const QString empty = tr("Each server is asked every five seconds.");
-    switch (measure) {
-        case Latency:
-            return {u"serverLatency"_s, tr("Latency"), tr("ms"),
-                    tr("Mean time from a request's arrival at the server to its answer, between two looks. There is a "
-                       "gap where the server had too little to do."),
-                    empty};
-        case Connections:
-            return {u"serverConnections"_s,
-                    tr("Connections"),
-                    {},
-                    tr("Clients that are connected to each server."),
-                    empty,
-                    true};
-        case Waiting:
-            return {u"serverWaiting"_s,
-                    tr("Requests waiting"),
-                    {},
-                    tr("Requests that a server has received and not answered yet."),
-                    tr("No request had to wait."),
-                    true};
-        default:
-            return {u"serverZnodes"_s, tr("Znodes"), {}, tr("Znodes that each server holds."), empty, true};
-    }
+    const QString latency =
+        tr("Mean time from a request's arrival at the server to its answer, between two looks. There is a "
+           "gap where the server had too little to do.");
+    const QString connections = tr("Clients that are connected to each server.");
+    const QString waiting = tr("Requests that a server has received and not answered yet.");
+    return {{{u"serverLatency"_s, tr("Latency"), tr("ms"), latency, empty},
+             {u"serverConnections"_s, tr("Connections"), {}, connections, empty, true},
+             {u"serverWaiting"_s, tr("Requests waiting"), {}, waiting, tr("No request had to wait."), true},
+             {u"serverZnodes"_s, tr("Znodes"), {}, tr("Znodes that each server holds."), empty, true}}};
 }
 
 void ServerCharts::add(int server, const std::optional<ServerReport>& report) {

@@ -42,7 +42,7 @@ private:
         std::optional<double> latencyMs;  ///< mean since the sample before; nullopt: not known
     };
 
-    static ChartTopic topicOf(Measure measure);
+    static std::array<ChartTopic, MeasureCount> topics();
     static std::optional<double> valueOf(const Sample& sample, Measure measure);
     ChartContent contentOf(Measure measure) const;
     void connectPlot(TimeChart& chart);
