@@ -159,29 +159,19 @@ FilledForm EnsembleForm::read() const {
     if (m_port.isOn->isChecked() && m_port.number->value() + replicas - 1 > LastPort)
         out.refuse(
             tr("%1: no room below 65536 for %n node(s).", nullptr, replicas).arg(m_port.number->accessibleName()));
-    readTimes(out);
-    readSeldom(out);
-    const Text unfit = lab.membership().problem();
-    if (!unfit.empty()) out.refuse(tr("Weights and groups: %1.").arg(inWindowLanguage(unfit)));
-    return out;
-}
-
-void EnsembleForm::readTimes(FilledForm& out) const {
-    sim::LabConfig& lab = out.value.lab;
     out.readDuration(*m_tick, lab.tick);
     lab.initLimit = m_initLimit->value();
     lab.syncLimit = m_syncLimit->value();
     out.readDuration(*m_finalizeWait, lab.finalizeWait);
-}
-
-void EnsembleForm::readSeldom(FilledForm& out) const {
-    sim::LabConfig& lab = out.value.lab;
     lab.snapCount = static_cast<std::size_t>(m_snapCount->value());
     lab.committedWindow = static_cast<std::size_t>(m_window->value());
     out.readNumber(*m_startCounter, bounds::StartCounter, lab.startCounter);
     lab.firstSequence = m_firstSequence->value();
     readList(*m_weights, scenario::parseWeights, lab.weights, out);
     readList(*m_groups, scenario::parseGroups, lab.groups, out);
+    const Text unfit = lab.membership().problem();
+    if (!unfit.empty()) out.refuse(tr("Weights and groups: %1.").arg(inWindowLanguage(unfit)));
+    return out;
 }
 
 }  // namespace qs::app

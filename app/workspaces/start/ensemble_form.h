@@ -27,8 +27,6 @@ private:
     using enum FormPage::Column;
 
     quint16 clientPort() const;  ///< 0: no program from outside connects
-    void readTimes(FilledForm& out) const;
-    void readSeldom(FilledForm& out) const;
 
     FormPage* m_usual;
     QSpinBox* m_voters;

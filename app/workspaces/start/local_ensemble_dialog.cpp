@@ -35,10 +35,10 @@ QString typedPath(const QLineEdit& field) {
     return text == u"~" || text.startsWith(u"~/") ? QDir::homePath() + text.mid(1) : text;
 }
 
-QSpinBox* number(QWidget& parent, const QString& name, int least, int most, int value) {
+QSpinBox* number(QWidget& parent, const QString& name, const sim::Bounds<int>& range, int value) {
     auto* box = new QSpinBox(&parent);
     box->setObjectName(name);
-    box->setRange(least, most);
+    box->setRange(range.least, range.most);
     box->setValue(value);
     return box;
 }
@@ -52,10 +52,9 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
       m_wantsToKeep(keepRunning),
       m_ownPort(begin.clientPort),
       m_folder(new QLineEdit(begin.folder, this)),
-      m_voters(number(*this, u"localVoters"_s, sim::bounds::Voters.least, sim::bounds::Voters.most, begin.voters)),
-      m_observers(number(*this, u"localObservers"_s, sim::bounds::Observers.least, sim::bounds::Observers.most,
-                         begin.observers)),
-      m_port(number(*this, u"localPort"_s, 1, LastPort, begin.clientPort)),
+      m_voters(number(*this, u"localVoters"_s, sim::bounds::Voters, begin.voters)),
+      m_observers(number(*this, u"localObservers"_s, sim::bounds::Observers, begin.observers)),
+      m_port(number(*this, u"localPort"_s, {1, LastPort}, begin.clientPort)),
       m_lines(new QPlainTextEdit(begin.ownLines, this)),
       m_production(new QCheckBox(tr("T&imes as in production"), this)),
       m_keep(new QCheckBox(tr("&Keep running when this window closes"), this)),
@@ -101,8 +100,7 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
     form->addRow(tr("More of &zoo.cfg"), m_lines);
     form->addRow({}, m_production);
     form->addRow({}, m_keep);
-    for (QWidget* field : {static_cast<QWidget*>(m_voters), static_cast<QWidget*>(m_observers),
-                           static_cast<QWidget*>(m_port), static_cast<QWidget*>(m_lines)})
+    for (QWidget* field : std::initializer_list<QWidget*>{m_voters, m_observers, m_port, m_lines})
         field->setAccessibleName(qobject_cast<QLabel*>(form->labelForField(field))->text().remove(u'&'));
     m_folder->setAccessibleName(tr("Folder"));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);

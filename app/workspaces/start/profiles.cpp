@@ -7,7 +7,6 @@
 
 #include "app/backend/local/server_files.h"
 #include "app/backend/net/port_block.h"
-#include "engine/base/overload.h"
 #include "engine/simulation/simulator/lab_bounds.h"
 
 namespace qs::app {
@@ -49,8 +48,7 @@ Result<BegunWith> readOwn(const QSettings& from) {
     const OwnServers own{from.value(u"voters"_s).toInt(), from.value(u"observers"_s).toInt(),
                          static_cast<quint16>(from.value(u"port"_s).toUInt()), from.value(u"folder"_s).toString(),
                          from.value(u"ownLines"_s).toString()};
-    const auto fits = [](int count, const sim::Bounds<int>& may) { return count >= may.least && count <= may.most; };
-    if (!fits(own.voters, sim::bounds::Voters) || !fits(own.observers, sim::bounds::Observers))
+    if (!sim::bounds::Voters.contain(own.voters) || !sim::bounds::Observers.contain(own.observers))
         return Error{from.group().toStdString(), "voters or observers are out of range"};
     return BegunWith(LocalEnsembleOptions{own, replicaProgram(), from.value(u"keepRunning"_s).toBool()});
 }
@@ -74,11 +72,8 @@ ServerPlan planOf(const LocalEnsembleOptions& local) {
 }
 
 int firstPort(const BegunWith& ensemble) {
-    return std::visit(overload{
-                          [](const NewEnsemble& lab) { return int(lab.clientPort); },
-                          [](const LocalEnsembleOptions& l) { return int(std::get<OwnServers>(l.servers).clientPort); },
-                      },
-                      ensemble);
+    if (const auto* lab = std::get_if<NewEnsemble>(&ensemble)) return lab->clientPort;
+    return std::get<OwnServers>(std::get<LocalEnsembleOptions>(ensemble).servers).clientPort;
 }
 
 }  // namespace
