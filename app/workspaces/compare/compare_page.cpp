@@ -70,17 +70,16 @@ ComparePage::ComparePage(ComparedRun& run, LiveFacts& live, QWidget* parent)
       m_live(live),
       m_run(run),
       m_pause(new PauseAction(this)),
-      m_why(new QAction(lineIcon(Icon::Cause), tr("Why?"), this)),
-      m_present(new QAction(lineIcon(Icon::Forward), tr("Return"), this)),
+      m_why(named(new QAction(lineIcon(Icon::Cause), tr("Why?"), this), u"compareWhy"_s)),
+      m_present(named(new QAction(lineIcon(Icon::Forward), tr("Return"), this), u"comparePresent"_s)),
       m_panes(panesOf(run.thread.plan(), this)),  // before the buttons, as the Tab key goes to them from the pictures
-      m_conclusion(new ElidedLabel(this)),
+      m_conclusion(named(new ElidedLabel(this), u"compareConclusion"_s)),
       m_sentence(new SentenceBar({nullptr, nullptr, m_why, m_present}, this)),
       m_row(new CompareRow(run.thread.plan().load, this)),
       m_playback(new PlaybackControls(u"compare"_s, m_pause, this)),
       m_band(new CompareBand(this)),
       m_time(makeTime()) {
     setObjectName(u"comparePage"_s);
-    m_conclusion->setObjectName(u"compareConclusion"_s);
     m_conclusion->setContentsMargins(TimeMargin, 0, TimeMargin, 0);
     m_conclusion->setAutoFillBackground(true);
     auto* panes = new QHBoxLayout;
@@ -148,9 +147,7 @@ void ComparePage::choose(std::size_t pane, const compare::SystemPlan& system) {
 }
 
 void ComparePage::makeActions() {
-    m_why->setObjectName(u"compareWhy"_s);
     m_why->setToolTip(tr("The reads and writes behind the figures: what proves a verdict, and which writes were lost"));
-    m_present->setObjectName(u"comparePresent"_s);
     m_present->setToolTip(tr("Returns to the present"));
     connect(m_pause, &QAction::triggered, this, [this] { setPaused(!m_run.isPaused); });
     connect(m_why, &QAction::triggered, this, &ComparePage::showWhy);
@@ -256,8 +253,7 @@ void ComparePage::showPresent() {
 }
 
 void ComparePage::showWhy() {
-    auto* menu = new QMenu(this);
-    menu->setObjectName(u"compareReasons"_s);
+    auto* menu = named(new QMenu(this), u"compareReasons"_s);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     const auto add = [&](const QString& words, const PastMoment& moment) {
         menu->addAction(words, this, [this, moment, words] { showPast(moment, words); });

@@ -27,7 +27,7 @@ constexpr int BriefMeterRows = 3;
 
 ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     : QWidget(parent),
-      m_name(new QToolButton(this)),
+      m_name(named(new QToolButton(this), u"comparedSystem"_s)),
       m_words(new ElidedLabel(this)),
       m_plotsButton(makeButton(u"comparePlots"_s, tr("Distance"),
                                tr("Shows what the distance between the nodes costs, in place of the nodes"))),
@@ -37,7 +37,6 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
       m_plots(new DistancePlots(this)),
       m_meters(new MeterTable(this)) {
     m_words->setForegroundRole(QPalette::PlaceholderText);
-    m_name->setObjectName(u"comparedSystem"_s);
     m_name->setMenu(new QMenu(m_name));
     m_name->menu()->setToolTipsVisible(true);
     m_name->setPopupMode(QToolButton::InstantPopup);
@@ -56,8 +55,7 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
 }
 
 QPushButton* ComparePane::makeButton(const QString& name, const QString& text, const QString& tip) {
-    auto* button = new QPushButton(text, this);
-    button->setObjectName(name);
+    auto* button = named(new QPushButton(text, this), name);
     button->setToolTip(tip);
     button->setFocusPolicy(Qt::TabFocus);
     return button;

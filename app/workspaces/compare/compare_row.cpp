@@ -6,6 +6,7 @@
 #include <QPushButton>
 #include <QUrl>
 
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/large_button.h"
 
 namespace qs::app {
@@ -19,17 +20,15 @@ CompareRow::CompareRow(const compare::Workload& load, QWidget* parent)
       m_cut(add(Icon::Split, u"compareCut"_s, tr("Cut 3 | 2"))),
       m_heal(add(Icon::Heal, u"compareHeal"_s, tr("Heal"))),
       m_report(add(Icon::File, u"compareReport"_s, tr("Save report..."))),
-      m_open(new QPushButton(tr("Open report"), this)) {
+      m_open(named(new QPushButton(tr("Open report"), this), u"compareOpenReport"_s)) {
     m_heal->setShortcut(QKeySequence(u"Ctrl+Shift+H"_s));  // as for the ensemble of the window
     layout()->addWidget(m_report);                         // at the right end, behind the words
     layout()->addWidget(m_open);
-    m_open->setObjectName(u"compareOpenReport"_s);
     m_open->setFocusPolicy(Qt::TabFocus);
     m_open->hide();
     connect(m_open, &QPushButton::clicked, this, [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_saved)); });
     m_start->keepRoomFor(tr("Start again"));
-    auto* menu = new QMenu(this);
-    menu->setObjectName(u"compareFaults"_s);
+    auto* menu = named(new QMenu(this), u"compareFaults"_s);
     for (const auto& [preset, text] : presetMenu()) {
         if (preset == Preset::FlappingLink) menu->addSeparator();
         menu->addAction(text, this, [this, chosen = preset] { emit presetAsked(chosen); });

@@ -23,9 +23,8 @@ public:
 SystemTexts SystemTexts::forZab(const compare::SystemPlan& system) {
     const QString zab =
         tr("The protocol of ZooKeeper. A leader orders all writes, and a quorum confirms each, so a side without a "
-           "quorum "
-           "takes none. For writes that is the C of CAP, for consistent, and only for them is ZAB called CP: no quorum "
-           "confirms a read, so ZAB as a whole is not linearizable.") +
+           "quorum takes none. For writes that is the C of CAP, for consistent, and only for them is ZAB called CP: no "
+           "quorum confirms a read, so ZAB as a whole is not linearizable.") +
         u' ';
     if (system.syncsReads)
         return {tr("ZAB with sync"), tr("ZAB with sync", "within a sentence"), tr("syncs first (CP for writes)"),

@@ -25,19 +25,17 @@ std::optional<PlacedClient> clientNamed(const std::string& name, const Run& run)
 ClientFaults::ClientFaults(const Context& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
-      m_title(new ElidedLabel(this)),
+      m_title(named(new ElidedLabel(this), u"testedClient"_s)),
       m_place(new Label(this)),
       m_column(new QVBoxLayout(this)),
       m_commands(PlaceCount) {
-    m_title->setObjectName(u"testedClient"_s);
     m_place->setForegroundRole(QPalette::PlaceholderText);
     auto* head = hbox({{m_title, 1}, m_place});
     m_column->setContentsMargins(16, 8, 16, 8);
     m_column->addLayout(head);
     for (const QString& name : {u"faultBreak"_s, u"faultExpire"_s, u"faultDelay"_s, u"faultCut"_s, u"faultCutAll"_s,
                                 u"faultCrash"_s, u"faultHeal"_s}) {
-        auto* button = new PageButton({}, this);
-        button->setObjectName(name);
+        auto* button = named(new PageButton({}, this), name);
         button->setFocusPolicy(Qt::TabFocus);  // a click leaves the keyboard where it was
         const auto place = static_cast<Place>(m_buttons.size());
         connect(button, &QAbstractButton::clicked, this, [this, place] { press(place); });

@@ -109,15 +109,14 @@ RequestView::RequestView(const Context& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_model(new RequestModel(context.run, this)),
-      m_search(new QLineEdit(this)),
-      m_table(new QTableView(this)),
-      m_empty(new Label(m_table)),
+      m_search(named(new QLineEdit(this), u"requestSearch"_s)),
+      m_table(named(new QTableView(this), u"requestTable"_s)),
+      m_empty(named(new Label(m_table), u"noRequests"_s)),
       m_title(new Label(tr("Requests"))),
-      m_omitted(new WrappedLabel(this)) {
+      m_omitted(named(new WrappedLabel(this), u"omittedRequests"_s)) {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     makeTable();
-    m_omitted->setObjectName(u"omittedRequests"_s);
     m_omitted->setText(tr("Server processes do not record reads that set no watch. A Lab does."));
     m_omitted->setForegroundRole(QPalette::PlaceholderText);
     m_omitted->setContentsMargins(16, 2, 8, 4);
@@ -147,7 +146,6 @@ void RequestView::changeEvent(QEvent* event) {
 
 QWidget* RequestView::makeHead() {
     auto* head = new QWidget(this);
-    m_search->setObjectName(u"requestSearch"_s);
     m_search->setPlaceholderText(tr("Client, path or answer"));
     m_search->setAccessibleName(tr("Search the requests"));
     m_search->setToolTip(tr("Search the requests (Ctrl+F)"));
@@ -164,7 +162,6 @@ QWidget* RequestView::makeHead() {
 }
 
 void RequestView::makeTable() {
-    m_table->setObjectName(u"requestTable"_s);
     m_table->setAccessibleName(tr("Requests"));
     m_table->setModel(m_model);
     m_table->setItemDelegate(new RequestDelegate(m_context.run.state, m_table));
@@ -182,7 +179,6 @@ void RequestView::makeTable() {
     header.setMinimumSectionSize(scaled(40));
     for (const int column : {RequestModel::Request, RequestModel::Answer})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
-    m_empty->setObjectName(u"noRequests"_s);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setWordWrap(true);
     m_empty->setForegroundRole(QPalette::PlaceholderText);

@@ -40,27 +40,20 @@ ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, i
       m_title(new Label(ChallengeWords::title(challenge.kind), this)),
       m_try(new Label(tr("Try %1").arg(challenge.number), this)),
       m_goal(new WrappedLabel(this)),
-      m_state(new WrappedLabel(this)),
-      m_hint(new WrappedLabel(this)),
-      m_schedule(new WrappedLabel(this)),
+      m_state(named(new WrappedLabel(this), u"challengeState"_s)),
+      m_hint(named(new WrappedLabel(this), u"challengeHint"_s)),
+      m_schedule(named(new WrappedLabel(this), u"challengeSchedule"_s)),
       m_rules(makeRules()),
-      m_back(new QPushButton(tr("Back &one move"), this)),
-      m_again(new QPushButton(tr("Start &again"), this)),
-      m_help(new QPushButton(tr("H&int"), this)),
-      m_play(new QPushButton(tr("&Watch it"), this)) {
+      m_back(named(new QPushButton(tr("Back &one move"), this), u"challengeBack"_s)),
+      m_again(named(new QPushButton(tr("Start &again"), this), u"challengeAgain"_s)),
+      m_help(named(new QPushButton(tr("H&int"), this), u"challengeHelp"_s)),
+      m_play(named(new QPushButton(tr("&Watch it"), this), u"challengePlay"_s)) {
     setObjectName(u"challenge"_s);
     m_goal->setWords(ChallengeWords::goal(challenge.kind));
     m_title->setToolTip(ChallengeWords::goal(challenge.kind));
-    m_state->setObjectName(u"challengeState"_s);
-    m_hint->setObjectName(u"challengeHint"_s);
-    m_schedule->setObjectName(u"challengeSchedule"_s);
     m_try->setForegroundRole(QPalette::PlaceholderText);
-    m_back->setObjectName(u"challengeBack"_s);
     m_back->setToolTip(tr("Takes back what you did last (%1). At the start, it brings back the try before.")
                            .arg(QKeySequence(QKeySequence::Undo).toString(QKeySequence::NativeText)));
-    m_again->setObjectName(u"challengeAgain"_s);
-    m_help->setObjectName(u"challengeHelp"_s);
-    m_play->setObjectName(u"challengePlay"_s);
     m_play->setToolTip(tr("Begins again, and plays the shortest known way"));
     m_play->hide();
     placeAll();
@@ -84,8 +77,7 @@ ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, i
 }
 
 QComboBox* ChallengeBox::makeRules() {
-    auto* box = new QComboBox(this);
-    box->setObjectName(u"challengeRules"_s);
+    auto* box = named(new QComboBox(this), u"challengeRules"_s);
     box->setAccessibleName(tr("Rules"));
     box->setToolTip(tr("The rules by which the nodes play. Another choice begins the next try."));
     for (const ProtocolVariant rules : RulesOffered)

@@ -94,8 +94,7 @@ LessonColumn::LessonColumn(LessonFacts& lesson, QWidget* parent) : QWidget(paren
 }
 
 void LessonColumn::makeHead(QVBoxLayout& column) {
-    m_name = new QToolButton(this);
-    m_name->setObjectName(u"lessonName"_s);
+    m_name = named(new QToolButton(this), u"lessonName"_s);
     m_name->setAutoRaise(true);
     m_name->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_name->setIcon(lineIcon(Icon::Back));
@@ -122,16 +121,14 @@ void LessonColumn::makeBody(QVBoxLayout& column) {
     m_area = new SteadyScrollArea(this);
     auto* inside = new QWidget;
     const auto makeLabel = [inside](const QString& name, const QFont& font) {
-        auto* label = new WrappedLabel(inside);
-        label->setObjectName(name);
+        auto* label = named(new WrappedLabel(inside), name);
         label->setFont(font);
         return label;
     };
     m_question = makeLabel(u"lessonQuestion"_s, typeFont(Type::Heading, true));
     m_answers = new QVBoxLayout;
     m_answers->setSpacing(8);
-    m_task = new TaskCard(inside);
-    m_task->setObjectName(u"lessonTask"_s);
+    m_task = named(new TaskCard(inside), u"lessonTask"_s);
     m_verdict = makeLabel(u"lessonVerdict"_s, typeFont(Type::Text, true));
     m_words = makeLabel(u"lessonWords"_s, typeFont(Type::Text));
     m_situation = makeLabel(u"lessonSituation"_s, typeFont(Type::Text));
@@ -153,12 +150,9 @@ void LessonColumn::makeBody(QVBoxLayout& column) {
 }
 
 void LessonColumn::makeFoot(QVBoxLayout& column) {
-    m_back = new PageButton(tr("Back"), this);
-    m_back->setObjectName(u"lessonBack"_s);
-    m_doIt = new PageButton(tr("Do it for me"), this);
-    m_doIt->setObjectName(u"lessonDoIt"_s);
-    m_next = new PageButton(tr("Next"), this);
-    m_next->setObjectName(u"lessonNext"_s);
+    m_back = named(new PageButton(tr("Back"), this), u"lessonBack"_s);
+    m_doIt = named(new PageButton(tr("Do it for me"), this), u"lessonDoIt"_s);
+    m_next = named(new PageButton(tr("Next"), this), u"lessonNext"_s);
     m_next->setPrimary(true);
     // A click leaves the keyboard where it was, because the button may go at once.
     for (PageButton* each : {m_back, m_doIt, m_next})

@@ -36,23 +36,19 @@ QString fileOf(command::Recipe recipe, const QString& ending) {
 CodePanel::CodePanel(const LiveFacts& live, QWidget* parent)
     : QWidget(parent),
       m_live(live),
-      m_library(new QComboBox(this)),
-      m_code(new QPlainTextEdit(this)),
-      m_noPorts(new WrappedLabel(this)) {
+      m_library(named(new QComboBox(this), u"codeLibrary"_s)),
+      m_code(named(new QPlainTextEdit(this), u"recipeCode"_s)),
+      m_noPorts(named(new WrappedLabel(this), u"recipeNoPorts"_s)) {
     setObjectName(u"codePanel"_s);
-    m_library->setObjectName(u"codeLibrary"_s);
     m_library->setAccessibleName(tr("Client library"));
     m_library->addItem(u"Python, kazoo"_s, u"py"_s);
     m_library->addItem(u"Java, Curator"_s, u"java"_s);
     m_library->addItem(u"C"_s, u"c"_s);
-    m_code->setObjectName(u"recipeCode"_s);
     m_code->setAccessibleName(tr("Program"));
     m_code->setReadOnly(true);
     m_code->setTabChangesFocus(true);
-    m_noPorts->setObjectName(u"recipeNoPorts"_s);
     m_noPorts->setWords(tr("No program can connect to this ensemble. The addresses are an example."));
-    auto* copy = new QPushButton(tr("Copy"), this);
-    copy->setObjectName(u"recipeCodeCopy"_s);
+    auto* copy = named(new QPushButton(tr("Copy"), this), u"recipeCodeCopy"_s);
     auto* head = hbox({m_library, Spacer{1}, copy});
     auto* column = vbox(this, {24, 16, 24, 16}, {head, m_noPorts, {m_code, 1}});
     column->setSpacing(12);

@@ -10,25 +10,23 @@
 #include <utility>
 
 #include "app/ui/style/type.h"
+#include "app/ui/widgets/builders.h"
 #include "app/workspaces/recipes/scene_painter.h"
 
 namespace qs::app {
 
 RecipeCanvas::RecipeCanvas(QWidget* parent)
     : QWidget(parent),
-      m_fence(new QCheckBox(tr("A fence refuses lower ones"), this)),
-      m_goOn(new QPushButton(tr("Let time go on"), this)),
-      m_begin(new QPushButton(tr("Start these clients"), this)) {
+      m_fence(named(new QCheckBox(tr("A fence refuses lower ones"), this), QStringLiteral("lockFence"))),
+      m_goOn(named(new QPushButton(tr("Let time go on"), this), QStringLiteral("recipeGoOn"))),
+      m_begin(named(new QPushButton(tr("Start these clients"), this), QStringLiteral("recipeBegin"))) {
     setObjectName(QStringLiteral("recipeCanvas"));
     setFocusPolicy(Qt::TabFocus);
     setAccessibleName(tr("Clients"));
-    m_fence->setObjectName(QStringLiteral("lockFence"));
     m_fence->hide();
     connect(m_fence, &QCheckBox::clicked, this, &RecipeCanvas::fenceChosen);
-    m_goOn->setObjectName(QStringLiteral("recipeGoOn"));
     m_goOn->hide();
     connect(m_goOn, &QPushButton::clicked, this, &RecipeCanvas::goOnAsked);
-    m_begin->setObjectName(QStringLiteral("recipeBegin"));
     m_begin->hide();
     connect(m_begin, &QPushButton::clicked, this, &RecipeCanvas::beginAsked);
 }

@@ -59,11 +59,11 @@ RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> show
       m_context(context),
       m_shown(std::move(shown)),
       m_desk(std::move(desk)),
-      m_places(new QComboBox(this)),
+      m_places(named(new QComboBox(this), u"recipePaths"_s)),
       m_canvas(new RecipeCanvas(this)),
       m_wake(new WakePanel(context, this)),
       m_code(new CodePanel(context.live, this)),
-      m_showsCode(new QToolButton(this)) {
+      m_showsCode(named(new QToolButton(this), u"showCode"_s)) {
     setObjectName(u"recipePage"_s);
     setFocusProxy(m_canvas);
     m_head = makeHead();
@@ -96,8 +96,7 @@ RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> show
 // --- The choice ----------------------------------------------------------------------------------------------------
 
 QWidget* RecipePage::makeHead() {
-    auto* head = new QWidget(this);
-    head->setObjectName(u"recipeHead"_s);
+    auto* head = named(new QWidget(this), u"recipeHead"_s);
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(16, 0, 16, 0);
     row->setSpacing(12);
@@ -106,18 +105,15 @@ QWidget* RecipePage::makeHead() {
     addChoice(*row, Recipe::Config, tr("Configuration centre"), tr("Config", "a recipe"));
     addChoice(*row, Recipe::Names, tr("Unique names"), tr("Names", "a recipe"));
     addChoice(*row, Recipe::Election, tr("Leader election"), tr("Election", "a recipe"));
-    m_places->setObjectName(u"recipePaths"_s);
     m_places->setAccessibleName(tr("Path"));
     m_places->hide();
     connect(m_places, &QComboBox::activated, this, [this](int) {
         m_chosen[m_shown->recipe] = m_places->currentText().toStdString();
         emit m_context.live.refreshAsked();
     });
-    auto* open = new QToolButton(head);
-    open->setObjectName(u"openInExplore"_s);
+    auto* open = named(new QToolButton(head), u"openInExplore"_s);
     open->setText(tr("Open in Explore"));
     connect(open, &QToolButton::clicked, this, m_desk.explore);
-    m_showsCode->setObjectName(u"showCode"_s);
     m_showsCode->setText(tr("Show the code"));
     m_showsCode->setCheckable(true);
     connect(m_showsCode, &QToolButton::toggled, this, &RecipePage::choosePanel);

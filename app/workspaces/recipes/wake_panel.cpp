@@ -121,17 +121,15 @@ private:
 WakePanel::WakePanel(const Context& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
-      m_question(new WrappedLabel(this)),
+      m_question(named(new WrappedLabel(this), u"wakeQuestion"_s)),
       m_next(new WakeChoice(u"wakeNext"_s, tr("Only the next in line"), this)),
       m_all(new WakeChoice(u"wakeAll"_s, tr("Everybody"), this)),
       m_compared(new WrappedLabel(this)),
       m_bars(new WakeBars(tr("next in line"), tr("everybody"), tr("not tried yet"), this)),
       m_herd(new WrappedLabel(this)),
-      m_many(new QToolButton(this)) {
+      m_many(named(new QToolButton(this), u"wakeMany"_s)) {
     setObjectName(u"wakePanel"_s);
-    m_question->setObjectName(u"wakeQuestion"_s);
     m_herd->setForegroundRole(QPalette::PlaceholderText);
-    m_many->setObjectName(u"wakeMany"_s);
     m_many->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_many->setIcon(lineIcon(Icon::Continue));
     auto* column = vbox(this, {24, 16, 24, 16}, {m_question, m_next, m_all});

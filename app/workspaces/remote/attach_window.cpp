@@ -58,11 +58,11 @@ AttachWindow::AttachWindow(const Connection& connection, const std::optional<Tls
       m_ensemble(client::parseConnectString(connection.address.toStdString()).value()),
       m_client(m_ensemble, tls),
       m_servers(new ServerTable(m_ensemble.servers, tls, this)),
-      m_state(new ElidedLabel(this)),
-      m_said(new ElidedLabel(this)),
-      m_lock(new Label(this)),
-      m_allow(new QAction(tr("&Allow changes"), this)),
-      m_who(new QAction(this)),
+      m_state(named(new ElidedLabel(this), u"attachState"_s)),
+      m_said(named(new ElidedLabel(this), u"attachSaid"_s)),
+      m_lock(named(new Label(this), u"attachLock"_s)),
+      m_allow(named(new QAction(tr("&Allow changes"), this), u"attachAllow"_s)),
+      m_who(named(new QAction(this), u"attachWho"_s)),
       m_znodes(new RemoteZnodes(m_client, m_ensemble.chroot, this)),
       m_sessions(new SessionPage(m_client, m_ensemble.servers, tls, this)) {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -70,16 +70,13 @@ AttachWindow::AttachWindow(const Connection& connection, const std::optional<Tls
     setWindowTitle(tr("%1 - Quorumscope").arg(abbreviated(connection.title())));
     makeActions();
     auto* tools = new QHBoxLayout;
-    m_state->setObjectName(u"attachState"_s);
     tools->addWidget(m_state, 1);
-    m_lock->setObjectName(u"attachLock"_s);
     if (!connection.shade().isValid()) tools->addWidget(m_lock);
     for (QAction* action : {m_allow, m_who}) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(action);
         tools->addWidget(button);
     }
-    m_said->setObjectName(u"attachSaid"_s);
     auto* inner = new QWidget(this);
     inner->setAutoFillBackground(true);
     vbox(inner, {tools, makeServers(), {makePages(), 1}, m_said});
@@ -99,10 +96,8 @@ AttachWindow::AttachWindow(const Connection& connection, const std::optional<Tls
 }
 
 void AttachWindow::makeActions() {
-    m_allow->setObjectName(u"attachAllow"_s);
     m_allow->setCheckable(true);
     m_allow->setToolTip(tr("Until this is on, nothing in this window changes the ensemble."));
-    m_who->setObjectName(u"attachWho"_s);
     m_who->setToolTip(tr("Adds a user and a password to the session, for znodes with an ACL."));
     connect(m_allow, &QAction::toggled, this, &AttachWindow::setAllowed);
     connect(m_allow, &QAction::triggered, this, &ignoreSecondClick);
@@ -111,8 +106,7 @@ void AttachWindow::makeActions() {
 
 /// The upper side of the frame, with the name of the ensemble.
 QWidget* AttachWindow::makeBand() {
-    auto* band = new QWidget(this);
-    band->setObjectName(u"attachBand"_s);
+    auto* band = named(new QWidget(this), u"attachBand"_s);
     auto* name = new ElidedLabel(band);
     name->setText(m_connection.title());
     QFont bold = name->font();
@@ -128,8 +122,7 @@ QWidget* AttachWindow::makeBand() {
 }
 
 QWidget* AttachWindow::makeServers() {
-    auto* view = new QTableView(this);
-    view->setObjectName(u"attachServers"_s);
+    auto* view = named(new QTableView(this), u"attachServers"_s);
     view->setAccessibleName(tr("Servers"));
     view->setModel(m_servers);
     view->setSelectionMode(QAbstractItemView::NoSelection);
@@ -146,8 +139,7 @@ QWidget* AttachWindow::makeServers() {
 }
 
 QTabWidget* AttachWindow::makePages() {
-    auto* pages = new QTabWidget(this);
-    pages->setObjectName(u"attachPages"_s);
+    auto* pages = named(new QTabWidget(this), u"attachPages"_s);
     pages->setDocumentMode(true);
     auto* charts = new ServerCharts(namesOf(m_ensemble), this);
     pages->addTab(m_znodes, tr("&Znodes"));

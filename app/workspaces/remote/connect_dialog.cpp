@@ -36,29 +36,24 @@ QIcon swatch(const QColor& shade) {
 
 ConnectDialog::ConnectDialog(QWidget* parent)
     : QDialog(parent),
-      m_saved(new QListWidget(this)),
-      m_address(new QLineEdit(this)),
-      m_name(new QLineEdit(this)),
-      m_colour(new QComboBox(this)),
-      m_encrypted(new QCheckBox(tr("The servers speak &TLS"), this)),
-      m_problem(new WrappedLabel(this)) {
+      m_saved(named(new QListWidget(this), u"attachSaved"_s)),
+      m_address(named(new QLineEdit(this), u"attachAddress"_s)),
+      m_name(named(new QLineEdit(this), u"attachName"_s)),
+      m_colour(named(new QComboBox(this), u"attachColour"_s)),
+      m_encrypted(named(new QCheckBox(tr("The servers speak &TLS"), this), u"attachEncrypted"_s)),
+      m_problem(named(new WrappedLabel(this), u"attachProblem"_s)) {
     setWindowTitle(tr("Look into a running ZooKeeper"));
     auto* words = new WrappedLabel(this);
     words->setWords(
         tr("Its address, as a client has it: host:port,host:port/path. Nothing is changed there unless you "
            "allow it."));
-    m_address->setObjectName(u"attachAddress"_s);
     m_address->setPlaceholderText(u"127.0.0.1:2181"_s);
     m_address->setMinimumWidth(Columns * fontMetrics().averageCharWidth());
-    m_name->setObjectName(u"attachName"_s);
     m_name->setPlaceholderText(tr("such as Production; may stay empty"));
-    m_colour->setObjectName(u"attachColour"_s);
     const QStringList colorNames{tr("none"), tr("red"), tr("orange"), tr("green"), tr("blue"), tr("violet")};
     for (const Connection::Colour colour : Connection::Colours)
         m_colour->addItem(swatch(Connection{{}, {}, colour}.shade()), colorNames.at(static_cast<int>(colour)));
-    m_encrypted->setObjectName(u"attachEncrypted"_s);
     m_encrypted->setToolTip(tr("The address then names their secureClientPort."));
-    m_problem->setObjectName(u"attachProblem"_s);
     auto* form = new QFormLayout;
     form->addRow(tr("&Address"), m_address);
     form->addRow(tr("&Name"), m_name);
@@ -86,14 +81,11 @@ ConnectDialog::ConnectDialog(QWidget* parent)
 }
 
 QWidget* ConnectDialog::makeSaved() {
-    auto* whole = new QWidget(this);
-    whole->setObjectName(u"attachSavedPart"_s);
-    m_saved->setObjectName(u"attachSaved"_s);
+    auto* whole = named(new QWidget(this), u"attachSavedPart"_s);
     m_saved->setAccessibleName(tr("Ensembles of the last times"));
     m_saved->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_saved->setMinimumWidth(Columns / 2 * fontMetrics().averageCharWidth());
-    m_forget = new QPushButton(tr("&Remove from the list"), whole);
-    m_forget->setObjectName(u"attachForget"_s);
+    m_forget = named(new QPushButton(tr("&Remove from the list"), whole), u"attachForget"_s);
     m_forget->setAutoDefault(false);
     vbox(whole, {0, 0, 8, 0}, {{m_saved, 1}, m_forget});
     connect(m_forget, &QPushButton::clicked, this, &ConnectDialog::forget);
@@ -112,21 +104,18 @@ QWidget* ConnectDialog::makeTls() {
     m_certificate =
         addFile(*form, tr("O&wn certificate"), u"attachCertificate"_s, tr("PEM or PKCS #12; may stay empty"));
     m_key = addFile(*form, tr("Its &key"), u"attachKey"_s, tr("PEM; empty: in the same file"));
-    m_passphrase = new QLineEdit(whole);
-    m_passphrase->setObjectName(u"attachPassphrase"_s);
+    m_passphrase = named(new QLineEdit(whole), u"attachPassphrase"_s);
     m_passphrase->setEchoMode(QLineEdit::Password);
     m_passphrase->setPlaceholderText(tr("is saved nowhere"));
     form->addRow(tr("&Passphrase"), m_passphrase);
-    m_names = new QCheckBox(tr("Each server's certificate must have its &host name"), whole);
-    m_names->setObjectName(u"attachNames"_s);
+    m_names = named(new QCheckBox(tr("Each server's certificate must have its &host name"), whole), u"attachNames"_s);
     m_names->setChecked(true);
     form->addRow({}, m_names);
     return whole;
 }
 
 QLineEdit* ConnectDialog::addFile(QFormLayout& form, const QString& label, const QString& name, const QString& hint) {
-    auto* field = new QLineEdit(this);
-    field->setObjectName(name);
+    auto* field = named(new QLineEdit(this), name);
     field->setPlaceholderText(hint);
     auto* browse = new QPushButton(tr("Browse..."), this);
     browse->setAutoDefault(false);

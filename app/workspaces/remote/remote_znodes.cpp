@@ -56,19 +56,19 @@ RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWid
       m_chroot(chroot),
       m_source(new ClientZnodeSource(client)),
       m_run([this](const command::ClientRequest& request) { step(request); }),
-      m_typed(new QLineEdit(this)),
-      m_view(new QTreeView(this)),
+      m_typed(named(new QLineEdit(this), u"attachPath"_s)),
+      m_view(named(new QTreeView(this), u"attachTree"_s)),
       m_browser(new ZnodeBrowser(m_source, m_view, this)),
       m_unsaved(new UnsavedLine(this)),
       m_data(new QStackedWidget(this)),
-      m_unread(new Label(tr("Choose a znode."), this)),
+      m_unread(named(new Label(tr("Choose a znode."), this), u"attachUnread"_s)),
       m_editor(new ZnodeEditor(this)),
       m_stat(new StatView(this)),
-      m_acl(new WrappedLabel(this)),
-      m_search(new QAction(lineIcon(Icon::Search), tr("Search"), this)),
-      m_create(new QAction(tr("&New child..."), this)),
-      m_delete(new QAction(tr("&Delete..."), this)),
-      m_changeAcl(new QAction(tr("C&hange..."), this)) {
+      m_acl(named(new WrappedLabel(this), u"attachAcl"_s)),
+      m_search(named(new QAction(lineIcon(Icon::Search), tr("Search"), this), u"attachSearch"_s)),
+      m_create(named(new QAction(tr("&New child..."), this), u"attachCreate"_s)),
+      m_delete(named(new QAction(tr("&Delete..."), this), u"attachDelete"_s)),
+      m_changeAcl(named(new QAction(tr("C&hange..."), this), u"attachChangeAcl"_s)) {
     auto* parts = new QSplitter(this);
     parts->setChildrenCollapsible(false);
     parts->addWidget(makeTree());
@@ -113,15 +113,11 @@ QWidget* RemoteZnodes::makeTools() {
     auto* bar = new QWidget(this);
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(0, 0, 0, 0);
-    m_typed->setObjectName(u"attachPath"_s);
     m_typed->setPlaceholderText(tr("Path of a znode"));
     m_typed->setAccessibleName(tr("Path of a znode"));
     row->addWidget(m_typed, 1);
-    m_search->setObjectName(u"attachSearch"_s);
     m_search->setToolTip(tr("Search names or data, from the chosen znode down (Ctrl+Shift+F)"));
     m_search->setShortcuts({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_F), QKeySequence(Qt::CTRL | Qt::Key_F)});
-    m_create->setObjectName(u"attachCreate"_s);
-    m_delete->setObjectName(u"attachDelete"_s);
     for (QAction* action : {m_search, m_create, m_delete}) {
         auto* button = new QToolButton(bar);
         button->setDefaultAction(action);
@@ -135,7 +131,6 @@ QWidget* RemoteZnodes::makeTools() {
 }
 
 QWidget* RemoteZnodes::makeTree() {
-    m_view->setObjectName(u"attachTree"_s);
     m_view->header()->setStretchLastSection(false);
     m_view->header()->setSectionResizeMode(ClientZnodeSource::Name, QHeaderView::Stretch);
     m_view->header()->setSectionResizeMode(ClientZnodeSource::Children, QHeaderView::Fixed);
@@ -168,7 +163,6 @@ QWidget* RemoteZnodes::makeTree() {
 QTabWidget* RemoteZnodes::makeDetails() {
     auto* details = new QTabWidget(this);
     details->setDocumentMode(true);
-    m_unread->setObjectName(u"attachUnread"_s);
     m_unread->setAlignment(Qt::AlignCenter);
     m_unread->setWordWrap(true);
     m_data->addWidget(m_unread);
@@ -191,12 +185,10 @@ QTabWidget* RemoteZnodes::makeDetails() {
 QWidget* RemoteZnodes::makeAccess() {
     auto* whole = new QWidget(this);
     auto* scrolled = new SteadyScrollArea(whole);
-    m_acl->setObjectName(u"attachAcl"_s);
     m_acl->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_acl->setAlignment(Qt::AlignTop);
     m_acl->setMargin(8);
     scrolled->setWidget(m_acl);
-    m_changeAcl->setObjectName(u"attachChangeAcl"_s);
     auto* button = new QToolButton(whole);
     button->setDefaultAction(m_changeAcl);
     connect(m_changeAcl, &QAction::triggered, this, &RemoteZnodes::askForAcl);

@@ -28,18 +28,16 @@ SessionPage::SessionPage(const RemoteClient& client, const std::vector<client::S
       m_client(client),
       m_table(new SessionTable(servers, tls, this)),
       m_found(new QSortFilterProxyModel(this)),
-      m_view(new QTableView(this)),
-      m_filter(new QLineEdit(this)),
-      m_owned(new QListWidget(this)),
-      m_silent(new WrappedLabel(this)) {
-    m_filter->setObjectName(u"sessionFilter"_s);
+      m_view(named(new QTableView(this), u"attachSessions"_s)),
+      m_filter(named(new QLineEdit(this), u"sessionFilter"_s)),
+      m_owned(named(new QListWidget(this), u"sessionOwned"_s)),
+      m_silent(named(new WrappedLabel(this), u"sessionSilent"_s)) {
     m_filter->setPlaceholderText(tr("Address, session or server"));
     m_filter->setAccessibleName(m_filter->placeholderText());
     m_filter->setClearButtonEnabled(true);
     m_found->setSourceModel(m_table);
     m_found->setFilterKeyColumn(-1);
     m_found->setFilterCaseSensitivity(Qt::CaseInsensitive);
-    m_view->setObjectName(u"attachSessions"_s);
     m_view->setAccessibleName(tr("Sessions"));
     m_view->setModel(m_found);
     m_view->setSelectionBehavior(QAbstractItemView::SelectRows);
@@ -49,9 +47,7 @@ SessionPage::SessionPage(const RemoteClient& client, const std::vector<client::S
     m_view->verticalHeader()->hide();
     m_view->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_view->horizontalHeader()->setStretchLastSection(true);
-    m_silent->setObjectName(u"sessionSilent"_s);
     m_silent->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_owned->setObjectName(u"sessionOwned"_s);
     auto* right = new QWidget(this);
     auto* owned = new Label(tr("&Its ephemeral znodes"), right);
     owned->setBuddy(m_owned);

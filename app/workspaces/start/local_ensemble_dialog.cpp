@@ -36,8 +36,7 @@ QString typedPath(const QLineEdit& field) {
 }
 
 QSpinBox* number(QWidget& parent, const QString& name, const sim::Bounds<int>& range, int value) {
-    auto* box = new QSpinBox(&parent);
-    box->setObjectName(name);
+    auto* box = named(new QSpinBox(&parent), name);
     box->setRange(range.least, range.most);
     box->setValue(value);
     return box;
@@ -51,36 +50,31 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
       m_look(new FolderLook(this)),
       m_wantsToKeep(keepRunning),
       m_ownPort(begin.clientPort),
-      m_folder(new QLineEdit(begin.folder, this)),
+      m_folder(named(new QLineEdit(begin.folder, this), u"localFolder"_s)),
       m_voters(number(*this, u"localVoters"_s, sim::bounds::Voters, begin.voters)),
       m_observers(number(*this, u"localObservers"_s, sim::bounds::Observers, begin.observers)),
       m_port(number(*this, u"localPort"_s, {1, LastPort}, begin.clientPort)),
-      m_lines(new QPlainTextEdit(begin.ownLines, this)),
-      m_production(new QCheckBox(tr("T&imes as in production"), this)),
-      m_keep(new QCheckBox(tr("&Keep running when this window closes"), this)),
-      m_says(new Label(this)) {
+      m_lines(named(new QPlainTextEdit(begin.ownLines, this), u"localLines"_s)),
+      m_production(named(new QCheckBox(tr("T&imes as in production"), this), u"localProduction"_s)),
+      m_keep(named(new QCheckBox(tr("&Keep running when this window closes"), this), u"localKeep"_s)),
+      m_says(named(new Label(this), u"localSays"_s)) {
     setWindowTitle(tr("Server processes"));
-    m_folder->setObjectName(u"localFolder"_s);
     m_folder->setMinimumWidth(FolderColumns * fontMetrics().averageCharWidth());
     m_folder->setToolTip(tr("Each server has its zoo.cfg, its data and its log there"));
     m_port->setToolTip(tr("Of server 1; the others follow."));
-    m_lines->setObjectName(u"localLines"_s);
     m_lines->setPlaceholderText(u"maxSessionTimeout=60000"_s);
     m_lines->setToolTip(tr("Lines that each server's zoo.cfg gets, too; tickTime, initLimit and syncLimit among them"));
     m_lines->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_lines->setTabChangesFocus(true);
     m_lines->setFixedHeight(LinesShown * QFontMetrics(m_lines->font()).lineSpacing() + 2 * m_lines->frameWidth() +
                             static_cast<int>(2 * m_lines->document()->documentMargin()));
-    m_production->setObjectName(u"localProduction"_s);
     m_production->setChecked(hasProductionTimes(begin.ownLines));
     m_production->setToolTip(
         tr("Sessions last 4 to 40 s, and after the death of the leader nobody writes for more than half a second, as "
            "with Apache's servers. Quicker servers can hide the faults of your program."));
-    m_keep->setObjectName(u"localKeep"_s);
     m_keep->setChecked(keepRunning);
     m_keep->setToolTip(
         tr("The servers belong to a process of their own. Whoever opens the folder takes them up again."));
-    m_says->setObjectName(u"localSays"_s);
     m_says->setWordWrap(true);
     m_says->setMinimumHeight(2 * fontMetrics().lineSpacing());
     m_says->setAlignment(Qt::AlignTop | Qt::AlignLeft);

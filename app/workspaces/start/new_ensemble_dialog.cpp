@@ -24,11 +24,10 @@ constexpr int TextColumns = 56;
 NewEnsembleDialog::NewEnsembleDialog(const NewEnsemble& begin, QWidget* parent)
     : QDialog(parent),
       m_form(new EnsembleForm(this)),
-      m_problem(new Label(this)),
+      m_problem(named(new Label(this), u"newProblem"_s)),
       m_warning(makeWarning()),
       m_foot(new QStackedWidget(this)) {
     setWindowTitle(tr("New ensemble"));
-    m_problem->setObjectName(u"newProblem"_s);
     m_problem->setWordWrap(true);
     m_foot->addWidget(m_problem);
     m_foot->addWidget(m_warning);
@@ -57,8 +56,7 @@ NewEnsembleDialog::NewEnsembleDialog(const NewEnsemble& begin, QWidget* parent)
 }
 
 QPlainTextEdit* NewEnsembleDialog::addText(QFormLayout& form, const QString& label, const QString& name) {
-    auto* text = new CodeText(this);
-    text->setObjectName(name);
+    auto* text = named(new CodeText(this), name);
     text->setMinimumWidth(TextColumns * text->fontMetrics().horizontalAdvance(u'x'));
     text->setAccessibleName(label);
     auto* row = hbox({{text, 1}, {text->makeCopyButton(tr("Copy: %1").arg(label)), 0, Qt::AlignTop}});
@@ -67,11 +65,9 @@ QPlainTextEdit* NewEnsembleDialog::addText(QFormLayout& form, const QString& lab
 }
 
 QWidget* NewEnsembleDialog::makeWarning() {
-    auto* warning = new QWidget(this);
-    warning->setObjectName(u"newWarning"_s);
+    auto* warning = named(new QWidget(this), u"newWarning"_s);
     auto* words = new Label(tr("This run will be lost."), warning);
-    auto* save = new QPushButton(tr("Sa&ve run..."), warning);
-    save->setObjectName(u"newSaveRun"_s);
+    auto* save = named(new QPushButton(tr("Sa&ve run..."), warning), u"newSaveRun"_s);
     save->setAutoDefault(false);
     connect(save, &QPushButton::clicked, this, &NewEnsembleDialog::saveAsked);
     hbox(warning, NoMargins, {{words, 1}, save});

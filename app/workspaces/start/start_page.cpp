@@ -48,8 +48,8 @@ StartPage::StartPage(const StartContent& content, QWidget* parent)
     : QScrollArea(parent),
       m_entries(new EntryModel(this)),
       m_search(new SearchField(tr("Search questions, examples and files"))),
-      m_list(new EntryList),
-      m_nothing(new Label),
+      m_list(named(new EntryList, u"startQuestions"_s)),
+      m_nothing(named(new Label, u"startNothing"_s)),
       m_files(new QWidget),
       m_column(new QVBoxLayout),
       m_right(new QVBoxLayout) {
@@ -105,10 +105,8 @@ Card* StartPage::makeQuestions() {
         m_kinds << makeKind(films);
         card->addBeside(m_kinds.last());
     }
-    m_list->setObjectName(u"startQuestions"_s);
     m_list->setAccessibleName(tr("Questions"));
     m_list->setModel(m_entries);
-    m_nothing->setObjectName(u"startNothing"_s);
     m_nothing->setFont(typeFont(Type::Text));
     m_nothing->setAlignment(Qt::AlignCenter);
     card->body().addSpacing(scaled(12));
@@ -168,8 +166,7 @@ Card* StartPage::makePlay() {
 Card* StartPage::makeCompare() {
     auto* card = new Card(Icon::Compare, tr("Compare"), tr("One cut, two systems."));
     m_cards << card;
-    auto* button = new PageButton(tr("ZAB beside an AP store"));
-    button->setObjectName(u"startCompare"_s);
+    auto* button = named(new PageButton(tr("ZAB beside an AP store")), u"startCompare"_s);
     connect(button, &QPushButton::clicked, this, &StartPage::comparisonAsked);
     card->addBeside(button);
     return card;
@@ -178,15 +175,12 @@ Card* StartPage::makeCompare() {
 Card* StartPage::makeServers() {
     auto* card = new Card(Icon::Servers, tr("Run servers"), tr("Real servers on this computer, for your own program."));
     m_cards << card;
-    auto* three = new PageButton(tr("Start 3 servers"));
-    three->setObjectName(u"startServers"_s);
+    auto* three = named(new PageButton(tr("Start 3 servers")), u"startServers"_s);
     connect(three, &QPushButton::clicked, this, &StartPage::serversAsked);
-    auto* other = new PageButton(tr("Other..."));
-    other->setObjectName(u"startOtherServers"_s);
+    auto* other = named(new PageButton(tr("Other...")), u"startOtherServers"_s);
     other->setAccessibleName(tr("Other servers..."));
     connect(other, &QPushButton::clicked, this, &StartPage::otherServersAsked);
-    auto* running = new PageButton(tr("Connect..."));
-    running->setObjectName(u"startConnect"_s);
+    auto* running = named(new PageButton(tr("Connect...")), u"startConnect"_s);
     running->setToolTip(tr("Look into a ZooKeeper that runs already"));
     connect(running, &QPushButton::clicked, this, &StartPage::connectAsked);
     QHBoxLayout* row = rowOf({three, other, running});
@@ -198,8 +192,7 @@ Card* StartPage::makeServers() {
 }
 
 QWidget* StartPage::makeFiles(const QList<StartFile>& files) {
-    auto* open = new PageButton(tr("Open..."));
-    open->setObjectName(u"startOpen"_s);
+    auto* open = named(new PageButton(tr("Open...")), u"startOpen"_s);
     open->setLineIcon(Icon::Folder);
     connect(open, &QPushButton::clicked, this, &StartPage::openAsked);
     auto* whole = new QWidget;
