@@ -20,10 +20,7 @@ LockLine::LockLine(const Context& context, const std::function<void(const std::s
     : QWidget(parent), m_context(context), m_words(new WrappedLabel(this)) {
     m_words->setObjectName(u"lockWords"_s);
     m_words->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    auto* button = new QToolButton(this);
-    button->setObjectName(u"showLock"_s);
-    button->setText(tr("Show the lock"));
-    button->setFocusPolicy(Qt::TabFocus);
+    QToolButton* button = toolButton(u"showLock"_s, tr("Show the lock"), {}, this);
     connect(button, &QToolButton::clicked, this, [this, show] { show(m_path); });
     hbox(this, {16, 4, 8, 4}, {{m_words, 1}, button});
     hide();

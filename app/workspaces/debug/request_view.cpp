@@ -111,7 +111,7 @@ RequestView::RequestView(const Context& context, QWidget* parent)
       m_model(new RequestModel(context.run, this)),
       m_search(named(new QLineEdit(this), u"requestSearch"_s)),
       m_table(named(new QTableView(this), u"requestTable"_s)),
-      m_empty(named(new Label(m_table), u"noRequests"_s)),
+      m_empty(named(wrappingLabel(m_table), u"noRequests"_s)),
       m_title(new Label(tr("Requests"))),
       m_omitted(named(new WrappedLabel(this), u"omittedRequests"_s)) {
     setBackgroundRole(QPalette::Base);
@@ -180,7 +180,6 @@ void RequestView::makeTable() {
     for (const int column : {RequestModel::Request, RequestModel::Answer})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
     m_empty->setAlignment(Qt::AlignCenter);
-    m_empty->setWordWrap(true);
     m_empty->setForegroundRole(QPalette::PlaceholderText);
     vbox(m_table->viewport(), {m_empty});
 }

@@ -94,14 +94,11 @@ LessonColumn::LessonColumn(LessonFacts& lesson, QWidget* parent) : QWidget(paren
 }
 
 void LessonColumn::makeHead(QVBoxLayout& column) {
-    m_name = named(new QToolButton(this), u"lessonName"_s);
+    m_name = toolButton(u"lessonName"_s, buttonText(inWindowLanguage(m_lesson.lesson().name)), tr("All lessons"), this);
     m_name->setAutoRaise(true);
     m_name->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_name->setIcon(lineIcon(Icon::Back));
-    m_name->setText(buttonText(inWindowLanguage(m_lesson.lesson().name)));
     m_name->setFont(typeFont(Type::Table));
-    m_name->setToolTip(tr("All lessons"));
-    m_name->setFocusPolicy(Qt::TabFocus);
     m_name->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     connect(m_name, &QToolButton::clicked, this, &LessonColumn::listAsked);
     m_step = new Label(this);

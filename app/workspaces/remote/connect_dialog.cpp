@@ -60,7 +60,7 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     form->addRow(tr("C&olour"), m_colour);
     form->addRow({}, m_encrypted);
     QWidget* files = makeTls();  // before the buttons, as the Tab key goes in this order
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    QDialogButtonBox* buttons = dialogButtons(this);
     m_connect = buttons->addButton(tr("&Connect"), QDialogButtonBox::AcceptRole);
     m_connect->setObjectName(u"attachConnect"_s);
     m_connect->setDefault(true);
@@ -70,8 +70,6 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     for (const QLineEdit* field : findChildren<QLineEdit*>())
         connect(field, &QLineEdit::textChanged, this, &ConnectDialog::validate);
     connect(m_encrypted, &QCheckBox::toggled, files, &QWidget::setVisible);
-    connect(buttons, &QDialogButtonBox::accepted, this, &ConnectDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     files->hide();
     fillSaved();
     if (const QList<Connection> saved = savedConnections(); !saved.isEmpty()) fill(saved.first());

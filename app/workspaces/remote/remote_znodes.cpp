@@ -61,7 +61,7 @@ RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWid
       m_browser(new ZnodeBrowser(m_source, m_view, this)),
       m_unsaved(new UnsavedLine(this)),
       m_data(new QStackedWidget(this)),
-      m_unread(named(new Label(tr("Choose a znode."), this), u"attachUnread"_s)),
+      m_unread(named(wrappingLabel(tr("Choose a znode."), this), u"attachUnread"_s)),
       m_editor(new ZnodeEditor(this)),
       m_stat(new StatView(this)),
       m_acl(named(new WrappedLabel(this), u"attachAcl"_s)),
@@ -164,7 +164,6 @@ QTabWidget* RemoteZnodes::makeDetails() {
     auto* details = new QTabWidget(this);
     details->setDocumentMode(true);
     m_unread->setAlignment(Qt::AlignCenter);
-    m_unread->setWordWrap(true);
     m_data->addWidget(m_unread);
     m_data->addWidget(m_editor);
     details->addTab(m_data, tr("&Data"));

@@ -30,7 +30,7 @@ SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
     auto* form = new QFormLayout;
     form->addRow(tr("&User"), m_user);
     form->addRow(tr("&Password"), m_password);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    QDialogButtonBox* buttons = dialogButtons(this);
     QPushButton* signIn = buttons->addButton(tr("&Sign in"), QDialogButtonBox::AcceptRole);
     signIn->setDefault(true);
     signIn->setEnabled(false);
@@ -47,8 +47,6 @@ SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
     vbox(this, {words, form, note, buttons});
     connect(m_user, &QLineEdit::textChanged, this,
             [signIn](const QString& text) { signIn->setEnabled(!text.trimmed().isEmpty() && !text.contains(u':')); });
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 }
 
 QString SignInDialog::user() const {

@@ -57,7 +57,7 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
       m_lines(named(new QPlainTextEdit(begin.ownLines, this), u"localLines"_s)),
       m_production(named(new QCheckBox(tr("T&imes as in production"), this), u"localProduction"_s)),
       m_keep(named(new QCheckBox(tr("&Keep running when this window closes"), this), u"localKeep"_s)),
-      m_says(named(new Label(this), u"localSays"_s)) {
+      m_says(named(wrappingLabel(this), u"localSays"_s)) {
     setWindowTitle(tr("Server processes"));
     m_folder->setMinimumWidth(FolderColumns * fontMetrics().averageCharWidth());
     m_folder->setToolTip(tr("Each server has its zoo.cfg, its data and its log there"));
@@ -75,7 +75,6 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
     m_keep->setChecked(keepRunning);
     m_keep->setToolTip(
         tr("The servers belong to a process of their own. Whoever opens the folder takes them up again."));
-    m_says->setWordWrap(true);
     m_says->setMinimumHeight(2 * fontMetrics().lineSpacing());
     m_says->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_says->setForegroundRole(QPalette::PlaceholderText);
@@ -97,7 +96,7 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
     for (QWidget* field : std::initializer_list<QWidget*>{m_voters, m_observers, m_port, m_lines})
         field->setAccessibleName(qobject_cast<QLabel*>(form->labelForField(field))->text().remove(u'&'));
     m_folder->setAccessibleName(tr("Folder"));
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    QDialogButtonBox* buttons = dialogButtons(this);
     m_start = buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole);
     m_start->setObjectName(u"localStart"_s);
     m_start->setDefault(true);
@@ -112,8 +111,6 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
     connect(m_keep, &QCheckBox::toggled, this, &LocalEnsembleDialog::refresh);
     for (QSpinBox* box : {m_voters, m_observers, m_port})
         connect(box, &QSpinBox::valueChanged, this, &LocalEnsembleDialog::refresh);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_look, &FolderLook::looked, this, &LocalEnsembleDialog::onLooked);
     m_slow.setSingleShot(true);
     connect(&m_slow, &QTimer::timeout, this, &LocalEnsembleDialog::onSlow);

@@ -24,14 +24,14 @@ constexpr int TextColumns = 56;
 NewEnsembleDialog::NewEnsembleDialog(const NewEnsemble& begin, QWidget* parent)
     : QDialog(parent),
       m_form(new EnsembleForm(this)),
-      m_problem(named(new Label(this), u"newProblem"_s)),
+      m_problem(named(wrappingLabel(this), u"newProblem"_s)),
       m_warning(makeWarning()),
       m_foot(new QStackedWidget(this)) {
     setWindowTitle(tr("New ensemble"));
-    m_problem->setWordWrap(true);
     m_foot->addWidget(m_problem);
     m_foot->addWidget(m_warning);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel | QDialogButtonBox::RestoreDefaults, this);
+    QDialogButtonBox* buttons = dialogButtons(this);
+    const QPushButton* restore = buttons->addButton(QDialogButtonBox::RestoreDefaults);
     m_start = buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole);
     m_start->setObjectName(u"newStart"_s);
     m_start->setDefault(true);
@@ -43,9 +43,7 @@ NewEnsembleDialog::NewEnsembleDialog(const NewEnsemble& begin, QWidget* parent)
     auto* column = vbox(this, {11, 6, 11, 6}, {{m_form, 1}, texts, m_foot, buttons});
     column->setSpacing(4);
     connect(m_form, &EnsembleForm::changed, this, &NewEnsembleDialog::refresh);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(buttons->button(QDialogButtonBox::RestoreDefaults), &QPushButton::clicked, this, [this] {
+    connect(restore, &QPushButton::clicked, this, [this] {
         NewEnsemble usual;
         usual.lab.protocol = chosen().lab.protocol;
         m_form->setValue(usual);
