@@ -12,7 +12,6 @@
 
 class QAction;
 class QLabel;
-class QMenu;
 
 namespace qs::app {
 

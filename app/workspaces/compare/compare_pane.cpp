@@ -1,6 +1,5 @@
 #include "app/workspaces/compare/compare_pane.h"
 
-#include <QLabel>
 #include <QMenu>
 #include <QPushButton>
 #include <QToolButton>

@@ -2,14 +2,11 @@
 
 #include <QCoreApplication>
 #include <algorithm>
-#include <utility>
 
 #include "app/model/store/text.h"
 #include "app/model/text/status_sentence.h"
 
 namespace qs::app {
-
-using namespace Qt::StringLiterals;
 
 namespace {
 

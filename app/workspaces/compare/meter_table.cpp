@@ -10,7 +10,6 @@
 #include "app/ui/style/theme.h"
 #include "app/ui/style/type.h"
 #include "app/ui/widgets/open_tip.h"
-#include "app/workspaces/compare/compare_words.h"
 
 namespace qs::app {
 

@@ -11,7 +11,6 @@
 
 class QLabel;
 class QSplitter;
-class QVBoxLayout;
 
 namespace qs::app {
 

@@ -1,6 +1,5 @@
 #include "app/workspaces/debug/request_view.h"
 
-#include <QAction>
 #include <QEvent>
 #include <QHeaderView>
 #include <QLineEdit>

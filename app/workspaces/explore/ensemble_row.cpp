@@ -1,6 +1,5 @@
 #include "app/workspaces/explore/ensemble_row.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "app/ui/widgets/large_button.h"

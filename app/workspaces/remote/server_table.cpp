@@ -8,8 +8,6 @@
 
 namespace qs::app {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
 constexpr int EveryMs = 5000;

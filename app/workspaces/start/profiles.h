@@ -4,7 +4,6 @@
 
 #include <QString>
 #include <QStringList>
-#include <optional>
 #include <variant>
 
 #include "app/backend/local/local_ensemble.h"

@@ -8,7 +8,6 @@
 #include "app/workspaces/start/start_content.h"
 
 class QBoxLayout;
-class QHBoxLayout;
 class QLabel;
 class QPushButton;
 
