@@ -1,7 +1,5 @@
 #include "engine/invariants/watches.h"
 
-#include <algorithm>
-
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/opcodes.h"
@@ -39,7 +37,8 @@ WatchLedger::Judgement WatchLedger::judgeEvent(const trace::WatchFired& e, const
     if (owed != c.owed.end() && owed->type == e.type && owed->path == path) {
         const Zxid zxid = owed->zxid;
         c.owed.erase(owed);
-        const bool late = std::ranges::any_of(c.owed, [&](const Event& other) { return other.zxid < zxid; });
+        c.owedZxids.erase(c.owedZxids.find(zxid));
+        const bool late = !c.owedZxids.empty() && *c.owedZxids.begin() < zxid;
         return late ? Judgement::Overtook : Judgement::Owed;
     }
     if (c.setWatchesCalls > 0 || guarded(path)) return Judgement::Replay;
@@ -128,6 +127,11 @@ void WatchLedger::applied(NodeId node, const tree::Txn& txn) {
 
 void WatchLedger::change(NodeId node, Zxid zxid, WatchEventType type, const std::string& path) {
     const std::string parent(tree::parentPath(path));
+    const auto expect = [&](Connection& c, WatchEventType eventType, const std::string& eventPath) {
+        if (guarded(eventPath)) return;
+        c.owed.insert({eventType, eventPath, zxid});
+        c.owedZxids.insert(zxid);
+    };
     for (auto& [id, c] : m_connections) {
         if (c.node != node) continue;
         bool hears = use(c, c.data, path) || recursiveAbove(c.data, path);
@@ -135,9 +139,9 @@ void WatchLedger::change(NodeId node, Zxid zxid, WatchEventType type, const std:
             const bool child = use(c, c.child, path) || recursiveAbove(c.child, path);
             hears = hears || child;  // a connection with watches in both tables gets one event
         }
-        if (hears && !guarded(path)) c.owed.insert({type, path, zxid});
-        if (type == WatchEventType::NodeDataChanged || !use(c, c.child, parent)) continue;
-        if (!guarded(parent)) c.owed.insert({WatchEventType::NodeChildrenChanged, parent, zxid});
+        if (hears) expect(c, type, path);
+        if (type != WatchEventType::NodeDataChanged && use(c, c.child, parent))
+            expect(c, WatchEventType::NodeChildrenChanged, parent);
     }
 }
 

@@ -46,7 +46,8 @@ private:
         Table data;
         Table child;
         std::multiset<Event> owed;
-        std::set<std::string> spent;  ///< paths whose one-shot watches fired and were not set again
+        std::multiset<Zxid> owedZxids;  ///< the zxid of each event in `owed`
+        std::set<std::string> spent;    ///< paths whose one-shot watches fired and were not set again
         std::uint64_t setWatchesCalls = 0;
     };
 

@@ -44,5 +44,3 @@ qs_add_test(package_on_a_bare_system "interop;slow" ${python} ${CMAKE_CURRENT_SO
             ${CMAKE_SOURCE_DIR})
 # These tests saturate the machine or compare response times.
 set_tests_properties(interop_turns interop_greedy hostile_clients package_on_a_bare_system PROPERTIES RUN_SERIAL ON)
-# One case of this test lost its connection when it ran in parallel with other tests. The cause is not known yet.
-set_tests_properties(interop_local PROPERTIES RUN_SERIAL ON)
