@@ -73,7 +73,7 @@ qs_module(simulation/scenario USES base zookeeper/tree trace/command trace/recor
           simulation/simulator)
 qs_module(simulation/compare USES base trace/record invariants simulation/simulator simulation/scenario)
 qs_module(simulation/model_check USES base zookeeper/tree trace/record protocols/zab protocols/paxos server/storage
-          simulation/scenario LINKS nlohmann_json::nlohmann_json)
+          simulation/scenario)
 qs_module(simulation/fuzz USES base zookeeper/tree zookeeper/codec trace/record trace/stream invariants
           simulation/simulator simulation/scenario)
 qs_module(simulation/operator_fuzz USES base zookeeper/codec zookeeper/config protocols/common protocols/zab

@@ -14,7 +14,7 @@ namespace {
 
 constexpr int MostPitch = 60;
 constexpr int RailMargin = 8;
-constexpr int IconSide = 20;
+constexpr int RailIconSide = 20;
 constexpr int MarkWidth = 3;  ///< of the line beside an open panel
 constexpr int BadgeRadius = 9;
 
@@ -42,7 +42,7 @@ public:
     }
     QSize sizeHint() const override {
         const int words = m_words ? QFontMetrics(typeFont(Type::Small)).horizontalAdvance(text()) : 0;
-        return {std::max(words, scaled(IconSide)), scaled(IconSide)};
+        return {std::max(words, scaled(RailIconSide)), scaled(RailIconSide)};
     }
 
 protected:
@@ -60,9 +60,9 @@ protected:
         const QColor ink = isChecked() ? theme.text : isEnabled() ? theme.muted : theme.edge;
         const QFont font = typeFont(Type::Small);
         const int line = QFontMetrics(font).height();
-        const bool hasWords = m_words && height() >= scaled(IconSide) + line;
+        const bool hasWords = m_words && height() >= scaled(RailIconSide) + line;
         const int words = hasWords ? line : 0;
-        const int side = std::min(scaled(IconSide), height() - 2);
+        const int side = std::min(scaled(RailIconSide), height() - 2);
         const int gap = hasWords ? std::clamp((height() - side - words) / 3, 0, scaled(5)) : 0;
         const int top = (height() - side - gap - words) / 2;
         const QRectF icon((width() - side) / 2.0, top, side, side);

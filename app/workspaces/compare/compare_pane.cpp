@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int PaneMargin = 16;
-constexpr int HeadHeight = 44;
+constexpr int PaneHeaderHeight = 44;
 constexpr int MeterRows = 5;
 constexpr int BriefMeterRows = 3;
 
@@ -63,7 +63,7 @@ QPushButton* ComparePane::makeButton(const QString& name, const QString& text, c
 void ComparePane::dress(bool isLow, bool isBrief) {
     m_name->setFont(typeFont(Type::Heading, true));
     m_words->setFont(typeFont(Type::Text));
-    m_name->setFixedHeight(scaled(HeadHeight));
+    m_name->setFixedHeight(scaled(PaneHeaderHeight));
     m_explore->setVisible(!isBrief);
     m_meters->setBrief(isBrief);
     m_meters->setFixedHeight((isBrief ? BriefMeterRows : MeterRows) *

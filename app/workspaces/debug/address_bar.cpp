@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int BarHeight = 44;
+constexpr int AddressBarHeight = 44;
 
 }  // namespace
 
@@ -37,7 +37,7 @@ AddressBar::AddressBar(const Context& context, const QString& host, QWidget* par
 }
 
 void AddressBar::refresh() {
-    setFixedHeight(scaled(BarHeight));
+    setFixedHeight(scaled(AddressBarHeight));
     m_endpoints = withEarlierPorts(m_context.live.endpoints(), m_endpoints);
     const QString address = connectString(m_endpoints, m_host);
     if (m_address->toPlainText() != address) m_address->setPlainText(address);

@@ -23,10 +23,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int RefreshMs = 100;
+constexpr int DebugRefreshMs = 100;
 /// After an update the page waits this many times as long as the update took.
-constexpr int RestFactor = 8;
-constexpr int LowPage = 620;  ///< a page of less height has lower buttons and a smaller picture
+constexpr int DebugIdleFactor = 8;
+constexpr int CompactDebugHeight = 620;  ///< a page of less height has lower buttons and a smaller picture
 constexpr int SketchHeight = 250;
 constexpr int LowSketchHeight = 180;
 constexpr int LeastSketchHeight = 100;
@@ -135,7 +135,7 @@ void DebugPage::dress() {
 
 /// The small picture has the room that the buttons leave, and is left out if that is too little.
 void DebugPage::fitTests() {
-    const bool isLow = height() < scaled(LowPage);
+    const bool isLow = height() < scaled(CompactDebugHeight);
     m_faults->dress(isLow);
     const int room = height() - m_address->height() - m_faults->minimumSizeHint().height();
     m_sketch->setVisible(room >= scaled(LeastSketchHeight));
@@ -149,7 +149,7 @@ void DebugPage::fitColumns() {
 }
 
 void DebugPage::refreshLater() {
-    if (isVisible() && !m_soon.isActive()) m_soon.start(RefreshMs);
+    if (isVisible() && !m_soon.isActive()) m_soon.start(DebugRefreshMs);
 }
 
 void DebugPage::refresh() {
@@ -166,8 +166,8 @@ void DebugPage::refresh() {
     m_address->refresh();
     chooseFirst();
     m_faults->refresh();
-    const auto rest = static_cast<int>(work.elapsed()) * RestFactor;
-    if (rest > RefreshMs) m_soon.start(rest);
+    const auto rest = static_cast<int>(work.elapsed()) * DebugIdleFactor;
+    if (rest > DebugRefreshMs) m_soon.start(rest);
 }
 
 /// The first program that connects is the one to be tested, until the user selects another client.

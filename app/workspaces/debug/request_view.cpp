@@ -25,7 +25,7 @@ namespace {
 
 constexpr int SearchDelayMs = 150;
 constexpr int SearchWidth = 220;
-constexpr int HeadHeight = 44;
+constexpr int RequestHeaderHeight = 44;
 constexpr int RowHeight = 27;
 constexpr int SignSide = 14;
 constexpr int WidthWithTime = 520;
@@ -128,7 +128,7 @@ RequestView::RequestView(const Context& context, QWidget* parent)
 
 void RequestView::dress() {
     m_title->setFont(typeFont(Type::Text, true));
-    m_title->parentWidget()->setFixedHeight(scaled(HeadHeight));
+    m_title->parentWidget()->setFixedHeight(scaled(RequestHeaderHeight));
     m_omitted->setFont(typeFont(Type::Small));
     m_search->setFixedWidth(scaled(SearchWidth));
     m_table->verticalHeader()->setDefaultSectionSize(scaled(RowHeight));

@@ -25,7 +25,7 @@ namespace {
 constexpr int ChallengeRefreshMs = 50;
 constexpr int MoveMs = 900;  ///< time for which a move of the program can be watched
 constexpr int LookMs = 20;
-constexpr int SlowMs = 200;  ///< a search that takes longer is told to the user
+constexpr int SlowSearchMs = 200;  ///< a search that takes longer is told to the user
 constexpr std::array RulesOffered{ProtocolVariant::None, ProtocolVariant::Notes, ProtocolVariant::Forgetful,
                                   ProtocolVariant::Half};
 
@@ -310,7 +310,7 @@ QString ChallengeBox::hintWords() const {
         return tr(
             "What it means: two proposers can overtake each other for ever. Then nothing wrong is decided, but nothing "
             "at all is. Real systems end it: they let one leader propose, or each waits for a random time.");
-    const bool isSlow = m_look.isActive() && m_since.elapsed() > SlowMs;
+    const bool isSlow = m_look.isActive() && m_since.elapsed() > SlowSearchMs;
     const QString thinks = isSlow ? tr("Looking for the shortest way...") : QString();
     const bool isWanted = m_wantsHint || m_moves.isActive();
     if (!isWanted || m_judge.verdict() == Verdict::Won) return thinks;

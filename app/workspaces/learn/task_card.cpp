@@ -13,9 +13,9 @@ namespace qs::app {
 
 namespace {
 
-constexpr int BoxSide = 22;
+constexpr int CheckBoxSide = 22;
 constexpr int BoxMargin = 16;
-constexpr int BoxGap = 14;
+constexpr int CheckBoxGap = 14;
 
 }  // namespace
 
@@ -23,9 +23,9 @@ TaskCard::TaskCard(QWidget* parent) : QWidget(parent), m_title(new WrappedLabel(
     m_title->setFont(typeFont(Type::Text, true));
     m_note->setFont(typeFont(Type::Table));
     m_note->setForegroundRole(QPalette::PlaceholderText);
-    auto* column =
-        vbox(this, {scaled(BoxMargin + BoxSide + BoxGap), scaled(BoxMargin), scaled(BoxMargin), scaled(BoxMargin)},
-             {m_title, m_note});
+    auto* column = vbox(
+        this, {scaled(BoxMargin + CheckBoxSide + CheckBoxGap), scaled(BoxMargin), scaled(BoxMargin), scaled(BoxMargin)},
+        {m_title, m_note});
     column->setSpacing(4);
 }
 
@@ -45,7 +45,7 @@ void TaskCard::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const Theme theme = themeOf(palette());
     paintPlate(p, rect(), theme.surface, m_done ? theme.good : theme.border);
-    const QRect box(scaled(BoxMargin), scaled(BoxMargin), scaled(BoxSide), scaled(BoxSide));
+    const QRect box(scaled(BoxMargin), scaled(BoxMargin), scaled(CheckBoxSide), scaled(CheckBoxSide));
     paintPlate(p, box, m_done ? theme.good : theme.surface, m_done ? theme.good : theme.accent, 2);
     if (m_done) paintIcon(p, Icon::Tick, box.adjusted(3, 3, -3, -3), theme.surface);
 }

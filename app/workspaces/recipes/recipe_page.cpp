@@ -25,11 +25,11 @@ using command::Recipe;
 
 namespace {
 
-constexpr int RefreshMs = 100;
+constexpr int RecipeRefreshMs = 100;
 /// After an update the page waits this many times as long as the update took, as a lock of strangers may have any
 /// number of clients.
-constexpr int RestFactor = 8;
-constexpr int HeadHeight = 48;
+constexpr int RecipeIdleFactor = 8;
+constexpr int RecipeHeaderHeight = 48;
 constexpr int HeightWithPanel = 420;  ///< a lower page has no panel about wakes
 constexpr int WidthWithPanel = 1100;  ///< a narrower page has no panel beside the picture
 
@@ -138,7 +138,7 @@ void RecipePage::addChoice(QHBoxLayout& row, Recipe recipe, const QString& text,
 
 /// The recipes have their brief names where the whole ones have no room.
 void RecipePage::fitHead() {
-    m_head->setFixedHeight(scaled(HeadHeight));
+    m_head->setFixedHeight(scaled(RecipeHeaderHeight));
     for (const auto& [recipe, choice] : m_choices)
         choice.button->setText(choice.text);
     if (m_head->layout()->sizeHint().width() <= width()) return;
@@ -232,7 +232,7 @@ void RecipePage::listPaths(const std::vector<std::string>& paths) {
 
 void RecipePage::refreshLater() {
     if (!isVisible() || !m_context.run.index.isLive() || m_soon.isActive()) return;
-    m_soon.start(std::max(RefreshMs, static_cast<int>(m_rest.remainingTime())));
+    m_soon.start(std::max(RecipeRefreshMs, static_cast<int>(m_rest.remainingTime())));
 }
 
 void RecipePage::refresh() {
@@ -262,7 +262,7 @@ void RecipePage::refresh() {
         return out;
     };
     m_canvas->showScene(scene, m_context.sink.whyNot(command::RunRecipe{Recipe::Lock, m_shown->path}));
-    m_rest.setRemainingTime(work.elapsed() * RestFactor);
+    m_rest.setRemainingTime(work.elapsed() * RecipeIdleFactor);
 }
 
 RecipePage::Waiting RecipePage::waiting() const {

@@ -26,7 +26,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int FolderColumns = 44;
-constexpr int SlowMs = 300;  ///< if reading the folder takes longer, the dialog says so
+constexpr int SlowReadMs = 300;  ///< if reading the folder takes longer, the dialog says so
 constexpr int LinesShown = 5;
 
 /// Returns the path in `field`. Expands a leading tilde, as a shell does.
@@ -131,7 +131,7 @@ void LocalEnsembleDialog::browse() {
 
 void LocalEnsembleDialog::onFolder() {
     m_look->look(typedPath(*m_folder));
-    m_slow.start(SlowMs);
+    m_slow.start(SlowReadMs);
     m_accepts = false;
 }
 

@@ -24,9 +24,9 @@ namespace {
 constexpr int MostWidth = 1176;
 constexpr int MostCards = 720;  ///< greatest height of the row of cards
 // In Chinese the lines are higher, and the pictures of the ensembles need the room all the same.
-constexpr int LowPage = 784;      ///< height of the page below which gaps are smaller
-constexpr int LeastForAll = 652;  ///< height of the page below which a line of the card Play goes
-constexpr int MostTile = 240;     ///< greatest height of a button with a picture
+constexpr int CompactStartHeight = 784;  ///< height of the page below which gaps are smaller
+constexpr int LeastForAll = 652;         ///< height of the page below which a line of the card Play goes
+constexpr int MostTile = 240;            ///< greatest height of a button with a picture
 constexpr int BesideButtons = 12;
 constexpr int FilesShown = 3;
 /// Widths of the two columns of cards, as a proportion.
@@ -294,7 +294,7 @@ void StartPage::resizeEvent(QResizeEvent* event) {
 
 /// On a low page the gaps give way, not the type.
 void StartPage::fit() {
-    const bool low = height() < scaled(LowPage);
+    const bool low = height() < scaled(CompactStartHeight);
     m_column->setContentsMargins(0, low ? 16 : 40, 0, low ? 16 : 24);
     m_column->setSpacing(low ? 16 : 24);
     m_right->setSpacing(16);
