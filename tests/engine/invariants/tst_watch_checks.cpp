@@ -1,6 +1,7 @@
 // Tests of the checks S-10 to S-13 for watch events (verification.md 2), on hand-made traces of one connection to one
 // server.
 #include <QTest>
+#include <ctime>
 
 #include "engine/invariants/properties.h"
 #include "history.h"
@@ -121,6 +122,24 @@ private slots:
         s.fire(WatchEventType::NodeDataChanged, "/y").fire(WatchEventType::NodeDataChanged, "/x").answer();
         QCOMPARE(s.findings(eventsInOrder()), std::size_t{1});
         QCOMPARE(s.all(), (Counts{0, 0, 0}));
+    }
+
+    /// A scan of the pending events makes the ratio several hundred.
+    void costPerEventDoesNotGrowWithPendingEvents() {
+        const auto cpuTime = [](int pending) {
+            Server s;
+            s.watch(WatchKind::Persistent, "/x");
+            for (int done = 0; done < 20'000; done += pending) {
+                for (int i = 0; i < pending; ++i)
+                    s.set("/x");
+                for (int i = 0; i < pending; ++i)
+                    s.fire(WatchEventType::NodeDataChanged, "/x");
+            }
+            const std::clock_t start = std::clock();
+            s.findings(eventsInOrder());
+            return std::clock() - start;
+        };
+        QVERIFY(cpuTime(20'000) < 20 * cpuTime(1));
     }
 
     void recursiveWatchIsOwedEveryDescendant() {
