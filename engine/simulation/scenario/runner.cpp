@@ -9,6 +9,19 @@
 
 namespace qs::scenario {
 
+namespace {
+
+constexpr std::size_t MaxAnswerBytes = std::size_t{16} << 20U;
+
+client::NamedAnswer withoutPayload(client::NamedAnswer answer) {
+    // Assigning to the members would keep their buffers allocated.
+    if (!answer.data.empty()) std::string("...").swap(answer.data);
+    if (!answer.children.empty()) std::vector<std::string>{"..."}.swap(answer.children);
+    return answer;
+}
+
+}  // namespace
+
 ExecutedCommand placed(const sim::Lab& lab, const command::Command& command, trace::CommandSource source) {
     const auto next = lab.nextEventAt();
     return {lab.now(), lab.eventsHandled(), next && *next <= lab.now(), source, command};
@@ -36,8 +49,10 @@ void Runner::collect() {
     m_suite.observe(batch, m_lab.tables());
     m_judge.take(batch.records, m_lab.tables());
     auto answers = m_lab.takeClientAnswers();
-    for (const client::NamedAnswer& answer : answers)
-        keepAnswer(answer);
+    for (const client::NamedAnswer& answer : answers) {
+        m_answerBytes += client::payloadBytes(answer);
+        m_answers.push_back(m_answerBytes > MaxAnswerBytes ? withoutPayload(answer) : answer);
+    }
     m_judge.take(std::move(answers));
     if (m_keeps == Keeps::Transcript) m_transcript.add(batch, m_lab.tables());
     if (!batch.records.empty()) m_lastSeq = batch.records.back().seq;
@@ -54,17 +69,6 @@ void Runner::collect() {
     } else if (auto exceeded = exceededLimit()) {
         fail(std::move(*exceeded));
     }
-}
-
-void Runner::keepAnswer(client::NamedAnswer answer) {
-    constexpr std::size_t MaxBytes = std::size_t{16} << 20U;
-    m_answerBytes += client::payloadBytes(answer);
-    if (m_answerBytes > MaxBytes) {
-        // Assigning to the members would keep their buffers allocated.
-        if (!answer.data.empty()) std::string("...").swap(answer.data);
-        if (!answer.children.empty()) std::vector<std::string>{"..."}.swap(answer.children);
-    }
-    m_answers.push_back(std::move(answer));
 }
 
 std::vector<client::NamedAnswer> Runner::takeAnswers() {

@@ -116,7 +116,6 @@ private:
     LessonProgress::Remaining remaining() const {
         return {m_scenario.steps.begin() + static_cast<std::ptrdiff_t>(m_next), m_scenario.steps.end()};
     }
-    void keepAnswer(client::NamedAnswer answer);
     void skipToQuestion();
     bool waitForEvent(VirtualTime deadline, VirtualTime until);
     void takeSteps();
