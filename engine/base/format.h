@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <concepts>
 #include <string_view>
 
@@ -21,6 +22,8 @@ template <qs::HasToString T>
 struct fmt::formatter<T> {
     constexpr auto parse(format_parse_context& context) { return context.begin(); }
     auto format(const T& value, format_context& context) const {
-        return fmt::format_to(context.out(), "{}", toString(value));
+        // fmt::format_to() would compile a copy of fmt 9's whole formatter into every module.
+        const auto text = toString(value);
+        return std::copy(text.begin(), text.end(), context.out());
     }
 };

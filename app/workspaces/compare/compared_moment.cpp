@@ -15,8 +15,8 @@ class MomentWords {
 };
 
 constexpr VirtualTime Lately = VirtualTime::ofMs(2000);
-constexpr std::size_t AReadAndAWrite = 2;              ///< number of requests to a server that tell how it serves
-constexpr VirtualTime Slice = VirtualTime::ofMs(500);  ///< least length of an AnswerSpan
+constexpr std::size_t AReadAndAWrite = 2;  ///< number of requests to a server that tell how it serves
+constexpr VirtualTime MinSpanLength = VirtualTime::ofMs(500);
 
 bool isDone(const compare::Operation& op, VirtualTime deadline) {
     return op.outcome == compare::Outcome::Ok && op.ended - op.asked <= deadline;
@@ -194,8 +194,8 @@ std::vector<AnswerSpan> answersOf(const compare::History& history, const std::ve
     std::vector<AnswerSpan> out;
     for (auto op = history.begin(); op != history.end();) {
         AnswerSpan span;
-        span.from = VirtualTime{op->asked.us / Slice.us * Slice.us};
-        span.until = span.from + Slice;
+        span.from = VirtualTime{op->asked.us / MinSpanLength.us * MinSpanLength.us};
+        span.until = span.from + MinSpanLength;
         if (span.until > now) return out;
         // At a low request rate, a slice has no request for some servers. They keep their previous state.
         const AnswerSpan previous = out.empty() ? AnswerSpan() : out.back();

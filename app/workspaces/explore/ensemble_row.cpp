@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int RowRefreshMs = 100;
+constexpr int EnsembleRefreshMs = 100;
 
 }  // namespace
 
@@ -31,7 +31,7 @@ void EnsembleRow::finish() {
     m_soon.setSingleShot(true);
     connect(&m_soon, &QTimer::timeout, this, &EnsembleRow::refresh);
     connect(&m_context.run.index, &TraceIndex::updated, this, [this] {
-        if (!m_soon.isActive()) m_soon.start(RowRefreshMs);
+        if (!m_soon.isActive()) m_soon.start(EnsembleRefreshMs);
     });
     connect(&m_context.live, &LiveFacts::refreshAsked, this, &EnsembleRow::refresh);
     connect(&m_context.run.index, &TraceIndex::momentChanged, this, &EnsembleRow::refresh);

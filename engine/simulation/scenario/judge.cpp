@@ -327,7 +327,7 @@ std::string Judge::missing(const Action& action, const Witness& witness) const {
     std::string text = std::visit(expectation, action);
     if (!text.empty()) text += fmt::format(" within {}; ", formatDuration(patienceOf(action)));
     if (isOneOf<WaitClient>(action)) {
-        const std::string clients = fmt::to_string(fmt::join(witness.clients(), ", "));
+        const std::string clients = fmt::format("{}", fmt::join(witness.clients(), ", "));
         text += fmt::format("connected: {}; ", clients.empty() ? "nobody" : clients);
     }
     return text + "now: " + witness.status();

@@ -297,3 +297,5 @@ bool DataPane::eventFilter(QObject* watched, QEvent* event) {
 }
 
 }  // namespace qs::app
+
+#include "moc_data_pane.cpp"
