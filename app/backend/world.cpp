@@ -1,14 +1,20 @@
 #include "app/backend/world.h"
 
 #include "app/backend/daemon/kept_ensemble.h"
+#include "engine/base/overload.h"
 
 namespace qs::app {
 
 std::unique_ptr<Backend> makeBackend(const World& world) {
-    const auto* local = std::get_if<LocalEnsembleOptions>(&world);
-    if (!local) return std::make_unique<LabEnsemble>(std::get<LabEnsembleOptions>(world));
-    if (local->keepRunning) return std::make_unique<KeptEnsemble>(*local);
-    return std::make_unique<LocalEnsemble>(*local);
+    using Made = std::unique_ptr<Backend>;
+    return std::visit(overload{
+                          [](const LabEnsembleOptions& lab) -> Made { return std::make_unique<LabEnsemble>(lab); },
+                          [](const LocalEnsembleOptions& local) -> Made {
+                              if (local.keepRunning) return std::make_unique<KeptEnsemble>(local);
+                              return std::make_unique<LocalEnsemble>(local);
+                          },
+                      },
+                      world);
 }
 
 Capabilities capabilitiesOf(const World& world) {

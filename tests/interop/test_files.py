@@ -108,7 +108,9 @@ class Files(unittest.TestCase):
         self.assertEqual((self.home / "myid").read_text(), "1\n")
         snapshot = self.home / "version-2" / "snapshot.0"
         snapshot.parent.mkdir(mode=0o700)
-        self.assertIn("among the server's", self.run_program([REPLICA, config, "--inputs", snapshot]).stderr)
+        (self.home / "link").symlink_to(snapshot)
+        for log in snapshot, self.home / "link":
+            self.assertIn("among the server's", self.run_program([REPLICA, config, "--inputs", log]).stderr)
 
     def test_window_keeps_no_copy_of_each_large_read(self):
         scenario = self.home / "reads.scenario"

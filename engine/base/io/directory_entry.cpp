@@ -67,6 +67,13 @@ Result<DirectoryEntry> DirectoryEntry::inParentOf(const fs::path& path) {
     return out;
 }
 
+bool DirectoryEntry::isIn(const fs::path& path) const {
+    struct stat own {};
+    struct stat other {};
+    return ::fstatat(m_directory, ".", &own, 0) == 0 && ::stat(path.c_str(), &other) == 0 &&
+           own.st_dev == other.st_dev && own.st_ino == other.st_ino;
+}
+
 DirectoryEntry::DirectoryEntry(DirectoryEntry&& other) noexcept
     : m_directory(std::exchange(other.m_directory, -1)),
       m_name(std::move(other.m_name)),

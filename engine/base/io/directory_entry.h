@@ -27,6 +27,8 @@ public:
     /// True if the name is the kernel's link to an open file, as in /dev/fd/3. Only the kernel can follow such a link.
     /// Callers must not follow any other entry.
     bool isDescriptor() const { return m_isDescriptor; }
+    /// Returns true if `path` names the directory of this entry.
+    bool isIn(const std::filesystem::path& path) const;
 
 private:
     explicit DirectoryEntry(int directory) : m_directory(directory) {}

@@ -66,34 +66,36 @@ void copyAccess(int fd, const struct stat& old) {
 }  // namespace
 
 Result<OutputFile> OutputFile::create(const fs::path& path, Access access) {
+    struct stat old {};
     const auto duplicate = [&](int original) -> Result<OutputFile> {
+        if (access == Access::OwnerOnly && S_ISREG(old.st_mode))
+            return Error{path.string(), "refusing to write secrets to a redirected file; name the file instead"};
         const int fd = ::fcntl(original, F_DUPFD_CLOEXEC, 0);
         if (fd < 0) return systemError(path);
         return OutputFile(fd, path);
     };
-    struct stat old {};
     if (const std::optional<int> stream = ::stat(path.c_str(), &old) == 0 ? standardStreamOf(old) : std::nullopt)
         return duplicate(*stream);
     Result<DirectoryEntry> resolved = DirectoryEntry::resolve(path);
     if (!resolved) return resolved.error();
     DirectoryEntry target = std::move(resolved).value();
     const char* name = target.name().c_str();
-    const bool follow = target.isDescriptor();
-    const bool exists = ::fstatat(target.directory(), name, &old, follow ? 0 : AT_SYMLINK_NOFOLLOW) == 0;
+    if (target.isDescriptor()) {
+        if (::fstatat(target.directory(), name, &old, 0) != 0) return systemError(path);
+        if (const std::optional<int> fd = inheritedDescriptor(target, old)) return duplicate(*fd);
+        return Error{path.string(), "this descriptor was not passed to the program for writing"};
+    }
+    const bool exists = ::fstatat(target.directory(), name, &old, AT_SYMLINK_NOFOLLOW) == 0;
     if (exists && mayBePlanted(target, old))
         return Error{path.string(), "refusing to write to a file that another user created in a shared directory"};
     if (exists && access == Access::OwnerOnly && !isTrustedOwner(old.st_uid))
         return Error{path.string(), "refusing to write secrets to a file that another user owns"};
     if (exists && !S_ISREG(old.st_mode)) {
-        const int fd = ::openat(target.directory(), name, O_WRONLY | O_CLOEXEC | (follow ? 0 : O_NOFOLLOW));
+        const int fd = ::openat(target.directory(), name, O_WRONLY | O_CLOEXEC | O_NOFOLLOW);
         if (fd < 0) return systemError(path);
         OutputFile direct(fd, path);
         if (!refersTo(fd, old)) return Error{path.string(), "the file was replaced while it was being opened"};
         return direct;
-    }
-    if (follow) {
-        if (const std::optional<int> fd = inheritedDescriptor(target, old)) return duplicate(*fd);
-        return Error{path.string(), "this descriptor was not passed to the program for writing"};
     }
     if (exists && ::faccessat(target.directory(), name, W_OK, 0) != 0) return systemError(path);
     std::random_device random;

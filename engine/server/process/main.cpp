@@ -149,15 +149,11 @@ bool holdsOtherData(const std::string& path) {
     return count > 0 && !replay::isStartOfInputLog(start);
 }
 
-/// Returns true if `path` is in a directory that holds the server's snapshots or logs. Neither has to exist yet.
+/// Returns true if `path` leads into a directory that holds the server's snapshots or logs.
 bool isAmongDataFiles(const std::string& path, const config::ZooConfig& config) {
-    const auto resolved = [](const std::filesystem::path& each) {
-        std::error_code ignored;
-        return std::filesystem::weakly_canonical(std::filesystem::absolute(each, ignored), ignored);
-    };
-    const std::filesystem::path parent = resolved(path).parent_path();
-    return parent == resolved(host::versionDirectory(config.dataDir)) ||
-           parent == resolved(host::versionDirectory(config.dataLogDir));
+    const auto entry = io::DirectoryEntry::resolve(path);
+    return entry && (entry->isIn(host::versionDirectory(config.dataDir)) ||
+                     entry->isIn(host::versionDirectory(config.dataLogDir)));
 }
 
 /// Reads the configuration file and runs the server, again with another history if it asks for one. Returns its exit

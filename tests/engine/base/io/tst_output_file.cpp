@@ -123,14 +123,15 @@ private slots:
     void writesToAnInheritedDescriptorWithoutReplacingItsFile() {
         const fs::path log = m_directory / "log";
         QVERIFY(!saveFile(log, "old"));
-        const auto saveThrough = [&](int flags) {
+        const auto saveThrough = [&](int flags, Access access = Access::Default) {
             const int fd = ::open(log.c_str(), flags);
-            const bool saved = !saveFile("/dev/fd/" + std::to_string(fd), " new");
+            const bool saved = !saveFile("/dev/fd/" + std::to_string(fd), " new", access);
             ::close(fd);
             return saved;
         };
         QVERIFY(!saveThrough(O_RDONLY));
         QVERIFY(!saveThrough(O_WRONLY | O_CLOEXEC));  // One of the program's own files.
+        QVERIFY(!saveThrough(O_WRONLY, Access::OwnerOnly));
         QVERIFY(saveThrough(O_WRONLY | O_APPEND));
         QCOMPARE(contentOf(log), "old new");
     }
