@@ -18,7 +18,7 @@ qs_module(common USES engine/base engine/base/io engine/trace/record LINKS Qt6::
 
 set(precompiled qt_widgets)
 qs_module(ui/style USES common LINKS Qt6::Widgets)
-qs_module(ui/widgets USES common ui/style)
+qs_module(ui/widgets USES engine/base common ui/style)
 qs_module(ui/frame USES ui/style ui/widgets)
 
 set(precompiled qt_gui)
@@ -31,7 +31,7 @@ qs_module(backend/local USES engine/base engine/base/io engine/zookeeper/config 
           backend/api backend/net)
 qs_module(backend/daemon USES engine/base engine/base/io engine/trace/stream common backend/api backend/local)
 qs_module(backend/remote USES engine/base engine/base/io engine/client/session backend/net)
-qs_module(backend USES backend/simulator backend/local backend/daemon)
+qs_module(backend USES engine/base backend/simulator backend/local backend/daemon)
 
 qs_module(model/store USES engine/base engine/zookeeper/tree engine/trace/* engine/invariants common)
 qs_module(model/state USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/record

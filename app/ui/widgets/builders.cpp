@@ -4,6 +4,8 @@
 #include <QDialogButtonBox>
 #include <QToolButton>
 
+#include "engine/base/check.h"
+
 namespace qs::app {
 
 namespace {
@@ -16,6 +18,7 @@ Box* withItems(Box* box, std::initializer_list<BoxItem> items) {
         } else if (item.layout) {
             box->addLayout(item.layout, item.stretch);
         } else {
+            QS_CHECK(item.isSpacer);
             box->addStretch(item.stretch);
         }
     }

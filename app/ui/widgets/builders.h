@@ -36,12 +36,13 @@ struct BoxItem {
     BoxItem(QWidget* item, int factor = 0, Qt::Alignment align = {})
         : widget(item), stretch(factor), alignment(align) {}
     BoxItem(QLayout* item, int factor = 0) : layout(item), stretch(factor) {}
-    BoxItem(Spacer spacer) : stretch(spacer.stretch) {}
+    BoxItem(Spacer spacer) : stretch(spacer.stretch), isSpacer(true) {}
 
     QWidget* widget = nullptr;
     QLayout* layout = nullptr;
     int stretch = 0;
     Qt::Alignment alignment;
+    bool isSpacer = false;
 };
 
 inline constexpr QMargins NoMargins;

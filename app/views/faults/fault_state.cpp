@@ -13,12 +13,27 @@ namespace {
 
 command::DiskFault diskCommand(NodeId node, const trace::DiskChanged& disk) {
     using Disk = command::DiskFault::What;
-    using State = trace::DiskState;
-    static const std::map<State, Disk> Faults{{State::Ok, Disk::Ok},           {State::Full, Disk::Full},
-                                              {State::Failing, Disk::Failing}, {State::Lying, Disk::Lying},
-                                              {State::Slow, Disk::Slow},       {State::Held, Disk::Hold},
-                                              {State::NoFiles, Disk::NoFiles}, {State::Short, Disk::Short}};
-    const Disk what = Faults.contains(disk.state) ? Faults.at(disk.state) : Disk::Ok;
+    const auto what = [&] {
+        switch (disk.state) {
+            case trace::DiskState::Ok:
+                return Disk::Ok;
+            case trace::DiskState::Full:
+                return Disk::Full;
+            case trace::DiskState::Failing:
+                return Disk::Failing;
+            case trace::DiskState::Lying:
+                return Disk::Lying;
+            case trace::DiskState::Slow:
+                return Disk::Slow;
+            case trace::DiskState::Held:
+                return Disk::Hold;
+            case trace::DiskState::NoFiles:
+                return Disk::NoFiles;
+            case trace::DiskState::Short:
+                return Disk::Short;
+        }
+        return Disk::Ok;
+    }();
     return {command::only(node), what, what == Disk::Slow ? disk.factor : 0, {}};
 }
 
@@ -192,9 +207,11 @@ void renameClient(FaultBefore& fault, const std::string& from, const std::string
     const bool isOfClient = fault.place.what == What::ClientCut || fault.place.what == What::ClientDelay;
     if (!isOfClient || fault.place.which != from) return;
     fault.place.which = to;
-    if (auto* cut = std::get_if<command::CutClient>(&fault.fault)) cut->client = to;
-    if (auto* heal = std::get_if<command::HealClient>(&fault.fault)) heal->client = to;
-    if (auto* delay = std::get_if<command::DelayClient>(&fault.fault)) delay->client = to;
+    std::visit(
+        [&](auto& command) {
+            if constexpr (requires { command.client = to; }) command.client = to;
+        },
+        fault.fault);
 }
 
 void FaultState::renameClient(const std::string& from, const std::string& to) {

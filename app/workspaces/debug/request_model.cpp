@@ -138,8 +138,20 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
     const CallWords& words = wordsAt(index.row());
     if (role == SignRole) return static_cast<int>(words.sign);
     if (role == VerbRole) return words.verb;
-    const QStringList cells{spelt(toString(words.at)), words.client, words.request(), words.answer, words.took};
-    return cells.at(index.column());
+    switch (index.column()) {
+        case Time:
+            return spelt(toString(words.at));
+        case Client:
+            return words.client;
+        case Request:
+            return words.request();
+        case Answer:
+            return words.answer;
+        case Took:
+            return words.took;
+        default:
+            return {};
+    }
 }
 
 QVariant RequestModel::headerData(int section, Qt::Orientation orientation, int role) const {

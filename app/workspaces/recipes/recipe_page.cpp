@@ -8,6 +8,7 @@
 #include <QToolButton>
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <utility>
 
 #include "app/model/recipes/beliefs.h"

@@ -52,7 +52,7 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     m_name->setPlaceholderText(tr("such as Production; may stay empty"));
     const QStringList colorNames{tr("none"), tr("red"), tr("orange"), tr("green"), tr("blue"), tr("violet")};
     for (const Connection::Colour colour : Connection::Colours)
-        m_colour->addItem(swatch(Connection{{}, {}, colour}.shade()), colorNames.at(static_cast<int>(colour)));
+        m_colour->addItem(swatch(Connection{{}, {}, colour}.shade()), colorNames.value(static_cast<int>(colour)));
     m_encrypted->setToolTip(tr("The address then names their secureClientPort."));
     auto* form = new QFormLayout;
     form->addRow(tr("&Address"), m_address);

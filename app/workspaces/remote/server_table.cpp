@@ -74,16 +74,23 @@ QVariant ServerTable::data(const QModelIndex& index, int role) const {
 
 QString ServerTable::words(const ServerReport& report, int column) const {
     const QLocale locale;
-    const QString latency =
-        tr("%1 ms, at most %2").arg(locale.toString(report.latencyMs, 'f', 1), locale.toString(report.mostLatencyMs));
-    const QStringList cells{report.mode,
-                            toText(report.zxid),
-                            latency,
-                            locale.toString(report.connections),
-                            locale.toString(report.outstanding),
-                            locale.toString(report.znodes),
-                            report.version};
-    return cells.at(column - Role);
+    switch (column) {
+        case Role:
+            return report.mode;
+        case Zxid:
+            return toText(report.zxid);
+        case Latency:
+            return tr("%1 ms, at most %2")
+                .arg(locale.toString(report.latencyMs, 'f', 1), locale.toString(report.mostLatencyMs));
+        case Connections:
+            return locale.toString(report.connections);
+        case Waiting:
+            return locale.toString(report.outstanding);
+        case Znodes:
+            return locale.toString(report.znodes);
+        default:
+            return report.version;
+    }
 }
 
 }  // namespace qs::app
