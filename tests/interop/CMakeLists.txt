@@ -13,7 +13,6 @@ qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES app_workspaces Qt6::
 # This window lies beside quorumscope-replica, where it looks for its servers.
 add_executable(press_in_debug press_in_debug.cpp)
 target_link_libraries(press_in_debug PRIVATE app_shell Qt6::Test)
-qs_use_precompiled(press_in_debug app_test)
 
 set(python /usr/bin/python3 -B -W ignore)
 set(port 23100)
