@@ -8,7 +8,7 @@ namespace qs::app {
 
 QString suppliedScenarios() {
     QDir at(QCoreApplication::applicationDirPath());
-    const QString installed = QDir::cleanPath(at.filePath(QStringLiteral("../share/quorumscope/scenarios")));
+    QString installed = QDir::cleanPath(at.filePath(QStringLiteral("../share/quorumscope/scenarios")));
     if (QDir(installed).exists()) return installed;
     const QString inSources = QStringLiteral("resources/scenarios");
     while (!at.exists(inSources)) {

@@ -20,7 +20,7 @@ struct Words {
 }  // namespace
 
 void chooseFuture(const scenario::Scenario& scenario, QWidget& window,
-                  std::function<void(const scenario::Scenario& future)> play) {
+                  const std::function<void(const scenario::Scenario& future)>& play) {
     if (scenario.branches.empty()) return play(scenario);
     auto* dialog = new QDialog(&window);
     dialog->setObjectName(QStringLiteral("chooseFuture"));

@@ -12,6 +12,6 @@ namespace qs::app {
 /// Calls `play` with the future that the user chooses, which has no branches; never, if the user cancels. A scenario
 /// without branches is played at once. `window` becomes the parent of the dialog.
 void chooseFuture(const scenario::Scenario& scenario, QWidget& window,
-                  std::function<void(const scenario::Scenario& future)> play);
+                  const std::function<void(const scenario::Scenario& future)>& play);
 
 }  // namespace qs::app

@@ -48,14 +48,14 @@ GuideWindow::GuideWindow(QWidget* parent) : QDialog(parent), m_page(new QTextBro
     connect(contents, &QPushButton::clicked, m_page, &QTextBrowser::home);
     connect(back, &QPushButton::clicked, m_page, &QTextBrowser::backward);
     connect(m_page, &QTextBrowser::backwardAvailable, back, &QPushButton::setEnabled);
-    connect(m_page, &QTextBrowser::anchorClicked, this, &GuideWindow::open);
+    connect(m_page, &QTextBrowser::anchorClicked, this, &GuideWindow::follow);
     connect(m_page, &QTextBrowser::sourceChanged, this, &GuideWindow::dress);
     resize(QSize(em * 46, em * 44).boundedTo(roomOnScreen(*this)));
     m_page->setSource(QUrl(u"qrc:/guide/%1/index.md"_s.arg(tr("en", "folder of the guide in this language"))));
     m_page->setFocus();
 }
 
-void GuideWindow::open(const QUrl& link) {
+void GuideWindow::follow(const QUrl& link) {
     const QUrl page = m_page->source().resolved(link);
     if (page.scheme() != u"qrc"_s) {
         QDesktopServices::openUrl(page);
@@ -82,10 +82,10 @@ void GuideWindow::dress() {
         if (!table) continue;
         QTextTableFormat format = table->format();
         format.setBorder(0);
-        format.setCellPadding(em / 4);
+        format.setCellPadding(em / 4.0);
         format.setCellSpacing(0);
-        format.setTopMargin(em / 2);
-        format.setBottomMargin(em / 2);
+        format.setTopMargin(em / 2.0);
+        format.setBottomMargin(em / 2.0);
         table->setFormat(format);
     }
     for (QTextBlock block = m_page->document()->begin(); block.isValid(); block = block.next()) {

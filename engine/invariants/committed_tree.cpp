@@ -136,7 +136,7 @@ void CommittedTree::put(const std::string& path, Zxid zxid, Node node) {
     place(path, zxid, std::move(node));
 }
 
-void CommittedTree::place(std::string path, Zxid zxid, Node node) {
+void CommittedTree::place(const std::string& path, Zxid zxid, Node node) {
     if (node.exists) m_digest += tree::digestOf(path, node.znode);
     if (Versions* versions = m_paths.findForWrite(path)) {
         if (versions->back().zxid == zxid) versions->truncate(versions->size() - 1);
@@ -147,7 +147,7 @@ void CommittedTree::place(std::string path, Zxid zxid, Node node) {
     }
     Versions first;
     first.push_back({zxid, std::move(node)});
-    m_paths.insertOrAssign(std::move(path), std::move(first));
+    m_paths.insertOrAssign(path, std::move(first));
 }
 
 void CommittedTree::apply(const tree::Txn& txn, const tree::TxnBody& body, Step& step) {

@@ -91,10 +91,10 @@ public:
         const auto report = acceptor.reportFor(promise.ballot);
         evaluated(report || promise.other);
         if (promise.other && !acceptor.hasAccepted(promise.other, promise.value)) {
-            const std::string value = tables.text(promise.value);
+            const std::string& value = tables.text(promise.value);
             violated(r, say<Phrase::ReportsInvented>(m_rules.nameOf(r.node), value, promise.other));
         } else if (report && !promise.other) {
-            const std::string value = tables.text(report->second);
+            const std::string& value = tables.text(report->second);
             violated(r, say<Phrase::ReportsNothing>(m_rules.nameOf(r.node), value, report->first));
         } else if (report && report->first != promise.other) {
             violated(r, say<Phrase::ReportsLess>(m_rules.nameOf(r.node), promise.other, report->first));

@@ -88,7 +88,7 @@ public:
         const auto* learned = trace::as<trace::ValueLearned>(r);
         if (!learned) return;
         evaluated(true);
-        const std::string value = tables.text(learned->value);
+        const std::string& value = tables.text(learned->value);
         const auto [first, isNew] = m_learned.try_emplace(r.node, learned->value);
         if (!m_chosen.values().contains(learned->value)) {
             violated(r, say<Phrase::LearnsUnchosen>(m_rules.nameOf(r.node), value));

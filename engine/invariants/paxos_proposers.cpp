@@ -57,7 +57,7 @@ private:
     /// all.
     Text reproach(NodeId proposer, const trace::ValueProposed& proposed, const trace::Tables& tables) const {
         const std::string name = m_rules.nameOf(proposer);
-        const std::string value = tables.text(proposed.value);
+        const std::string& value = tables.text(proposed.value);
         std::pair<Ballot, trace::TextRef> highest;
         NodeId voter;
         const NodeSet promised = promisedUpTo(proposed.ballot, proposed.ballot);

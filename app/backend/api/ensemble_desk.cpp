@@ -12,12 +12,12 @@ EnsembleDesk::EnsembleDesk(BackendHandle& ensemble) : m_ensemble(ensemble) {
 }
 
 void EnsembleDesk::execute(const command::Command& command, trace::CommandSource source, Answered answered) {
-    m_asked.enqueue(std::move(answered));
+    m_asked.append(std::move(answered));
     m_ensemble.execute(command, source);
 }
 
 void EnsembleDesk::reportStatus(Answered answered) {
-    m_asked.enqueue(std::move(answered));
+    m_asked.append(std::move(answered));
     m_ensemble.call(&Backend::reportStatus);
 }
 

@@ -158,6 +158,7 @@ std::optional<std::vector<ServerPorts>> LocalEnsemble::choosePorts(const OwnServ
         return std::nullopt;
     }
     std::vector<ServerPorts> out;
+    out.reserve(static_cast<std::size_t>(count));
     for (int i = 0; i < count; ++i) {
         out.push_back({static_cast<quint16>(own.clientPort + i), static_cast<quint16>(peers + 2 * i),
                        static_cast<quint16>(peers + 2 * i + 1)});

@@ -22,7 +22,7 @@ public:
     const QString& problem() const { return m_problem; }
 
     QList<QSslCertificate> certificates(const QString& name) {
-        const QList<QSslCertificate> out = QSslCertificate::fromData(contentOf(name));
+        QList<QSslCertificate> out = QSslCertificate::fromData(contentOf(name));
         if (out.isEmpty()) refuse(name, tr("there is no certificate in it as PEM"));
         return out;
     }

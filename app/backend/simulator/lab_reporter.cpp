@@ -34,7 +34,7 @@ void LabReporter::reportEarlyEnd() {
 }
 
 void LabReporter::addCaption(const std::string& caption) {
-    m_pending.sayings.push_back({m_run.lab().now(), m_lastSeq, caption});
+    m_pending.sayings.push_back({m_run.lab().now(), m_lastSeq, {caption}});
 }
 
 void LabReporter::publish() {

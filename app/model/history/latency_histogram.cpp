@@ -12,13 +12,13 @@ namespace {
 /// Number of bins from one power of two to the next. Values below Exact have a bin each.
 constexpr int BinsPerOctave = 8;
 constexpr int OctaveBits = 3;
-constexpr std::int64_t Exact = 2 * BinsPerOctave;
+constexpr std::int64_t Exact = std::int64_t{2} * BinsPerOctave;
 
 std::uint16_t binOf(std::int64_t us) {
     if (us < Exact) return static_cast<std::uint16_t>(us);
     const int octave = static_cast<int>(std::bit_width(static_cast<std::uint64_t>(us))) - 1;
     const std::int64_t within = (us >> (octave - OctaveBits)) - BinsPerOctave;
-    return static_cast<std::uint16_t>(Exact + (octave - OctaveBits - 1) * BinsPerOctave + within);
+    return static_cast<std::uint16_t>(Exact + (octave - OctaveBits - 1) * std::int64_t{BinsPerOctave} + within);
 }
 
 std::int64_t middleOf(std::uint16_t bin) {

@@ -153,7 +153,7 @@ std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& i
 }
 
 QString lossInWords(const LostPlace& lost) {
-    const QString story = LossWords::tr("Its session expired at %1. %2").arg(timeInWords(lost.at), newsInWords(lost));
+    QString story = LossWords::tr("Its session expired at %1. %2").arg(timeInWords(lost.at), newsInWords(lost));
     if (lost.next.isEmpty()) return story;
     if (lost.worksUntil.isNever() || lost.worksUntil <= lost.nextFrom)
         return LossWords::tr("%1 Meanwhile %2 took over.").arg(story, lost.next);

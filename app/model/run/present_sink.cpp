@@ -43,7 +43,7 @@ bool PresentSink::repeats(std::span<const command::Command> commands) {
     if (named == commands.end()) return false;
     // Buttons act when they are released, which may be later than the double click by the time they are held.
     const int doubleClickMs = QGuiApplication::styleHints()->mouseDoubleClickInterval();
-    const bool soon = m_sinceLast.isValid() && !m_sinceLast.hasExpired(2 * doubleClickMs);
+    const bool soon = m_sinceLast.isValid() && !m_sinceLast.hasExpired(qint64{2} * doubleClickMs);
     const bool again = soon && m_last == *named;
     m_last = *named;
     m_sinceLast.start();

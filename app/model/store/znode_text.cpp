@@ -82,14 +82,14 @@ QString nameWithKind(const QString& name, tree::ZnodeKind kind) {
 QString contentPreview(const tree::Data& data) {
     if (data.size() == 0) return {};
     if (!isPlainText(*data)) return ZnodeWords::tr("%n byte(s)", nullptr, int(data.size()));
-    const QString begin = QString::fromUtf8((*data).substr(0, PreviewLength * 4)).left(PreviewLength);
+    const QString begin = QString::fromUtf8((*data).substr(0, PreviewLength * std::size_t{4})).left(PreviewLength);
     const std::string_view rest = (*data).substr(static_cast<std::size_t>(begin.toUtf8().size()));
     const bool isAll = rest.find_first_not_of(" \t\n") == std::string_view::npos;
     return isAll ? begin.simplified() : begin.simplified() + u"…"_s;
 }
 
 QString toHexText(const std::string& bytes) {
-    constexpr qsizetype LineLength = 16 * 3;  // Each byte takes two digits and a separator.
+    constexpr qsizetype LineLength = qsizetype{16} * 3;  // Each byte takes two digits and a separator.
     QString out = QString::fromLatin1(QByteArray::fromStdString(bytes).toHex(' '));
     for (qsizetype end = LineLength - 1; end < out.size(); end += LineLength)
         out[end] = u'\n';

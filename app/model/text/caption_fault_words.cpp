@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include "app/model/store/text.h"
 #include "app/model/text/islands.h"
@@ -255,7 +256,7 @@ private:
             if (links.contains({first, node})) other.insert(node);
         }
         const NodeSet own = all.without(other);
-        if (all.size() < 3 || links.size() != std::size_t(2 * own.size() * other.size())) return {};
+        if (all.size() < 3 || std::cmp_not_equal(links.size(), 2 * own.size() * other.size())) return {};
         for (const auto& [from, to] : links) {
             if (own.contains(from) == own.contains(to)) return {};
         }

@@ -176,8 +176,8 @@ private:
 
     /// The sentence on the proposals that no leader had decided when the epoch began.
     QString fateOfOlderProposals() const {
-        const QString kept = tr("%n undecided write(s) came with it and are committed now.", nullptr, m_c.open);
-        const QString dropped = tr("%n undecided write(s) are not in it and will be dropped.", nullptr, m_c.dropped);
+        QString kept = tr("%n undecided write(s) came with it and are committed now.", nullptr, m_c.open);
+        QString dropped = tr("%n undecided write(s) are not in it and will be dropped.", nullptr, m_c.dropped);
         if (m_c.open > 0 && m_c.dropped > 0) return tr("%1 %2", "two sentences").arg(kept, dropped);
         if (m_c.open > 0) return kept;
         if (m_c.dropped > 0) return dropped;

@@ -47,7 +47,7 @@ QString fitting(const QString& text, int width, const QFontMetrics& metrics) {
 }
 
 QString firstLineOf(const QString& text, int width, const QFontMetrics& metrics) {
-    const QString sentences = fitting(text, width, metrics);
+    QString sentences = fitting(text, width, metrics);
     if (text.startsWith(sentences)) return sentences;
     const auto upTo = [&](const QString& mark) {
         qsizetype out = 0;

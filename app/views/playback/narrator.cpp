@@ -140,7 +140,7 @@ Narrator::Words Narrator::wordsNow() const {
     const quint64 seq = m_index.shown().seq();
     if (m_index.isLive() && !m_live.failure().isEmpty())
         return {tr("The ensemble has ended."), asSentence(m_live.failure()), {}};
-    const Words event = eventWords(seq);
+    Words event = eventWords(seq);
     const QString brief = (event.title + u' ' + event.what).trimmed();
     if (const trace::Saying* saying = m_index.captions().saying(seq))
         return {{}, tr("\u201c%1\u201d").arg(inWindowLanguage(saying->words)), brief};

@@ -117,7 +117,7 @@ void Transport::makeUntilMenu() {
     for (const int seconds : {1, 10, 60}) {
         m_untilMenu->addAction(tr("&%n virtual second(s) from now", nullptr, seconds), this, [this, seconds] {
             RunGoal goal;
-            goal.moment = m_index.live().now() + VirtualTime::ofMs(1000 * seconds);
+            goal.moment = m_index.live().now() + VirtualTime::ofMs(std::int64_t{1000} * seconds);
             runUntil(goal);
         });
     }

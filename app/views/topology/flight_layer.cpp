@@ -13,7 +13,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr std::size_t LaneCount = 64 * 64;
+constexpr std::size_t LaneCount = std::size_t{64} * 64;
 constexpr qreal HitDistance = 9;
 
 std::size_t laneIndex(DirectedLink link) {

@@ -95,8 +95,9 @@ private:
         const qreal middle = area.top() + area.height() * part - LabelHeight * m_scale / 2;
         std::vector<Seat> out;
         for (std::size_t i = 0; i < count; ++i) {
-            const auto column = static_cast<qreal>(i / rows);
-            const std::size_t inColumn = std::min(rows, count - i / rows * rows);
+            const std::size_t columnIndex = i / rows;
+            const auto column = static_cast<qreal>(columnIndex);
+            const std::size_t inColumn = std::min(rows, count - columnIndex * rows);
             const qreal y = static_cast<qreal>(i % rows) - (static_cast<qreal>(inColumn) - 1) / 2;
             const qreal x = area.right() - width * (static_cast<qreal>(columns) - column - 0.5);
             out.push_back({{x, middle + y * observerStep() * spread}, LabelSide::Below});
@@ -228,7 +229,8 @@ std::vector<QRectF> boxesOf(const std::vector<NodeSet>& sides, const QRectF& are
         qreal x = area.left();
         for (std::size_t i = first; i < end; ++i) {
             const qreal own = equal + (width - equal * count) * sides[i].size() / members;
-            out.emplace_back(x, area.top() + static_cast<qreal>(first / columns) * (height + gap / 2), own, height);
+            const std::size_t row = first / columns;
+            out.emplace_back(x, area.top() + static_cast<qreal>(row) * (height + gap / 2), own, height);
             x += own + gap;
         }
     }

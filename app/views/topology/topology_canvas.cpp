@@ -332,8 +332,8 @@ QString TopologyCanvas::explain(QPointF point) const {
     const Hit hit = hitAt(point);
     if (hit.card) return QStringList{hit.card->client, hit.card->request, hit.card->answer}.join(u'\n').trimmed();
     if (hit.flight) return SceneWords::explain(*hit.flight, m_index, m_moment, m_byHand);
-    static const RequestLedger Nothing;
-    if (hit.client) return SceneWords::explain(*hit.client, m_requests ? *m_requests : Nothing);
+    static const RequestLedger noRequests;
+    if (hit.client) return SceneWords::explain(*hit.client, m_requests ? *m_requests : noRequests);
     if (hit.proposal) return SceneWords::explain(*hit.proposal, m_index);
     if (!hit.item()) return explainBackground(m_camera.toScene(point));
     const auto note = hit.node ? m_notes.find(*hit.node) : m_notes.end();

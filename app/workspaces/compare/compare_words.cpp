@@ -257,7 +257,7 @@ QString whereItAnswers(const ComparedSystem& system, const compare::Availability
 QString writeTime(const ComparedSystem& system) {
     const ComparedMeters& meters = system.meters;
     if (meters.writes.count == 0) return {};
-    const QString usual =
+    QString usual =
         CompareWords::tr("a write to %1 takes %2").arg(systemCalled(system.plan), millisOf(meters.writes.median));
     if (meters.slow.empty()) return usual;
     return CompareWords::tr("%1, and %2 at %3", "a write takes so long, and longer at these nodes")
@@ -283,7 +283,7 @@ QString loss(const ComparedSystem& system) {
     if (lost.toOtherSide == lost.withoutCrossed())
         return CompareWords::tr("%1 has lost %n confirmed write(s) to the other side", nullptr, count)
             .arg(systemCalled(system.plan));
-    const QString all = totalLoss(system);
+    QString all = totalLoss(system);
     if (lost.toOtherSide == 0) return all;
     return CompareWords::tr("%1, %2 of them to the other side of a cut").arg(all).arg(lost.toOtherSide);
 }

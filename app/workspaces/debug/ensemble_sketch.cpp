@@ -71,7 +71,7 @@ void EnsembleSketch::placeNames(NodeId node, const std::vector<std::string>& cli
     const qreal beside = side == LabelSide::Right  ? width() - centre.x() - away
                          : side == LabelSide::Left ? centre.x() - away
                                                    : width();
-    const qreal room = std::min<qreal>(beside - NameGap / 2, scaled(MostNameWidth));
+    const qreal room = std::min<qreal>(beside - NameGap / 2.0, scaled(MostNameWidth));
     const int count = static_cast<int>(clients.size());
     const int lines = std::min(count, MostNames);
     qreal top = side == LabelSide::Below   ? centre.y() + away

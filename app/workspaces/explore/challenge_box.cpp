@@ -311,12 +311,12 @@ QString ChallengeBox::hintWords() const {
             "What it means: two proposers can overtake each other for ever. Then nothing wrong is decided, but nothing "
             "at all is. Real systems end it: they let one leader propose, or each waits for a random time.");
     const bool isSlow = m_look.isActive() && m_since.elapsed() > SlowSearchMs;
-    const QString thinks = isSlow ? tr("Looking for the shortest way...") : QString();
+    QString thinks = isSlow ? tr("Looking for the shortest way...") : QString();
     const bool isWanted = m_wantsHint || m_moves.isActive();
     if (!isWanted || m_judge.verdict() == Verdict::Won) return thinks;
     if (m_challenge.kind == Challenge::Kind::StallIt) {
         const QString next = m_way ? ChallengeWords::move(m_way->front(), m_context.run.index.tables()) : QString();
-        const QString now = next.isEmpty() ? QString() : tr("Now: %1.").arg(next);
+        QString now = next.isEmpty() ? QString() : tr("Now: %1.").arg(next);
         if (m_hints > 1 && !now.isEmpty()) return now;  // the plan was told with the first hint
         return tr("Let one proposer gather its promises. Before its ACCEPT arrives, deliver PREPARE of the other: the "
                   "acceptors then refuse the value. Then change sides.") +

@@ -20,7 +20,8 @@ std::vector<QRectF> FramedScene::placesIn(const QRectF& area, QSizeF card) {
     const int rows = fitting(area.height(), card.height());
     std::vector<QRectF> out;
     for (int i = 0; i < rows * columns; ++i) {
-        const QPointF steps(i % columns * (card.width() + Gap), i / columns * (card.height() + Gap));
+        const int row = i / columns;
+        const QPointF steps(i % columns * (card.width() + Gap), row * (card.height() + Gap));
         out.emplace_back(area.topLeft() + steps, card);
     }
     return out;

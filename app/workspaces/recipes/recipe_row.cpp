@@ -224,7 +224,7 @@ RecipeRow::Offer RecipeRow::deleteParent() const {
     wanted.client = Cleaner;
     wanted.verb = command::ClientVerb::Multi;
     for (const std::string& name : node->tree.children(path))
-        wanted.parts.push_back({command::ClientVerb::Delete, path + "/" + name, {}});
+        wanted.parts.push_back({command::ClientVerb::Delete, (path + "/").append(name), {}});
     wanted.parts.push_back({command::ClientVerb::Delete, path, {}});
     return {{command::ClientStart{Cleaner, {command::NodeSelector::all()}}, wanted}};
 }

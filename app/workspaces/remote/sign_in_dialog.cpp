@@ -19,8 +19,8 @@ SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
     m_user->setObjectName(u"signInUser"_s);
     m_password->setObjectName(u"signInPassword"_s);
     m_password->setEchoMode(QLineEdit::Password);
-    constexpr int Columns = 32;
-    m_user->setMinimumWidth(Columns * fontMetrics().averageCharWidth());
+    constexpr int FieldColumns = 32;
+    m_user->setMinimumWidth(FieldColumns * fontMetrics().averageCharWidth());
     auto* words = new WrappedLabel(this);
     words->setWords(users.isEmpty() ? tr("For znodes whose ACL names a user.")
                                     : tr("This session is signed in as %1.").arg(abbreviated(users.join(u", "_s))));

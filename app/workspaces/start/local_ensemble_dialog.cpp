@@ -213,7 +213,7 @@ QString LocalEnsembleDialog::problem() const {
     if (!m_facts.problem.isEmpty() || m_facts.kept) return m_facts.problem;
     const bool ends = !m_closing.folder.isEmpty() && QDir(m_closing.folder) == QDir(typedPath(*m_folder));
     if (m_facts.inUse && !ends) return tr("Another window runs the servers in this folder.");
-    const QString ports = portProblem(chosen(), m_closing.ports);
+    QString ports = portProblem(chosen(), m_closing.ports);
     if (!ports.isEmpty() || m_facts.set) return ports;
     const auto lines = readOwnLines(m_lines->toPlainText());
     return lines ? QString() : QString::fromStdString(lines.error().message());

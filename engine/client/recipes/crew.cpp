@@ -24,7 +24,7 @@ constexpr std::array Names{"ada", "bob", "cem", "dan", "eve", "fay", "gus", "ida
 std::string freeName(const std::function<bool(const std::string&)>& isTaken) {
     for (int round = 1;; ++round) {
         for (const char* each : Names) {
-            const std::string name = round == 1 ? each : each + std::to_string(round);
+            std::string name = round == 1 ? each : each + std::to_string(round);
             if (!isTaken(name)) return name;
         }
     }

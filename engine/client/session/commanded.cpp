@@ -84,7 +84,7 @@ trace::GivenUp outcomeOf(const NamedAnswer& answer, const Membership& membership
 std::size_t payloadBytes(const NamedAnswer& answer) {
     std::size_t bytes = answer.data.size();
     for (const std::string& child : answer.children)
-        bytes += sizeof child + child.size();
+        bytes += sizeof(std::string) + child.size();
     return bytes;
 }
 

@@ -21,7 +21,7 @@ struct Config {
 
 class Core {
 public:
-    explicit Core(Config config) : m_config(std::move(config)) {}
+    explicit Core(Config config) : m_config(config) {}
 
     const Config& config() const { return m_config; }
     const PaxosRules& rules() const { return m_config.rules; }

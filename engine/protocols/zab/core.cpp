@@ -171,7 +171,7 @@ EnsemblePtr Core::ensembleAt(Zxid zxid) const {
 
 EnsemblePtr Core::loggedEnsemble(std::uint64_t below) const {
     for (std::size_t i = m_history.log().size(); i > 0; --i) {
-        const EnsemblePtr logged = readEnsemble(*m_history.log()[i - 1]);
+        EnsemblePtr logged = readEnsemble(*m_history.log()[i - 1]);
         if (logged && logged->version() < below) return logged;
     }
     const tree::Znode* znode = m_history.base().tree.find(tree::ConfigPath);

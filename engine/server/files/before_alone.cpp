@@ -114,8 +114,7 @@ std::string BeforeAlone::setAside(const zab::DurableState& found) const {
     if (!known) return known.error().message();
     if (*known || !wasMember()) return {};
     for (const fs::path& directory : m_directories)
-        if (const std::string failed = linkAll(directory, directory / SetAside, AloneName); !failed.empty())
-            return failed;
+        if (std::string failed = linkAll(directory, directory / SetAside, AloneName); !failed.empty()) return failed;
     return write({{currentEpoch(), found.history.lastZxid()}, Epoch{found.acceptedEpoch.value + 1}});
 }
 

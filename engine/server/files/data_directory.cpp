@@ -272,11 +272,11 @@ std::string DataDirectory::settle() {
     Open& o = *m_open;
     for (const std::string& name : std::exchange(o.voidMarks, {})) {
         logLine(Level::Warn, o.pathOf(name).string() + " is void, because another server has used the disk since");
-        if (const std::string problem = carryOut(storage::Remove{name}); !problem.empty()) return problem;
+        if (std::string problem = carryOut(storage::Remove{name}); !problem.empty()) return problem;
     }
     const fs::path note = o.data / LogsName;
     if (o.logs != o.data) {
-        if (const std::string problem = noteStart(o.data, o.logs); !problem.empty()) return problem;
+        if (std::string problem = noteStart(o.data, o.logs); !problem.empty()) return problem;
     } else if (::unlink(note.c_str()) != 0 && errno != ENOENT) {
         return note.string() + ": " + std::strerror(errno);
     }
@@ -348,7 +348,7 @@ std::string DataDirectory::writeBeside(const std::string& name, const Fill& fill
 std::string DataDirectory::carryOut(const storage::FileOp& op) {
     Open& o = *m_open;
     if (marks(op))
-        if (const std::string problem = o.takeInventory(); !problem.empty()) return problem;
+        if (std::string problem = o.takeInventory(); !problem.empty()) return problem;
     std::string name;
     const bool done = std::visit(overload{
                                      [&](const storage::Create& e) {

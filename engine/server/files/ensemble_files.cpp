@@ -49,13 +49,13 @@ std::string naming(const std::string& zooCfg, const fs::path& dynamicFile, bool 
 /// Writes the configuration in force, and names its file in zoo.cfg.
 std::string saveInForce(const fs::path& file, NodeId self, const zab::Ensemble& ensemble) {
     const fs::path inForce = fmt::format("{}.dynamic.{:x}", file.string(), ensemble.version());
-    if (const std::string problem = replaceFile(inForce, linesOf(ensemble.list)); !problem.empty()) return problem;
+    if (std::string problem = replaceFile(inForce, linesOf(ensemble.list)); !problem.empty()) return problem;
     const std::string before = textOf(file);
     if (before.empty()) return file.string() + ": cannot be read";
     const fs::path kept = file.string() + ".bak";
     std::error_code error;
     if (!fs::exists(kept, error)) {
-        if (const std::string problem = replaceFile(kept, before, file); !problem.empty()) return problem;
+        if (std::string problem = replaceFile(kept, before, file); !problem.empty()) return problem;
     }
     const auto& servers = ensemble.list.servers;
     const bool portInList = servers.contains(self) && servers.at(self).client;

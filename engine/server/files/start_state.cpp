@@ -89,9 +89,9 @@ Result<storage::Recovered> readDisk(const config::ZooConfig& config, DataDirecto
 }
 
 std::string settleDisk(const config::ZooConfig& config, DataDirectory& files, storage::Recovered& found) {
-    if (const std::string problem = files.settle(); !problem.empty()) return problem;
+    if (std::string problem = files.settle(); !problem.empty()) return problem;
     for (const storage::Step& step : std::exchange(found.repairs, {}))
-        if (const std::string problem = files.carryOut(step.op); !problem.empty()) return problem;
+        if (std::string problem = files.carryOut(step.op); !problem.empty()) return problem;
     const BeforeAlone before(config.dataDir, config.dataLogDir);
     return config.isEnsemble() ? before.join(found.state) : before.setAside(found.state);
 }

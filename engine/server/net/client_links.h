@@ -50,7 +50,7 @@ public:
     void forgetCounts() { m_counts = {}; }
 
     /// ReplicaConfig::turn of a server: work that takes about a millisecond.
-    static constexpr std::size_t Turn = 128 * 1024;
+    static constexpr std::size_t Turn = std::size_t{128} * 1024;
 
 private:
     using Time = std::chrono::steady_clock::time_point;

@@ -24,7 +24,7 @@ namespace {
 constexpr std::size_t KeptBytes = std::size_t{64} << 10U;
 constexpr std::chrono::seconds LastBytes{5};     ///< after finish(), time for the other end to accept more bytes
 constexpr std::chrono::milliseconds Breath{50};  ///< pause after a failed accept, for example for lack of descriptors
-constexpr std::size_t ReadBytes = 64 * 1024;
+constexpr std::size_t ReadBytes = std::size_t{64} * 1024;
 
 /// An address as ZooKeeper writes it, also in `ip` identities. An IPv4 address that came over an IPv6 socket is written
 /// as IPv4, an IPv6 address with all its groups.
@@ -355,6 +355,7 @@ struct Listener::State : std::enable_shared_from_this<Listener::State> {
 
 Listener::Listener(std::shared_ptr<State> state) : m_state(std::move(state)) {}
 
+// NOLINTNEXTLINE(bugprone-exception-escape): Canceling a timer cannot fail.
 Listener::~Listener() {
     asio::error_code ignored;
     m_state->again.cancel();
@@ -393,8 +394,9 @@ std::string Listener::open(asio::io_context& loop, const tcp::endpoint& where, c
     if (!made && out && before.port() == where.port()) {  // one of the addresses may include the other
         out.reset();
         made = at(loop, where, onAccept);
-        if (auto again = made ? std::move(made) : at(loop, before, onAccept)) out = std::move(again).value();
-        return made ? "" : made.error().message();
+        if (!made) {
+            if (auto previous = at(loop, before, onAccept)) out = std::move(previous).value();
+        }
     }
     if (!made) return made.error().message();
     out = std::move(made).value();
@@ -467,6 +469,7 @@ Dialer::Dialer(asio::io_context& loop, const std::string& host, std::uint16_t po
     m_state->start(host, port, patience, again);
 }
 
+// NOLINTNEXTLINE(bugprone-exception-escape): Canceling a timer cannot fail.
 Dialer::~Dialer() {
     m_state->giveUp();
     asio::error_code ignored;

@@ -32,7 +32,7 @@ public:
     }
     /// The same as write(), but does not copy many bytes if no others are gathered.
     void hand(std::string&& bytes) {
-        constexpr std::size_t Many = 64 * 1024;
+        constexpr std::size_t Many = std::size_t{64} * 1024;
         if (m_gathered.empty() && bytes.size() > Many) {
             m_gathered = std::move(bytes);
         } else {
@@ -142,7 +142,7 @@ public:
     /// `out` listens where it did before, or is null if that address cannot be opened again.
     static std::string open(asio::io_context& loop, const asio::ip::tcp::endpoint& where, const OnAccept& onAccept,
                             std::unique_ptr<Listener>& out);
-    ~Listener();
+    ~Listener();  // NOLINT(bugprone-exception-escape)
 
 private:
     struct State;
@@ -163,7 +163,7 @@ public:
     using OnDone = std::function<void(StreamPtr)>;
     Dialer(asio::io_context& loop, const std::string& host, std::uint16_t port, std::chrono::milliseconds patience,
            OnDone onDone, std::chrono::milliseconds again = {});
-    ~Dialer();
+    ~Dialer();  // NOLINT(bugprone-exception-escape)
 
 private:
     struct State;

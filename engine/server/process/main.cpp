@@ -184,10 +184,7 @@ int serve(const std::string& file, const std::string& inputs) {
     }
 }
 
-}  // namespace
-
-int main(int argc, char** argv) {
-    io::prepareStandardStreams();
+int run(int argc, char** argv) {
     CLI::App app("One server process of a ZooKeeper ensemble.", "quorumscope-replica");
     app.set_version_flag("--version", QS_VERSION);
     app.footer("Exit codes: 0 after SIGTERM or SIGINT, 1 after a failure, 2 bad input.");
@@ -206,4 +203,16 @@ int main(int argc, char** argv) {
     letOthersFinish();
     takeAllFiles();
     return serve(file, inputs);
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+    io::prepareStandardStreams();
+    try {
+        return run(argc, argv);
+    } catch (const std::exception& error) {
+        host::logLine(host::Level::Error, error.what());
+        return Failed;
+    }
 }

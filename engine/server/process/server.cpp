@@ -165,8 +165,8 @@ std::string Server::listen() {
     };
     if (m_election) {
         const config::ServerLine& own = m_members.own();
-        if (const std::string problem = at(own.election, m_election->listen()); !problem.empty()) return problem;
-        if (const std::string problem = at(own.quorum, m_quorum->resolveOwn()); !problem.empty()) return problem;
+        if (std::string problem = at(own.election, m_election->listen()); !problem.empty()) return problem;
+        if (std::string problem = at(own.quorum, m_quorum->resolveOwn()); !problem.empty()) return problem;
     }
     const config::HostPort client = clientAddress();
     if (client.port == 0) return "clientPort is not set";

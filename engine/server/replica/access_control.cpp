@@ -8,8 +8,8 @@
 namespace qs::node {
 
 bool AccessControl::authenticate(ClientConnection& c, const codec::AuthRequest& request, StepContext& ctx) {
-    constexpr std::size_t MaxBytes = 64 * 1024;  // for all identities of a connection
-    constexpr std::size_t Overhead = 512;        // per identity
+    constexpr std::size_t MaxBytes = std::size_t{64} * 1024;  // for all identities of a connection
+    constexpr std::size_t Overhead = 512;                     // per identity
     const bool hashed = ctx.config.takesHashes && request.scheme == tree::HashedScheme;
     if (!hashed && request.scheme != "digest") return true;
     const std::string_view proof = request.auth ? std::string_view(*request.auth) : std::string_view();

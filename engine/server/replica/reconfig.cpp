@@ -16,7 +16,7 @@ using tree::ErrorCode;
 namespace {
 
 /// Greatest length of a configuration text in bytes. Notifications carry the text, and their size is limited.
-constexpr std::size_t LongestText = 64 * 1024;
+constexpr std::size_t LongestText = std::size_t{64} * 1024;
 
 /// The requested configuration. `beyond`: a joining server has an id above NodeId::Max and is left out of `list`.
 struct Wanted {

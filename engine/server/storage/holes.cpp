@@ -9,7 +9,7 @@
 namespace qs::storage {
 
 std::optional<Error> Holes::look(Zxid last, const Place& next) {
-    const std::optional<Error> torn = std::exchange(m_torn, std::nullopt);
+    std::optional<Error> torn = std::exchange(m_torn, std::nullopt);
     const bool sameEpoch = next.zxid.epoch() == last.epoch();
     if (!sameEpoch && QS_MUTANT(MissingLogPasses)) return std::nullopt;
     const bool consecutive = sameEpoch && next.zxid.counter() == last.counter() + 1;

@@ -130,12 +130,13 @@ std::optional<check::RegisterOp> ClientProgram::registerOp(const client::NamedAn
         return out;
     }
     out.returned = now;
-    static const std::map<tree::ErrorCode, Result> Results{{tree::ErrorCode::Ok, Result::Ok},
-                                                           {tree::ErrorCode::NodeExists, Result::Exists},
-                                                           {tree::ErrorCode::NoNode, Result::Missing},
-                                                           {tree::ErrorCode::BadVersion, Result::BadVersion}};
-    if (!Results.contains(answer.error)) return std::nullopt;  // see refusedForSession(): the request had no effect
-    out.result = Results.at(answer.error);
+    static const std::map<tree::ErrorCode, Result> resultOfError{{tree::ErrorCode::Ok, Result::Ok},
+                                                                 {tree::ErrorCode::NodeExists, Result::Exists},
+                                                                 {tree::ErrorCode::NoNode, Result::Missing},
+                                                                 {tree::ErrorCode::BadVersion, Result::BadVersion}};
+    if (!resultOfError.contains(answer.error))
+        return std::nullopt;  // see refusedForSession(): the request had no effect
+    out.result = resultOfError.at(answer.error);
     if (!writes && out.result == Result::Ok) {
         out.value = answer.data;
         out.version = answer.version;

@@ -15,7 +15,7 @@ std::string idOf(const Goal& goal) {
 }
 
 const std::vector<Goal>& goals() {
-    static const std::string_view Other = "another protocol";
+    static constexpr std::string_view Other = "another protocol";
     static const std::vector<Goal> all = {
         {1, "an epoch established by exactly a quorum", {}},
         {2, "five voters split two against three", {}, 5},

@@ -40,18 +40,18 @@ std::string greeting(Rng& rng) {
 }
 
 std::string request(std::int32_t xid, Rng& rng) {
-    static const std::string Path = "/hostile";
+    static const std::string hostilePath = "/hostile";
     switch (rng.below(7)) {
         case 0:
-            return codec::encodeRequest(xid, tree::CreateRequest{Path, nullptr, *tree::openAcl(), 0});
+            return codec::encodeRequest(xid, tree::CreateRequest{hostilePath, nullptr, *tree::openAcl(), 0});
         case 1:
-            return codec::encodeRequest(xid, tree::SetDataRequest{Path, tree::Data("x"), -1});
+            return codec::encodeRequest(xid, tree::SetDataRequest{hostilePath, tree::Data("x"), -1});
         case 2:
-            return codec::encodeRequest(xid, codec::GetDataRequest{Path, true});
+            return codec::encodeRequest(xid, codec::GetDataRequest{hostilePath, true});
         case 3:
             return codec::encodeRequest(xid, codec::GetChildrenRequest{"/", true, false});
         case 4:
-            return codec::encodeRequest(xid, codec::SyncRequest{Path});
+            return codec::encodeRequest(xid, codec::SyncRequest{hostilePath});
         case 5:
             return codec::encodeRequest(codec::XidPing, codec::PingRequest{});
         default:

@@ -148,7 +148,7 @@ private:
             if (m_known[reader] != "end") return std::string(reader) + " has the value " + m_known[reader];
         for (const char* consumer : {"dan", "eve"})
             if (m_known[consumer] != "fay gus ida") return std::string(consumer) + " knows of " + m_known[consumer];
-        if (m_numbers.size() != 3 * NamesOfEach) return "names given: " + std::to_string(m_numbers.size());
+        if (m_numbers.size() != std::size_t{3} * NamesOfEach) return "names given: " + std::to_string(m_numbers.size());
         return m_lab.lockHolder().empty() ? "nobody holds the lock" : "";
     }
 

@@ -25,7 +25,7 @@ std::string StormRun::drawProcessFault() {
 
 std::string StormRun::drawMessageFault(const std::vector<std::string>& kinds) {
     const std::string link = anyLink();
-    const std::string kind = kinds[m_rng.below(kinds.size())];
+    const std::string& kind = kinds[m_rng.below(kinds.size())];
     const std::string which = kind.empty() ? link : kind + ' ' + link;
     const std::uint64_t roll = m_rng.below(10);
     if (roll < 3) return "drop " + which;

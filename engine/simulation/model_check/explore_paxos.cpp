@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "engine/base/format.h"
 #include "engine/simulation/model_check/paxos_step.h"
 
 namespace qs::explorer {
@@ -45,7 +46,10 @@ bool PaxosModel::fits(const PaxosRules& rules, std::size_t values) {
 }
 
 PaxosModel::PaxosModel(const PaxosRules& rules, std::size_t values)
-    : m_rules(rules), m_values(values), m_quorum(quorumOf(rules)), m_acceptorIds(rules.acceptors.nodes()) {
+    : m_rules(rules),
+      m_values(static_cast<std::uint8_t>(values)),
+      m_quorum(quorumOf(rules)),
+      m_acceptorIds(rules.acceptors.nodes()) {
     QS_CHECK(fits(rules, values));
     const std::vector<NodeId> ids = rules.proposers.nodes();
     std::vector<paxos::Message> prepares;
@@ -126,7 +130,7 @@ const PaxosModel::Reaction& PaxosModel::reaction(std::uint16_t acceptor, std::ui
 // --- Events --------------------------------------------------------------------------------------------------------
 
 void PaxosModel::enabled(const State& state, std::vector<Event>& out) {
-    for (std::uint8_t a = 0; a < m_acceptorIds.size(); ++a)
+    for (std::uint8_t a = 0; a < acceptors(); ++a)
         if (m_restarted[state.acceptors[a]] != state.acceptors[a]) out.push_back({PaxosKind::Restart, 0, a});
     for (std::uint8_t p = 0; p < proposers(); ++p) {
         if (!state.sent.contains(prepareOf(p))) {
@@ -146,7 +150,7 @@ void PaxosModel::enabled(const State& state, std::vector<Event>& out) {
 
 /// Adds `event` for each acceptor that the message changes, or that has a new answer to it.
 void PaxosModel::addDelivery(const State& state, std::uint32_t message, Event event, std::vector<Event>& out) {
-    for (std::uint8_t a = 0; a < m_acceptorIds.size(); ++a) {
+    for (std::uint8_t a = 0; a < acceptors(); ++a) {
         const Reaction& then = reaction(state.acceptors[a], message);
         if (then.acceptor == state.acceptors[a] && state.sent.containsAll(then.answers)) continue;
         event.acceptor = a;
@@ -309,7 +313,7 @@ std::vector<std::string> PaxosModel::commands(const std::vector<Event>& path) {
                 break;
             }
             case PaxosKind::Prepare:
-                out.push_back("deliver PREPARE " + proposer + "->" + acceptor);
+                out.push_back(fmt::format("deliver PREPARE {}->{}", proposer, acceptor));
                 break;
             case PaxosKind::Propose:
                 for (const std::uint32_t promise : promisesIn(state, *event))
@@ -317,7 +321,7 @@ std::vector<std::string> PaxosModel::commands(const std::vector<Event>& path) {
                                   proposer);
                 break;
             case PaxosKind::Accept:
-                out.push_back("deliver ACCEPT " + proposer + "->" + acceptor);
+                out.push_back(fmt::format("deliver ACCEPT {}->{}", proposer, acceptor));
                 break;
             case PaxosKind::Restart:
                 out.push_back("kill " + acceptor);

@@ -95,9 +95,10 @@ private:
         Messages answers;            ///< without REJECT
     };
 
-    std::size_t proposers() const { return m_proposers.size(); }
+    std::uint8_t proposers() const { return static_cast<std::uint8_t>(m_proposers.size()); }
+    std::uint8_t acceptors() const { return static_cast<std::uint8_t>(m_acceptorIds.size()); }
     /// Number of different messages that proposers can send.
-    std::size_t questions() const { return proposers() + proposers() * m_values; }
+    std::size_t questions() const { return proposers() + std::size_t{proposers()} * m_values; }
     static std::size_t indexOf(Ballot ballot) { return ballot.proposer().value - std::size_t{1}; }
     /// Index of the PREPARE of a proposer.
     static std::uint32_t prepareOf(std::size_t proposer) { return static_cast<std::uint32_t>(proposer); }
@@ -118,7 +119,7 @@ private:
     std::uint32_t proposedIn(const State& state, const Event& event);
 
     PaxosRules m_rules;
-    std::size_t m_values;
+    std::uint8_t m_values;
     int m_quorum;  ///< number of acceptors in the smallest quorum
     std::vector<NodeId> m_acceptorIds;
     std::vector<paxos::Node> m_proposers;  ///< the proposers, each after it has sent PREPARE

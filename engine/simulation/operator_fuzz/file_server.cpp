@@ -93,6 +93,7 @@ FileServer::FileServer(NodeId id, fs::path folder, const Settings& settings, Sch
     std::ofstream(m_folder / "alone.cfg") << configText(Mode::Standalone);
 }
 
+// NOLINTNEXTLINE(bugprone-exception-escape): Only a failed QS_CHECK throws.
 FileServer::~FileServer() {
     terminate();
 }

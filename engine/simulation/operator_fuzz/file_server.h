@@ -46,7 +46,7 @@ public:
     /// Creates `folder` with the configuration files. The server is down at first.
     FileServer(NodeId id, std::filesystem::path folder, const Settings& settings, Scheduler& scheduler,
                PeerNetwork& network, Observer& observer);
-    ~FileServer();
+    ~FileServer();  // NOLINT(bugprone-exception-escape)
 
     NodeId id() const { return m_id; }
     const std::filesystem::path& folder() const { return m_folder; }

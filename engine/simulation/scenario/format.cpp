@@ -56,7 +56,7 @@ std::string lines(const Ask& s, const std::string& indent) {
 std::string lines(const Task& s, const std::string& indent) {
     std::string out = "task " + quoted(s.words);
     for (const std::string& each : s.commands)
-        out += "\n" + indent + each;
+        out += fmt::format("\n{}{}", indent, each);
     return out;
 }
 
@@ -138,7 +138,7 @@ std::string format(const Scenario& s) {
     for (const Step& step : s.steps) {
         beginBranches(step.branch);
         const std::string indent(static_cast<std::size_t>(step.depth) * 2, ' ');
-        out += indent + text(step.action, indent + "  ") + "\n";
+        out += fmt::format("{}{}\n", indent, text(step.action, indent + "  "));
     }
     beginBranches(s.branches.size());
     return out;

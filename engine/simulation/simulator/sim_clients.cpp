@@ -93,6 +93,7 @@ void SimClients::act(const std::string& name, command::ClientAct::What action) {
 
 // --- Events --------------------------------------------------------------------------------------------------------
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): markRead() can destroy the caller's string.
 void SimClients::receive(std::string name, const NodeReachesClient& event) {
     SimClient& c = m_clients.at(name);
     if (c.state == trace::ClientState::Frozen) return c.backlog.push_back(event);

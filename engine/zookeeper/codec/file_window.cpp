@@ -7,7 +7,7 @@ namespace qs::codec {
 
 namespace {
 
-constexpr std::size_t RoomBytes = 64 * 1024;  ///< initial size of m_room, which doubles when it is full
+constexpr std::size_t RoomBytes = std::size_t{64} * 1024;  ///< initial size of m_room, which doubles when it is full
 
 }  // namespace
 

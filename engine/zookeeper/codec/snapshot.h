@@ -43,8 +43,9 @@ Result<tree::Tree> decodeSnapshot(std::string_view file, Zxid zxid, bool extende
 /// share. Works in steps, so that other work can run between them.
 class TreeWriter {
 public:
-    static constexpr std::size_t MostZnodes = 4096;        ///< most znodes that one step looks at
-    static constexpr std::size_t PieceBytes = 256 * 1024;  ///< bytes after which a step takes no further znode or ACL
+    static constexpr std::size_t MostZnodes = 4096;  ///< most znodes that one step looks at
+    static constexpr std::size_t PieceBytes =
+        std::size_t{256} * 1024;  ///< bytes after which a step takes no further znode or ACL
 
     explicit TreeWriter(const tree::Tree& tree) : m_tree(tree) {}
     /// Adds the next piece to `w`. The piece is empty while the ACLs are being collected, which come before the znodes.

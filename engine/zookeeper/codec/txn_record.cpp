@@ -8,10 +8,10 @@ namespace qs::codec {
 
 namespace {
 
-// Each kind of transaction has typeOf() and write() for encoding; a kind without them does not compile. The compiler
+// Each kind of transaction has TypeOf() and write() for encoding; a kind without them does not compile. The compiler
 // does not notice a kind that readBody() and readPart() cannot decode.
 
-constexpr overload typeOf{
+constexpr overload TypeOf{
     [](const tree::CreateTxn& b) {
         if (b.kind == tree::ZnodeKind::Container) return TxnType::CreateContainer;
         return b.kind == tree::ZnodeKind::Ttl ? TxnType::CreateTtl : TxnType::Create;
@@ -31,7 +31,7 @@ void write(Writer& w, const tree::CreateTxn& b) {
     w.string(b.path);
     w.buffer(b.data);
     w.acl(*b.acl);
-    if (typeOf(b) == TxnType::Create) w.boolean(b.kind == tree::ZnodeKind::Ephemeral);
+    if (TypeOf(b) == TxnType::Create) w.boolean(b.kind == tree::ZnodeKind::Ephemeral);
     w.i32(b.parentCversion);
     if (b.kind == tree::ZnodeKind::Ttl) w.i64(b.ttlMs);
 }
@@ -131,7 +131,7 @@ void write(Writer& w, const tree::MultiTxn& b) {
     for (const tree::TxnPart& part : b.parts) {
         std::visit(
             [&w](const auto& body) {
-                w.i32(static_cast<std::int32_t>(typeOf(body)));
+                w.i32(static_cast<std::int32_t>(TypeOf(body)));
                 Writer record;
                 write(record, body);
                 w.buffer(tree::Data(record.bytes()));
@@ -199,7 +199,7 @@ std::string encodeTxn(const tree::Txn& txn) {
     w.i64(txn.timeMs);
     std::visit(
         [&w](const auto& body) {
-            w.i32(static_cast<std::int32_t>(typeOf(body)));
+            w.i32(static_cast<std::int32_t>(TypeOf(body)));
             write(w, body);
         },
         txn.body);

@@ -259,7 +259,7 @@ private:
         } else if (key == "autopurge.purgeInterval") {
             m_purges = number(p, -MostInt, MostInt) > 0;
         } else if (key == "preAllocSize") {
-            const std::int64_t kib = numberOr(64 * 1024, numberOf(p.value), p);
+            const std::int64_t kib = numberOr(std::int64_t{64} * 1024, numberOf(p.value), p);
             m_out.preAllocBytes = static_cast<std::uint64_t>(std::clamp<std::int64_t>(kib, 0, MostInt)) * 1024;
         } else if (key == "jute.maxbuffer") {
             const auto bytes = decoded(p.value);

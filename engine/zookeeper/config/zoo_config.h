@@ -58,10 +58,11 @@ struct ZooConfig {
     /// Number of unanswered requests of all clients above which the server stops reading from clients; 0: no limit.
     std::size_t globalOutstandingLimit = 1000;
     bool forceSync = true;
-    std::uint64_t preAllocBytes = 64 * 1024 * 1024;  ///< disk space to reserve for a log; preAllocSize gives it in KiB
-    std::size_t maxBuffer = 1'048'575;               ///< largest request in bytes; jute.maxbuffer
-    bool leaderServes = true;                        ///< a leader takes clients
-    bool readsLogsAlone = false;                     ///< logs without a snapshot are read (snapshot.trust.empty)
+    std::uint64_t preAllocBytes =
+        std::uint64_t{64} * 1024 * 1024;  ///< disk space to reserve for a log; preAllocSize gives it in KiB
+    std::size_t maxBuffer = 1'048'575;    ///< largest request in bytes; jute.maxbuffer
+    bool leaderServes = true;             ///< a leader takes clients
+    bool readsLogsAlone = false;          ///< logs without a snapshot are read (snapshot.trust.empty)
     bool readOnlyMode = false;
     bool extendedTypes = false;
     bool enforceQuota = false;

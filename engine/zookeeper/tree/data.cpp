@@ -15,7 +15,7 @@ namespace {
 
 /// Least size in bytes of data that carries its checksum. Each change of a znode or of its children needs the checksum
 /// of the znode's data.
-constexpr std::size_t Large = 16 * 1024;
+constexpr std::size_t Large = std::size_t{16} * 1024;
 
 /// Product of two polynomials modulo that of CRC-32. The highest bit is the coefficient of x^0.
 std::uint32_t product(std::uint32_t a, std::uint32_t b) {

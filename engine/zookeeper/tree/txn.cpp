@@ -99,7 +99,7 @@ std::size_t memoryOfFields(const Body& body) {
     }
     if constexpr (requires { body.paths; }) {
         for (const std::string& path : body.paths)
-            out += sizeof(path) + path.size();
+            out += sizeof(std::string) + path.size();
     }
     if constexpr (requires { body.parts; }) {
         for (const TxnPart& part : body.parts)

@@ -36,7 +36,7 @@ const QString HistoryKey = u"console/history"_s;
 void addPaths(const tree::Tree& tree, const std::string& at, QStringList& out) {
     for (const std::string& name : tree.children(at)) {
         if (out.size() >= MostPaths) return;
-        const std::string path = (at == "/" ? at : at + "/") + name;
+        const std::string path = std::string(at).append(at == "/" ? "" : "/").append(name);
         out.append(QString::fromStdString(path));
         addPaths(tree, path, out);
     }

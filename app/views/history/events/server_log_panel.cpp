@@ -22,7 +22,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int ReadEveryMs = 500;
-constexpr qint64 LongestRead = 256 * 1024;  ///< limit in bytes; of a larger addition to the log, only the end is read
+constexpr qint64 LongestRead =
+    qint64{256} * 1024;  ///< limit in bytes; of a larger addition to the log, only the end is read
 
 }  // namespace
 

@@ -65,7 +65,7 @@ QString BandText::fault(const BandStop& stop, bool isBrief) const {
 /// The brief form is only the name, because the icon shows the fault.
 QString BandText::clientFault(const BandStop& stop, bool isBrief) const {
     if (stop.client.empty()) return tr("connection broken");
-    const QString who = listedName(m_clients ? m_clients->requests.presentName(stop.client, stop.seq) : stop.client);
+    QString who = listedName(m_clients ? m_clients->requests.presentName(stop.client, stop.seq) : stop.client);
     if (isBrief) return who;
     switch (stop.clientFault) {
         case BandStop::ClientFault::Broken:

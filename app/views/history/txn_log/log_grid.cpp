@@ -70,8 +70,8 @@ void LogGrid::paintEvent(QPaintEvent*) {
     painter.paintLegend(p, m_legend);
     if (!m_ledger.columns().empty()) return;
     p.setPen(m_theme.muted);
-    constexpr int Margin = 8;
-    p.drawText(geometryNow().body().adjusted(Margin, 0, -Margin, 0), Qt::AlignCenter | Qt::TextWordWrap,
+    constexpr int TextInset = 8;
+    p.drawText(geometryNow().body().adjusted(TextInset, 0, -TextInset, 0), Qt::AlignCenter | Qt::TextWordWrap,
                tr("No transaction yet. Each one will be a column here."));
 }
 

@@ -28,9 +28,10 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Largest file that importFrom() takes, as it reads the file as a whole.
-constexpr std::size_t MostFileBytes = 256 * 1024 * 1024;
+constexpr std::size_t MostFileBytes = std::size_t{256} * 1024 * 1024;
 const QString SubtreeMime = u"application/x-quorumscope-znodes"_s;
-constexpr qsizetype LongFileBytes = 256 * 1024;  ///< size above which reading a file takes longer than a key may take
+constexpr qsizetype LongFileBytes =
+    qsizetype{256} * 1024;  ///< size above which reading a file takes longer than a key may take
 
 /// The content of an exported file, and its number of znodes.
 std::pair<QByteArray, int> exportOf(const tree::Tree& tree, const std::string& path) {
@@ -321,7 +322,8 @@ void ZnodeActions::writeDataFile() {
 void ZnodeActions::readDataFile() {
     const QString file = FileDialog(m_window, tr("Data from a file"), tr("All files (*)")).ask();
     if (file.isEmpty()) return;
-    constexpr std::size_t Most = 16 * 1024 * 1024;  // more than a znode can hold; the editor names the limit
+    constexpr std::size_t Most =
+        std::size_t{16} * 1024 * 1024;  // more than a znode can hold; the editor names the limit
     const auto data = io::readFile(file.toStdString(), Most);
     if (data) return emit dataRead(*data);
     QMessageBox::warning(m_window, tr("Not read"), QString::fromStdString(data.error().message()));

@@ -334,7 +334,7 @@ QModelIndex ZnodeTreeModel::index(int row, int column, const QModelIndex& parent
     if (row < 0 || row >= std::ssize(rows) || column < 0 || column >= m_columnCount || parent.column() > 0) return {};
     // The layout then calls hasChildren() for each row. Without a prefetch, cache misses take half of its time.
     constexpr int Ahead = 16;
-    if (row + Ahead < std::ssize(rows)) __builtin_prefetch(rows[static_cast<std::size_t>(row + Ahead)].get());
+    if (row + Ahead < std::ssize(rows)) __builtin_prefetch(rows[static_cast<std::size_t>(row) + Ahead].get());
     return createIndex(row, column, rows[static_cast<std::size_t>(row)].get());
 }
 

@@ -89,7 +89,7 @@ std::optional<FormatProblem> xmlProblem(const QString& text) {
 
 /// Looks only at the beginning of long data, as the reader is slow.
 bool isXml(const std::string& bytes) {
-    constexpr std::size_t Looked = 32 * 1024;
+    constexpr std::size_t Looked = std::size_t{32} * 1024;
     const QString head = QString::fromStdString(std::string(headOf(bytes, Looked)));
     QXmlStreamReader reader(head);
     limitEntities(reader, head);

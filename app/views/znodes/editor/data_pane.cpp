@@ -117,7 +117,7 @@ void DataPane::replaceBytes(const std::string& bytes) {
 }
 
 void DataPane::showPreview(const tree::Znode& znode, const DataDraft* draft) {
-    constexpr std::size_t Length = 2 * 1024;
+    constexpr std::size_t Length = std::size_t{2} * 1024;
     m_previewed = znode;
     m_prettyText->setText(draft ? draft->text.left(Length) : beginningOf(*znode.data, Length));
 }

@@ -17,8 +17,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr std::size_t MostCharacters = 64 * 1024;         ///< bytes shown one by one
-constexpr std::size_t MostUnpacked = 2 * 1024 * 1024;     ///< a small file can unpack to a thousand times its size
+constexpr std::size_t MostCharacters = std::size_t{64} * 1024;  ///< bytes shown one by one
+constexpr std::size_t MostUnpacked =
+    std::size_t{2} * 1024 * 1024;                         ///< a small file can unpack to a thousand times its size
 constexpr std::string_view GzipBegin("\x1f\x8b\x08", 3);  ///< RFC 1952: two bytes of every file, and the only method
 
 struct ReadingWords {

@@ -63,8 +63,8 @@ void MergeDialog::fillPanes() {
     m_panes->then([this] {
         m_mine->setReadOnly(false);
         connect(m_mine, &LongLineEdit::textChanged, this, [this] {
-            constexpr int PauseMs = 400;
-            m_panes->isLong() ? m_pause.start(PauseMs) : followMine();
+            constexpr int TypingPauseMs = 400;
+            m_panes->isLong() ? m_pause.start(TypingPauseMs) : followMine();
         });
     });
 }

@@ -28,7 +28,7 @@ void matchBetween(std::span<const QStringView> a, std::span<const QStringView> b
     const auto m = static_cast<int>(b.size());
     std::vector<Snake> snakes(1);  // the first one stands for none
     std::vector<std::size_t> furthest(a.size() + b.size() + 3);
-    const auto on = [&](int k) -> std::size_t& { return furthest[static_cast<std::size_t>(k + m + 1)]; };
+    const auto on = [&](int k) -> std::size_t& { return furthest[static_cast<std::size_t>(std::int64_t{k} + m + 1)]; };
     int pairs = 0;
     const auto extend = [&](int k) {
         const bool skipsInB = snakes[on(k + 1)].end > snakes[on(k - 1)].end;

@@ -155,7 +155,7 @@ void ZnodeEditor::load(const tree::Znode& znode) {
 }
 
 bool ZnodeEditor::tryPreview(const tree::Znode& znode) {
-    constexpr std::size_t LargeBytes = 32 * 1024;
+    constexpr std::size_t LargeBytes = std::size_t{32} * 1024;
     const std::optional<tree::Znode>& previewed = m_pane->previewed();
     const bool isBrowsing = previewed || qobject_cast<QAbstractItemView*>(QApplication::focusWidget());
     if (znode.data.size() <= LargeBytes || !isBrowsing) return false;
