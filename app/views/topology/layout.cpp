@@ -82,7 +82,8 @@ public:
 private:
     qreal observerStep() const { return 2 * m_r + LabelHeight * m_scale + Margin; }
     std::size_t columnsOf(std::size_t count, const QRectF& area) const {
-        const auto fit = std::clamp<std::size_t>(static_cast<std::size_t>(area.height() / observerStep()), 1, count);
+        const auto fit =
+            static_cast<std::size_t>(std::clamp(area.height() / observerStep(), 1.0, static_cast<qreal>(count)));
         return (count + fit - 1) / fit;
     }
 
@@ -283,7 +284,7 @@ Layout layoutOf(const Membership& membership, const std::vector<NodeSet>& sides,
     out.scale = scale;
     out.nodeRadius = radiusFor(membership, sides, room, scale);
     for (const QRectF& box : boxes)
-        out.nodeRadius = std::min(out.nodeRadius, (inside(box).height() - LabelHeight * scale) / 2.8);
+        out.nodeRadius = std::clamp((inside(box).height() - LabelHeight * scale) / 2.8, 1.0, out.nodeRadius);
     if (sides.empty())
         out.islands.push_back({membership.all(), {}, placeNodes(out, membership.all(), membership, area)});
     for (std::size_t i = 0; i < sides.size(); ++i)

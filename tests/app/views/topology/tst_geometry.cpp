@@ -17,6 +17,11 @@ qreal distance(QPointF a, QPointF b) {
 class TestGeometry : public QObject {
     Q_OBJECT
 private slots:
+    void nodeRadiusStaysPositiveInTinyView() {
+        const std::vector<NodeSet> sides{NodeSet(0b00110), NodeSet(0b11000)};
+        QVERIFY(layoutOf(Membership::ofSize(3, 1), sides, QSizeF(400, 30)).nodeRadius > 0);
+    }
+
     void nodesStayInsideAndApart_data() {
         QTest::addColumn<int>("voters");
         QTest::addColumn<int>("observers");
