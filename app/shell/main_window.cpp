@@ -131,7 +131,10 @@ MainWindow::MainWindow(const WindowFacts& facts, const Context& context, ThemeCh
     m_frame->currentPicture()->setFocus();
 }
 
-MainWindow::~MainWindow() = default;
+MainWindow::~MainWindow() {
+    // An open item editor submits its text when it loses focus. That must happen while m_sink still exists.
+    if (QWidget* focused = focusWidget()) focused->clearFocus();
+}
 
 WindowFrame* MainWindow::makeFrame() {
     auto* bar = new SentenceBar({m_narrator->back(), m_narrator->forward(), m_narrator->why(), m_narrator->present(),

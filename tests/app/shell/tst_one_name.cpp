@@ -123,10 +123,10 @@ struct Bench : CommandSink {
     LabRun lab{sim::LabConfig{}};
     Run run{lab.lab().setting()};
     LiveFacts live;
+    QStringList submitted;
     MainWindow window{{}, Context{run, *this, live}, theme, language};
     std::set<qint64> ended;  ///< processes that do not run any more
     ProgramNames programs{[this](qint64 process) { return !ended.contains(process); }};
-    QStringList submitted;
 
     Bench() {
         window.resize(1440, 900);
