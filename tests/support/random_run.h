@@ -13,7 +13,7 @@ namespace qs::test {
 inline std::string big(std::uint64_t value, int bytes) {
     std::string out;
     for (int shift = 8 * (bytes - 1); shift >= 0; shift -= 8)
-        out.push_back(static_cast<char>(value >> shift));
+        out.push_back(shift < 64 ? static_cast<char>(value >> shift) : '\0');
     return out;
 }
 inline std::string frame(const std::string& payload) {

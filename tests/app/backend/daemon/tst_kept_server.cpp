@@ -200,11 +200,14 @@ private slots:
     void aPasswordIsSentAndNotShown() {
         Watcher watcher(m_options);
         QSignalSpy answered(&watcher.ensemble, &Backend::commandAnswered);
-        QSignalSpy given(&m_handle->backend(), &Backend::commandAnswered);
+        // QSignalSpy would record the signal on the backend's thread.
+        QStringList given;
+        connect(&m_handle->backend(), &Backend::commandAnswered, &watcher.ensemble,
+                [&given](const QString& command) { given.append(command); });
         watcher.ensemble.execute(*command::parse("client a: auth digest a:secret"), trace::CommandSource::User);
         QTRY_COMPARE(answered.count(), 1);
         QTRY_COMPARE(given.count(), 1);
-        QVERIFY(given.first().first().toString().contains(QStringLiteral("secret")));
+        QVERIFY(given.first().contains(QStringLiteral("secret")));
         QVERIFY(answered.first().first().toString().startsWith(QStringLiteral("client a: auth hashed \"a:")));
     }
     void whoLeftGetsNoAnswer() {

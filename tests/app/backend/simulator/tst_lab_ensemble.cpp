@@ -2,7 +2,6 @@
 // internal check, which ends its own ensemble and no other.
 #include <QFile>
 #include <QRegularExpression>
-#include <QSignalSpy>
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QTest>
@@ -742,9 +741,10 @@ private slots:
         LabEnsembleOptions options = quick();
         options.scenario = *scenario::parse(scenario.toStdString(), "s");
         Consumer consumer(options);
-        QSignalSpy ends(&consumer.handle.backend(), &Backend::takenOver);
+        int ends = 0;
+        connect(&consumer.handle.backend(), &Backend::takenOver, &consumer, [&ends] { ++ends; });
         consumer.user(qPrintable(command));
-        QTRY_COMPARE_WITH_TIMEOUT(ends.count(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(ends, 1, PatienceMs);
         QVERIFY(consumer.sayings.isEmpty());
         QVERIFY(consumer.log.filter(QStringLiteral("s:")).isEmpty());
     }
