@@ -30,7 +30,7 @@ qs_module(backend/local USES engine/base engine/base/io engine/zookeeper/config 
           engine/client/session engine/client/recipes engine/server/control engine/simulation/executor common
           backend/api backend/net)
 qs_module(backend/daemon USES engine/base engine/base/io engine/trace/stream common backend/api backend/local)
-qs_module(backend/remote USES engine/base engine/base/io engine/client/session backend/net)
+qs_module(backend/remote USES engine/base engine/base/io engine/client/session common backend/net)
 qs_module(backend USES engine/base backend/simulator backend/local backend/daemon)
 
 qs_module(model/store USES engine/base engine/zookeeper/tree engine/trace/* engine/invariants common)
@@ -70,7 +70,7 @@ qs_module(cli USES engine/base engine/base/io engine/trace/* engine/client/sessi
 target_link_libraries(app_cli PRIVATE CLI11::CLI11)
 
 set(precompiled qt_widgets)
-qs_module(workspaces/start USES engine/base engine/simulation/simulator engine/simulation/scenario ui/* backend/api
+qs_module(workspaces/start USES engine/base engine/simulation/simulator engine/simulation/scenario common ui/*
           backend/net backend/local backend/daemon model/store)
 qs_module(workspaces/learn USES engine/trace/* common ui/* model/* views/topology views/playback)
 qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_check common ui/* model/* views/topology

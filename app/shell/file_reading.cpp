@@ -4,7 +4,7 @@
 #include <QProgressDialog>
 #include <utility>
 
-#include "app/backend/api/handoff.h"
+#include "app/common/handoff.h"
 #include "app/common/plain_text.h"
 
 namespace qs::app {

@@ -8,6 +8,7 @@
 #include <QThread>
 #include <atomic>
 
+#include "app/common/handoff.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
 namespace qs::test {
@@ -32,11 +33,15 @@ public:
     /// Replaces the children, and fires the watch on them.
     void setNames(const std::vector<std::string>& names) {
         const auto change = [&] {
+            app::handoff::takeOver();
             m_names = names;
             if (QTcpSocket* watcher = std::exchange(m_watcher, nullptr))
                 send(*watcher, codec::encodeWatcherEvent({tree::WatchEventType::NodeChildrenChanged, "/folder"}));
+            app::handoff::handOver();
         };
+        app::handoff::handOver();
         QMetaObject::invokeMethod(m_server, change, Qt::BlockingQueuedConnection);
+        app::handoff::takeOver();
     }
 
     std::atomic<int> closedSessions = 0;

@@ -13,9 +13,9 @@
 #include <mutex>
 
 #include "app/backend/api/controls.h"
-#include "app/backend/api/handoff.h"
 #include "app/common/capabilities.h"
 #include "app/common/clients.h"
+#include "app/common/handoff.h"
 #include "app/common/usage.h"
 #include "engine/base/lesson.h"
 #include "engine/base/text.h"

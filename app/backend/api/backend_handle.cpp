@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <QEvent>
 
-#include "app/backend/api/handoff.h"
+#include "app/common/handoff.h"
 
 namespace qs::app {
 

@@ -5,6 +5,8 @@
 #include <QTimer>
 #include <algorithm>
 
+#include "app/common/handoff.h"
+
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
@@ -53,12 +55,28 @@ RemoteLine::RemoteLine(const client::ConnectString& ensemble, const std::optiona
     own->start();
 }
 
+void RemoteLine::post(std::function<void()> task) {
+    const std::lock_guard lock(m_mutex);
+    m_posted.push_back(std::move(task));
+    QMetaObject::invokeMethod(this, &RemoteLine::runPosted, Qt::QueuedConnection);
+}
+
+void RemoteLine::runPosted() {
+    std::vector<std::function<void()>> tasks;
+    {
+        const std::lock_guard lock(m_mutex);
+        tasks.swap(m_posted);
+    }
+    for (const auto& task : tasks)
+        task();
+}
+
 void RemoteLine::open(int opening) {
-    QMetaObject::invokeMethod(this, [this, opening] { openSocket(opening); });
+    post([this, opening] { openSocket(opening); });
 }
 
 void RemoteLine::submit(const client::Request& request) {
-    QMetaObject::invokeMethod(this, [this, request] {
+    post([this, request] {
         ++m_submitted;
         if (request.watch) m_watchRequests.insert(m_submitted);
         m_socket->submit(request);
@@ -70,7 +88,7 @@ void RemoteLine::leave() {
     thread()->setParent(qApp);
     qRemovePostRoutine(waitForLeavingLines);
     qAddPostRoutine(waitForLeavingLines);
-    QMetaObject::invokeMethod(this, [this] {
+    post([this] {
         // A new connection would also send the writes that wait, which the user has given up.
         if (!m_socket->connected()) return thread()->quit();
         closeSession();
@@ -120,11 +138,13 @@ void RemoteLine::openSocket(int opening) {
     m_watchRequests.clear();
     connect(m_socket, &ClientSocket::stepped, this, [this, opening](const client::Effects& effects) {
         const client::Client& machine = m_socket->machine();
-        emit stepped(opening,
-                     std::make_shared<Step>(Step{sanitized(effects), machine.session(), machine.established()}));
+        const auto step = std::make_shared<Step>(Step{sanitized(effects), machine.session(), machine.established()});
+        handoff::handOver();
+        emit stepped(opening, step);
     });
     connect(m_socket, &ClientSocket::lost, this,
             [this, opening](NodeId server, QAbstractSocket::SocketError error, const QString& why) {
+                handoff::handOver();
                 emit lost(opening, server, error, why);
             });
     m_socket->start();

@@ -2,7 +2,9 @@
 // take. It outlives its client by the time in which the session ends. The end of the program waits for that.
 #pragma once
 
+#include <functional>
 #include <memory>
+#include <mutex>
 #include <set>
 
 #include "app/backend/net/client_socket.h"
@@ -37,12 +39,17 @@ signals:
     void lost(int opening, qs::NodeId server, QAbstractSocket::SocketError error, const QString& why);
 
 private:
+    /// Runs `task` on this object's thread.
+    void post(std::function<void()> task);
+    void runPosted();
     void openSocket(int opening);
     void closeSession();
     client::Effects sanitized(const client::Effects& effects);
 
     const client::ConnectString m_ensemble;
     const std::optional<Tls> m_tls;
+    std::mutex m_mutex;
+    std::vector<std::function<void()>> m_posted;  ///< Guarded by m_mutex.
     ClientSocket* m_socket = nullptr;
     std::uint64_t m_submitted = 0;            ///< The number of the last request on m_socket.
     std::set<std::uint64_t> m_watchRequests;  ///< The numbers of pending requests that set a watch.

@@ -5,6 +5,7 @@
 
 #include "app/backend/remote/connection.h"
 #include "app/backend/remote/remote_line.h"
+#include "app/common/handoff.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/write_run.h"
 #include "engine/base/overload.h"
@@ -29,6 +30,7 @@ QString problemOf(const client::Answer& answer) {
 RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::optional<Tls>& tls, QObject* parent)
     : QObject(parent), m_ensemble(ensemble), m_tls(tls), m_line(new RemoteLine(ensemble, tls)) {
     connect(m_line, &RemoteLine::stepped, this, [this](int opening, const std::shared_ptr<RemoteLine::Step>& step) {
+        handoff::takeOver();
         if (opening != m_openings) return;
         m_session = step->session;
         m_isConnected = step->isConnected;
@@ -37,6 +39,7 @@ RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::opt
     });
     connect(m_line, &RemoteLine::lost, this,
             [this](int opening, NodeId server, QAbstractSocket::SocketError error, const QString& why) {
+                handoff::takeOver();
                 if (opening == m_openings) onLost(server, error, why);
             });
     open();

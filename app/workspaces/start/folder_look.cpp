@@ -6,8 +6,8 @@
 #include <functional>
 #include <memory>
 
-#include "app/backend/api/handoff.h"
 #include "app/backend/daemon/kept_socket.h"
+#include "app/common/handoff.h"
 
 namespace qs::app {
 

@@ -4,16 +4,30 @@
 #include <QFuture>
 #include <QPromise>
 #include <QThreadPool>
+#include <functional>
 #include <memory>
 
+#include "app/common/handoff.h"
+
 namespace qs::app {
+
+/// Runs `task` on the global thread pool.
+template <class Task>
+void startTask(Task task) {
+    std::function<void()> run = [task = std::move(task)] {
+        handoff::takeOver();
+        task();
+    };
+    handoff::handOver();
+    QThreadPool::globalInstance()->start(std::move(run));
+}
 
 /// Requires: `work` owns all that it reads.
 template <class Work>
 auto runAside(Work work) {
     const auto promise = std::make_shared<QPromise<decltype(work())>>();
     promise->start();
-    QThreadPool::globalInstance()->start([promise, work = std::move(work)] {
+    startTask([promise, work = std::move(work)] {
         promise->addResult(work());
         promise->finish();
     });
@@ -23,7 +37,7 @@ auto runAside(Work work) {
 /// Destroys a value that has very many parts.
 template <class Value>
 void freeAside(Value value) {
-    QThreadPool::globalInstance()->start([kept = std::make_shared<Value>(std::move(value))] {});
+    startTask([kept = std::make_shared<Value>(std::move(value))] {});
 }
 
 }  // namespace qs::app

@@ -1,4 +1,4 @@
-// Shows the thread sanitizer the order between the ensemble's thread and its consumer's. Qt delivers a queued signal
+// Shows the thread sanitizer the order between a worker thread and its consumer. Qt delivers a queued signal
 // after its emission, and returns from QThread::wait() after the end of the thread, but it ensures both by locks of its
 // own. If Qt was built without the sanitizer, the sanitizer does not see these locks, and would report every batch as a
 // race. Therefore the sending thread calls handOver() before Qt queues a signal, and the receiving thread calls
